@@ -181,6 +181,11 @@ let package = Package(
     swiftLanguageModes: [.v6]
 )
 
+// `ops/test --filter` names the test modules that it needs, so that no others are compiled and linked.
+if let wanted = Context.environment["ESEP_TESTS"]?.split(separator: " ").map({ "\($0)Tests" }) {
+    package.targets.removeAll { $0.type == .test && !wanted.contains($0.name) }
+}
+
 let strictness: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("InternalImportsByDefault"),

@@ -137,6 +137,24 @@ quick_folder() {
     swift build "${quick[@]}" --show-bin-path
 }
 
+# For the loop of editing and testing. Without whole modules the first build is slower, but after a change the compiler
+# translates only the files that depend on it. Other flags need another folder, or each build would undo the other.
+loop_folder=$root/.build-loop
+loop=(--scratch-path "$loop_folder" --disable-index-store -debug-info-format none -Xcc -O2 -Xswiftc -use-ld=lld)
+
+# Builds the named test modules with their imports, and the program if one of them starts it.
+build_loop() { # MODULE…
+    need_versions || true
+    local module products=(esepPackageTests)
+    for module in "$@"; do
+        if grep -rqE '\bProgram\.(run|start|path)\b' "Tests/${module}Tests"; then products=(esep esepPackageTests); fi
+    done
+    for product in "${products[@]}"; do
+        ESEP_TESTS="$*" swift build "${loop[@]}" --explicit-target-dependency-import-check error --product "$product" ||
+            return
+    done
+}
+
 # Prints the path of the simulator. The core is optimised in every build, so the quick one runs seeds as fast as a
 # release build.
 #   ARGUMENTS: the package to build, if it is not this one
