@@ -2,6 +2,9 @@
 package final class Edition: Sendable {
     /// The first day in force. It identifies the edition.
     package let from: Day
+    /// Level of the release from whose text the edition was made: 3 (also for earlier releases), 4 or 5. Swift rules
+    /// that changed with a level ask for it, so that an edition keeps its meaning.
+    package let level: Int
     package let kinds: [CardKind]
     package let codeLists: [CodeList]
     package let accountTypes: [AccountType]
@@ -44,7 +47,7 @@ package final class Edition: Sendable {
         rules: [Rule], regions: [Region], settlements: [Settlement], calendar: Calendar,
         nationalTests: [NationalTest] = [], likeness: LikenessRules = .none,
         laterDefect: CatalogueDefect? = nil, proceedings: [Proceeding] = [], storage: StorageTerms = .none,
-        collections: ElectronicCollections = .none, terms: Calendar? = nil
+        collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int? = nil
     ) {
         self.terms = terms ?? calendar
         self.storage = storage
@@ -73,6 +76,7 @@ package final class Edition: Sendable {
         ruleTable = ByteTable(keys: rules.map(\.code))
         settlementOrder = self.settlements.map(\.id)
         isFormer = accountTypes.contains { $0.former != nil }
+        self.level = level ?? (isFormer ? 3 : 4)
         clockRegion = isFormer ? nil : kinds.first?.field(role: .region)?.number
         let listTable = self.listTable
         nationPlans = NationPlan.all(nationalTests, kinds)
@@ -88,7 +92,8 @@ package final class Edition: Sendable {
             from: from, kinds: kinds, codeLists: codeLists, accountTypes: accountTypes ?? self.accountTypes,
             forms: forms, rules: rules ?? self.rules, regions: regions, settlements: settlements, calendar: calendar,
             nationalTests: nationalTests ?? self.nationalTests, likeness: likeness, laterDefect: laterDefect,
-            proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms)
+            proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms,
+            level: level)
     }
 
     package func kind(_ code: String) -> CardKind? {

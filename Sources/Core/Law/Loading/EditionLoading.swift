@@ -76,7 +76,10 @@ struct EditionLoader {
             likeness: try LikenessLoader(resolvers: resolvers, severities: severities).rules(
                 try root("likeness.json")), laterDefect: laterDefect, proceedings: proceedings,
             storage: StorageTermLoader(kinds: kinds, resolvers: resolvers).terms(files[StorageTermLoader.file]),
-            collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]))
+            collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]),
+            level: try root("envelope.json").member("level").map { cell throws(CatalogueDefect) in
+                Int(try cell.integer())
+            })
         try prove(edition)
         try ProceedingProof(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
