@@ -206,3 +206,11 @@ let calculating: Set<String> = [
 for target in package.targets where calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
 }
+
+// The C library's structs, such as `stat`, belong to the first system module that the compiler reads. File by file that
+// is any of several, so no import satisfies this check. The build of whole modules makes it.
+if Context.environment["ESEP_TESTS"] != nil {
+    for target in package.targets where target.type == .test || ["Node", "Bench"].contains(target.name) {
+        target.swiftSettings?.remove(at: 2)
+    }
+}
