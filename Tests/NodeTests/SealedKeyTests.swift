@@ -42,10 +42,15 @@ struct SealedKeyTests {
         }
     }
 
+    /// Leaves the private key as releases below 4 stored it.
+    private static func writeKeyInClear(_ files: OpenedFiles) throws {
+        try SmallFile.replace(files.directory.clearKey, with: Array(try NodeCertificates.identity(files).keyPEM.utf8))
+    }
+
     @Test func aDiskWithoutTheOperatorsSecretIsNoIdentity() throws {
         let key = try key()
         #expect(try places(of: key) == [])
-        try opened { try NodeCertificates.unsealKey($0) }
+        try opened { try Self.writeKeyInClear($0) }
         #expect(try places(of: key) == ["tls/key.pem"], "the search finds a key")
         try opened { try NodeCertificates.sealKey($0) }
         try FileManager.default.removeItem(atPath: folder.path("secret"))
@@ -61,7 +66,7 @@ struct SealedKeyTests {
     @Test(arguments: Step.allCases) func aClearKeyIsSealedAfterAnyInterruption(step: Step) throws {
         let key = try key()
         try opened { files in
-            try NodeCertificates.unsealKey(files)
+            try Self.writeKeyInClear(files)
             switch step {
             case .begun: try files.keyring.remove(NodeCertificates.keyName)
             case .stored: break

@@ -6,9 +6,9 @@ import Wire
 
 /// The leader raises the group's level by a log entry when every member supports it.
 struct GroupLevelTests {
-    /// A group at level 3. Its only voter supports the newest level. Node 2 is a learner.
+    /// A group at level 4. Its only voter supports the newest level. Node 2 is a learner.
     private func bench() throws -> CentreBench {
-        var bench = try CentreBench(level: .third)
+        var bench = try CentreBench(level: .fourth)
         bench.give(.tick)
         bench.give(.change(Ticket(1), [.addLearner(2)]))
         #expect(bench.centre.isLeader && bench.centre.replica.membership.learners == [2])
@@ -22,13 +22,13 @@ struct GroupLevelTests {
     @Test func theLevelRisesWhenAllMembersSupportIt() throws {
         var bench = try bench()
         bench.give(.tick)
-        #expect(bench.level == .third, "the learner's level is unknown")
-        bench.give(.greeted(2, .third))
-        bench.give(.tick)
-        #expect(bench.level == .third, "the learner's program is of release 3")
+        #expect(bench.level == .fourth, "the learner's level is unknown")
         bench.give(.greeted(2, .fourth))
         bench.give(.tick)
-        #expect(bench.level == .fourth && bench.centre.level == .fourth)
+        #expect(bench.level == .fourth, "the learner's program is of release 4")
+        bench.give(.greeted(2, .fifth))
+        bench.give(.tick)
+        #expect(bench.level == .fifth && bench.centre.level == .fifth)
         let last = bench.centre.applied
         bench.give(.tick)
         #expect(bench.centre.applied == last, "the level is raised once")
@@ -36,22 +36,22 @@ struct GroupLevelTests {
 
     @Test func theLevelWaitsForADisconnectedMember() throws {
         var bench = try bench()
-        bench.give(.greeted(2, .fourth))
+        bench.give(.greeted(2, .fifth))
         bench.give(.unreachable(2))
         bench.give(.tick)
-        #expect(bench.level == .third)
-        bench.give(.greeted(2, .fourth))
-        bench.give(.tick)
         #expect(bench.level == .fourth)
+        bench.give(.greeted(2, .fifth))
+        bench.give(.tick)
+        #expect(bench.level == .fifth)
     }
 
-    /// No member with a program from before level 3 can take part, so the others need not wait for it.
+    /// No member with a program from before level 4 can take part, so the others need not wait for it.
     @Test func aGroupOfAnEarlierReleaseRisesWithoutADisconnectedMember() throws {
-        var bench = try CentreBench(level: .first, highest: .third)
+        var bench = try CentreBench(level: .first, highest: .fourth)
         bench.give(.tick)
         bench.give(.change(Ticket(1), [.addLearner(2)]))
         bench.give(.tick)
-        #expect(bench.level == .third && bench.centre.replica.membership.learners == [2])
+        #expect(bench.level == .fourth && bench.centre.replica.membership.learners == [2])
     }
 
     @Test func aSoleMemberRaisesTheLevelAtOnce() throws {
@@ -62,20 +62,20 @@ struct GroupLevelTests {
     }
 
     @Test func aHeldLeaderRaisesTheLevelUpToItsOwn() throws {
-        for level in [Level.first, .third] {
-            var held = try CentreBench(level: level, highest: .third)
+        for level in [Level.first, .fourth] {
+            var held = try CentreBench(level: level, highest: .fourth)
             held.give(.tick)
             held.give(.tick)
-            #expect(held.level == .third && held.centre.supportedLevels == [1: .third])
+            #expect(held.level == .fourth && held.centre.supportedLevels == [1: .fourth])
         }
     }
 
     @Test func aNodeWithAnOldProgramIsNotAdded() throws {
-        var bench = try CentreBench(level: .fourth)
+        var bench = try CentreBench(level: .fifth)
         bench.give(.tick)
-        bench.give(.greeted(2, .third))
+        bench.give(.greeted(2, .fourth))
         bench.give(.change(Ticket(1), [.addLearner(2)]))
-        #expect(outcomes(bench) == [.outdated(2, needed: .fourth)])
+        #expect(outcomes(bench) == [.outdated(2, needed: .fifth)])
         #expect(bench.centre.replica.membership.learners.isEmpty)
         // A node that is not connected is checked when it connects.
         bench.give(.change(Ticket(2), [.addLearner(3)]))
@@ -84,20 +84,20 @@ struct GroupLevelTests {
 
     /// A change and a raise in one turn must not add a member that does not support the new level.
     @Test func aChangeAndARaiseInOneTurnRespectEachOther() throws {
-        var adding = try CentreBench(level: .third)
+        var adding = try CentreBench(level: .fourth)
         adding.give(.tick)
-        adding.give([.greeted(2, .third), .change(Ticket(1), [.addLearner(2)]), .tick])
-        #expect(adding.level == .third && adding.centre.replica.membership.learners == [2])
-        var raising = try CentreBench(level: .third)
+        adding.give([.greeted(2, .fourth), .change(Ticket(1), [.addLearner(2)]), .tick])
+        #expect(adding.level == .fourth && adding.centre.replica.membership.learners == [2])
+        var raising = try CentreBench(level: .fourth)
         raising.give(.tick)
-        raising.give([.greeted(2, .third), .tick, .change(Ticket(1), [.addLearner(2)])])
+        raising.give([.greeted(2, .fourth), .tick, .change(Ticket(1), [.addLearner(2)])])
         #expect(raising.level == .newest && raising.centre.replica.membership.learners.isEmpty)
         #expect(outcomes(raising) == [.outdated(2, needed: .newest)])
     }
 
     /// The connection check uses the applied level, so it would accept the node and send it entries of the next level.
     @Test func aDisconnectedNodeIsNotAddedWhileTheLevelRises() throws {
-        var bench = try CentreBench(level: .third)
+        var bench = try CentreBench(level: .fourth)
         bench.give(.tick)
         bench.give([.tick, .change(Ticket(1), [.addLearner(2)])])
         #expect(bench.level == .newest && bench.centre.replica.membership.learners.isEmpty)

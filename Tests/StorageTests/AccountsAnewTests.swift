@@ -14,7 +14,7 @@ import Wire
 struct AccountsAnewTests {
     @Test(arguments: [1, 2, 3, 4, 5, 112] as [UInt64])
     func storedAccountsEqualDerivedOnes(seed: UInt64) throws {
-        let fixture = try CentreFixture()
+        let fixture = try CentreFixture(at: seed.isMultiple(of: 2) ? .fourth : .newest)
         let history = try AccountHistory(seed: seed, fixture: fixture)
         var dice = Dice(seed: seed &+ 1000)
         var acts = SubjectActs()
@@ -51,7 +51,7 @@ struct AccountsAnewTests {
     private static func expectTheSameFromTheSameLog(
         _ fixture: CentreFixture, _ seed: UInt64, _ dice: inout Dice
     ) throws {
-        let other = try CentreFixture()
+        let other = try CentreFixture(at: nil)
         try other.replay(fixture.history, inGroupsOf: 1 + dice.below(12), reopening: false)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         #expect(own.applied == theirs.applied)
@@ -112,8 +112,6 @@ struct AccountsAnewTests {
     /// The cards of these days were derived by the edition before.
     @Test func anEditionFromAnEarlierDayDerivesStoredCardsAgain() throws {
         let fixture = try CentreFixture()
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let territory = try fixture.seat("KZ-75")
         territory.register(
             "WN-1", "W1",
@@ -141,8 +139,6 @@ struct AccountsAnewTests {
     /// The cards of half a history arrive while an edition derives those of the other half again.
     @Test(arguments: [2, 3] as [UInt64]) func cardsArriveWhileAnEditionDerivesTheOthersAgain(seed: UInt64) throws {
         let fixture = try CentreFixture()
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)
         var dice = Dice(seed: seed)
         let payloads = history.shuffled(&dice)

@@ -10,7 +10,7 @@ struct AnyFactsTests {
     private let almaty: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
     }
 

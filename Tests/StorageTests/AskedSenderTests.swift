@@ -8,7 +8,7 @@ struct AskedSenderTests {
     /// An office in Almaty writes the number of a man from Kostanay on a card of his twin. Only this office can correct
     /// it.
     @Test func theSenderOfTheWrongNumberIsAsked() throws {
-        let fixture = try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let (almaty, kostanay) = (try fixture.seat("KZ-75"), try fixture.seat("KZ-39"))
         func want(_ document: String, _ name: String, at territory: TestTerritory) throws {
             let person = StatedPerson(name, iin: "800507100014")

@@ -54,28 +54,29 @@ final class CentreFixture {
     private var next: UInt64 = 1
     private var ownStamp = Stamp(milliseconds: CentreFixture.noon)
     var leaderMilliseconds = CentreFixture.noon + 60_000
-    /// True if territories that are seated from now on seal the numbers of cases and acts, as from level 4 on.
-    var hidesNumbers = false
+    /// False if territories that are seated from now on write the numbers of cases and acts in clear.
+    var hidesNumbers = true
 
     /// Applied proposals, as the Raft log holds them.
     private(set) var history: [[UInt8]] = []
+    /// Number of proposals before `rewindToLevelThree`; nil without it.
+    var rewoundAfter: Int?
     private let blindByte: UInt8
-    private let former: FormerLaw.Beginning?
     var storePath: String { folder.appendingPathComponent("store.sqlite").path }
     var logPath: String { folder.appendingPathComponent("raft").path }
     var indexPath: String { folder.appendingPathComponent("index.sqlite").path }
 
     /// - Parameters:
     ///   - blind: key of this node's index.
-    ///   - former: cards with which the cluster began, if they hold below level 4.
-    init(blind: UInt8 = 3, former: FormerLaw.Beginning? = nil) throws {
+    ///   - level: level to which the first entry raises the group; nil for a store without entries, as for `replay`.
+    init(blind: UInt8 = 3, at level: Level? = .newest) throws {
         blindByte = blind
-        self.former = former
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("esep-centre-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         catalogue = try Catalogue.embedded()
-        (store, log, index) = try Self.open(folder, catalogue, blind, former)
+        (store, log, index) = try Self.open(folder, catalogue, blind)
         preparer = try store.preparer()
+        if let level { try raise(to: level) }
     }
 
     deinit {
@@ -88,15 +89,14 @@ final class CentreFixture {
     static let owner = FileOwner(cluster: cluster, node: "centre")
 
     private static func open(
-        _ folder: URL, _ catalogue: Catalogue, _ byte: UInt8, _ former: FormerLaw.Beginning?,
-        limits: IndexLimits = IndexLimits()
+        _ folder: URL, _ catalogue: Catalogue, _ byte: UInt8, limits: IndexLimits = IndexLimits()
     ) throws -> (CentreStore, RaftStore, NodeIndex) {
         let path = folder.appendingPathComponent("index.sqlite").path
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
         let blind = BlindIndexKey(Secret(Array(repeating: byte, count: 32))!)
         let store = try CentreStore(
             path: folder.appendingPathComponent("store.sqlite").path, owner: owner, centre: "centre-1",
-            catalogue: catalogue, former: former, authorities: [TestAuthority.key.publicKey], blind: blind,
+            catalogue: catalogue, authorities: [TestAuthority.key.publicKey], blind: blind,
             opening: MirrorOpening(), index: index)
         let log = try RaftStore(
             path: folder.appendingPathComponent("raft").path, owner: owner, founding: .founding(voters: [1]),
@@ -113,7 +113,7 @@ final class CentreFixture {
         try index.close()
         try meanwhile()
         if withoutIndex { try NodeIndex.remove(path: indexPath) }
-        (store, log, index) = try Self.open(folder, catalogue, blindByte, former, limits: limits)
+        (store, log, index) = try Self.open(folder, catalogue, blindByte, limits: limits)
         preparer = try store.preparer()
     }
 
@@ -237,7 +237,7 @@ final class TestTerritory {
     private var leaf: UInt64 = 0
     var stamp = Stamp(milliseconds: CentreFixture.noon)
     /// True to seal the numbers of cases and acts.
-    var hidesNumbers = false
+    var hidesNumbers = true
     /// True if the node has verified the sender's signature on the documents that are written from now on.
     var isSigned = false
     /// Origin of the entries that are written from now on.

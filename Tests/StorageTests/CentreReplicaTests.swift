@@ -44,7 +44,7 @@ struct CentreReplicaTests {
         let wanted = try first.store.check.stateDigests()
         #expect(wanted.tables.count > 20)
         for (blind, group, restarts) in [(UInt8(9), 1, false), (77, 7, false), (5, 1000, false), (12, 3, true)] {
-            let other = try CentreFixture(blind: blind)
+            let other = try CentreFixture(blind: blind, at: nil)
             try other.replay(first.history, inGroupsOf: group, reopening: restarts)
             let found = try other.store.check.stateDigests()
             #expect(found.applied == wanted.applied)
@@ -57,7 +57,7 @@ struct CentreReplicaTests {
     /// Cards of one batch are read from memory, and earlier ones from the archive.
     @Test func cardsGiveTheSameRowsTogetherAndOneByOne() throws {
         func rows(together: Bool) throws -> [String] {
-            let fixture = try CentreFixture.newest()
+            let fixture = try CentreFixture()
             let almaty = try fixture.seat("KZ-75")
             for round in 0..<6 {
                 almaty.register(

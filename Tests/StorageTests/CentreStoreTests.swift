@@ -293,7 +293,6 @@ struct CentreStoreTests {
                         cause: .rebuilt, author: AuthorNumber(0), seat: 0)))
             return code(of: outcome)
         }
-        try fixture.raise()
         try issue("spare", territory: "KZ-10")
         try issue("first", "second", territory: "KZ-75")
         _ = try fixture.seat("KZ-10")

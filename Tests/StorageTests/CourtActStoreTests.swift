@@ -189,8 +189,6 @@ struct CourtActStoreTests {
 
     /// The entry ends under the earlier number of the case, so the court owes no further card.
     @Test func anAcquittalInTheJoinedCaseIsNoFinding() throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let suspect = [("event_date", Self.day("2026-01-09"))] + person(iin: "850707100017", "Әбенова", "Әсел")
         almaty.register(
             "CR-2", "P1",
@@ -214,8 +212,6 @@ struct CourtActStoreTests {
     /// After a restart, the centre reads the card of the suspect again to compare it with the court act.
     @Test(arguments: [false, true])
     func anAcquittalThatArrivesAfterTheCasesWereJoinedEndsTheEntry(isRestarted: Bool) throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let suspect = [("event_date", Self.day("2026-01-09"))] + person(iin: "850707100017", "Әбенова", "Әсел")
         almaty.register(
             "CR-2", "P1",
@@ -265,10 +261,10 @@ struct CourtActStoreTests {
 
     @Test(arguments: [false, true])
     func aConfiscationWithoutMarkAndActIsAFindingAndNoAccountEntry(isOlderThanTheLevel: Bool) throws {
-        if !isOlderThanTheLevel { try fixture.raise() }
         confiscate("K2", act: nil)
         try fixture.send(almaty)
         if isOlderThanTheLevel {
+            try fixture.rewindToLevelThree()
             try fixture.raise()
             try fixture.finishDeferredWork()
         }

@@ -72,6 +72,7 @@ struct DeferredWorkTests {
             try fixture.store.accounts.list(type: "3", limit: 1_000).count { $0.state == "WANTED" }
         }
 
+        try fixture.rewindToLevelThree()
         try fixture.raise()
         let found = try fixture.store.check.accounts()
         #expect(found.obstacle == .deriving && !found.holds && found.differences == [])
@@ -80,15 +81,13 @@ struct DeferredWorkTests {
         almaty.register("CR-1", "C1", [("case_no", .text("75-1"))])
         try fixture.send(almaty)
         try fixture.apply([.own([])])
-        #expect(try searches() == 0, "the present rows answer until all are derived")
-        #expect(try fixture.store.accounts.changes(limit: 1_000) == [])
+        #expect(throws: StorageError.derivingPersons) { try searches() }
         let persons = try #require(try fixture.store.derivedPercent())
         #expect((30...35).contains(persons), "the persons of 100 of 151 cards are known: \(persons) %")
         // The other persons, the decisions about them, and the first accounts.
         for _ in 0..<3 { try fixture.apply([.own([])]) }
         let accounts = try #require(try fixture.store.derivedPercent())
         #expect((80...85).contains(accounts), "100 of 151 cards are done: \(accounts) %")
-        #expect(try searches() == 0)
         try fixture.reopen()
         try fixture.apply([.own([])])
         #expect(try searches() == 150 && fixture.store.derivedPercent() == nil)
@@ -131,15 +130,9 @@ struct DeferredWorkTests {
         }
         for number in 0..<120 { search(number) }
         try fixture.send(almaty)
-        try fixture.raise()
+        try enactEdition()
         func count() throws -> Int { try fixture.store.accounts.list(type: "3", limit: 1_000).count }
-        /// Returns the facts without the numbers of subjects, which level 4 gives anew.
-        func facts() throws -> [[String]] {
-            let columns = try fixture.rows(
-                "SELECT name FROM pragma_table_info('fact_wn_1') WHERE name NOT LIKE 'subject%'")
-            return try fixture.rows(
-                "SELECT \(columns.joined().joined(separator: ", ")) FROM fact_wn_1 ORDER BY record")
-        }
+        func facts() throws -> [[String]] { try fixture.rows("SELECT * FROM fact_wn_1 ORDER BY record") }
         for turn in 0..<2 {
             search(200 + turn)
             almaty.amend(.cancel, "WN-1", record: ("MVD", "W\(turn)"), "W\(turn)-x", [])
@@ -154,33 +147,22 @@ struct DeferredWorkTests {
         #expect(try fixture.store.accounts.changes(limit: 9) == [])
     }
 
-    /// From level 4 on, a card is found by its number without dashes. The index learns this after the card.
-    @Test func keysOfDerivedCardsReturnIfTheProcessWasKilledBeforeTheyWereWritten() throws {
-        let fixture = try CentreFixture(former: .later)
-        let almaty = try fixture.seat("KZ-75")
-        almaty.register("CR-1", "C1", [("case_no", .text("75-1"))])
-        try fixture.send(almaty)
-        func found() throws -> [UInt64] {
-            try fixture.store.index.values(of: [fixture.store.blind.token("CR-1.case_no", "751")])[0]
-        }
-        #expect(try found() == [])
+    /// An index from before a derivation can lack terms that the derivation has added.
+    @Test func anIndexFromBeforeADerivationIsCompleted() throws {
         let (path, former) = (fixture.indexPath, fixture.indexPath + ".former")
         try fixture.reopen { try FileManager.default.copyItem(atPath: path, toPath: former) }
-        try fixture.raise()
+        almaty.register("CR-1", "C1", [("case_no", .text("75-1"))])
+        try fixture.send(almaty)
+        try enactEdition()
         try fixture.finishDeferredWork()
-        let before = try found()
-        #expect(before.count == 1)
         try fixture.reopen {
             try NodeIndex.remove(path: path)
             try FileManager.default.copyItem(atPath: former, toPath: path)
         }
-        #expect(try found() == before)
+        #expect(try fixture.store.index.values(of: [fixture.store.blind.token("CR-1.case_no", "751")])[0].count == 1)
     }
 
-    /// The index finds the second card only after it was derived, because its number has dashes.
     @Test func aCardDerivedLaterEndsTheEntryOfAnEarlierOne() throws {
-        let fixture = try CentreFixture(former: .later)
-        let almaty = try fixture.seat("KZ-75")
         for (day, kind) in [(20_500, "DUE"), (20_510, "RET")] {
             almaty.register(
                 "CF-1", kind,
@@ -190,6 +172,7 @@ struct DeferredWorkTests {
                 ])
         }
         try fixture.send(almaty)
+        try fixture.rewindToLevelThree()
         try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try fixture.store.accounts.list(type: "17", limit: 9).map(\.state) == ["RET-ALL"])
@@ -201,6 +184,7 @@ struct DeferredWorkTests {
     @Test func aSecondEditionBeginsTheWorkAgain() throws {
         confiscate(150)
         try fixture.send(almaty)
+        try fixture.rewindToLevelThree()
         try fixture.raise()
         try fixture.apply([.own([])])
         try enactEdition()
@@ -217,12 +201,10 @@ struct DeferredWorkTests {
 
     /// The cluster began with release 0.1.0, whose law has no ready-made figures and no proceedings.
     @Test func aRaiseGivesAnOldClusterTheWholeLaw() throws {
-        let fixture = try CentreFixture(former: .first)
-        let almaty = try fixture.seat("KZ-75")
         almaty.register("IN-1", "I1", sender: "INSP", [("act_date", .day(Day(20_510)))])
         try fixture.send(almaty)
-        #expect(fixture.store.catalogue.newest.kind("RF-1") == nil)
-        #expect(try fixture.rows("SELECT * FROM proceeding") == [])
+        try fixture.damage("DELETE FROM proceeding; DROP TABLE fact_rf_1")
+        try fixture.rewindToLevelThree()
         try fixture.raise()
         try fixture.finishDeferredWork()
         for isReopened in [false, true] {

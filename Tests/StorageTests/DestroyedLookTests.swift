@@ -15,7 +15,6 @@ struct DestroyedLookTests {
 
     init() throws {
         fixture = try CentreFixture()
-        try fixture.raise(to: .third)
         let almaty = try fixture.seat("KZ-75")
         let state = [("status", Value.text("SUSP"))]
         almaty.register("CR-2", "P1", StorageTests.person(iin: "850707100017", "Абенова", "Асел") + state)
@@ -126,7 +125,7 @@ struct DestroyedLookTests {
     @Test func aKeyIsOrderedOnceAndAllVotersOrderTheSame() throws {
         try look("person.disclose", at: [person], leaf: 901)
         try destroy()
-        let again = try CentreFixture()
+        let again = try CentreFixture(at: nil)
         try again.replay(fixture.history, inGroupsOf: 3, reopening: true)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try again.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) { #expect(left.digest == right.digest, "\(left.name)") }

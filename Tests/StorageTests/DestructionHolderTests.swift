@@ -21,7 +21,7 @@ struct DestructionHolderTests {
 
     /// "Destroyed everywhere" is the proof that the law asks for.
     @Test func eachTerritoryCountsUntilItHasConfirmedAlsoAfterARestartAndAtANewLeader() throws {
-        let centre = try CentreFixture.newest()
+        let centre = try CentreFixture()
         let (almaty, shymkent) = (try centre.seat("KZ-75"), try centre.seat("KZ-79"))
         almaty.register("CR-2", "P1", person(iin: "850707100017", "Абенова", "Асел") + [("status", .text("SUSP"))])
         try centre.send(almaty)
@@ -34,7 +34,7 @@ struct DestructionHolderTests {
         #expect(try Self.holders(centre) == left)
         try centre.reopen()
         #expect(try Self.holders(centre) == left, "after a restart")
-        let other = try CentreFixture(blind: 9)
+        let other = try CentreFixture(blind: 9, at: nil)
         try other.replay(centre.history, inGroupsOf: 3, reopening: false)
         #expect(try Self.holders(other) == left, "at a new leader")
 

@@ -62,7 +62,6 @@ struct DownlinkPackingTests {
 
     @Test func confirmedNumbersLeaveTheDownlinkAndAreStillSentAgain() throws {
         let cards = try Cards(CentreFixture())
-        try cards.fixture.raise()
         try cards.register(batches: 200)
         let rows = try cards.rows()
         #expect(cards.sent.count > 200)
@@ -71,14 +70,14 @@ struct DownlinkPackingTests {
             #expect(try cards.items(from: DownlinkPosition(first) + 1) == Array(cards.sent[first...]))
         }
         // Another voter applies other numbers of proposals at once, and has the same rows.
-        let other = try CentreFixture()
+        let other = try CentreFixture(at: nil)
         try other.replay(cards.fixture.history, inGroupsOf: 13, reopening: false)
         let all = "SELECT territory, position, at, hex(bytes) FROM downlink ORDER BY territory, position"
         #expect(try other.rows(all) == cards.fixture.rows(all))
     }
 
     @Test func numbersFromBeforeLevelFourLeaveAfterTheRaise() throws {
-        let cards = try Cards(CentreFixture())
+        let cards = try Cards(CentreFixture(at: .third))
         try cards.register(batches: 200)
         let before = try cards.rows()
         #expect(before.count >= 200)

@@ -109,7 +109,7 @@ struct ExpiredDataTests {
     }
 
     @Test func anOpenClaimKeepsTheDataOfItsPerson() throws {
-        let fixture = try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         let claimant = person(iin: "850707100017", "Абенова", "Асел")
         almaty.register(

@@ -62,7 +62,7 @@ struct FindingListTests {
     }
 
     @Test func claimsAndConsentsAreNoCardsOfSenders() throws {
-        let fixture = try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         let person = StatedPerson("Дәуренов Алан Бекзатұлы", iin: "800507100014")
         for kind in ["CR-2", "PD-1", "CN-1"] { almaty.register(kind, kind, sender: "POLICE", person.fields) }

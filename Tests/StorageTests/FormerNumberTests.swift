@@ -105,7 +105,16 @@ extension MovingTests {
         // A program of that level has moved the documents. The next one reads their numbers at its first start.
         try second.store.close()
         let path = scratch.file("store.sqlite")
-        try TerritoryDowngrade.run(path: path, owner: Fixture.owner, to: .third)
+        let file = try DatabaseFile(path: path, schema: TerritorySchema.schema, owner: Fixture.owner, promise: .durable)
+        try file.turn { connection in
+            try connection.execute(
+                """
+                DROP TABLE former_number; DROP INDEX aside_unread;
+                ALTER TABLE aside DROP COLUMN confirmed; ALTER TABLE aside DROP COLUMN seat;
+                PRAGMA user_version=\(TerritorySchema.schema.steps.count)
+                """)
+        }
+        try file.close()
         second = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])
         #expect(try second.store.address(of: Self.number(2)) == Self.at(9, 1))
         try second.store.close()

@@ -40,7 +40,7 @@ import Wire
 
         /// Returns a centre that has only this part of its log left.
         static func recovered(from kept: [[UInt8]]) throws -> CentreFixture {
-            let fixture = try CentreFixture()
+            let fixture = try CentreFixture(at: nil)
             try fixture.replay(kept, inGroupsOf: 3, reopening: false)
             let recovery = Recovery(
                 generation: 1, number: 68, name: "centre-3", address: "h:1", kept: 9, officer: "operator")
@@ -136,7 +136,6 @@ import Wire
 
     @Test func aRecordHasTheNumberOfItsOpeningEvenIfACorrectionReturnsFirst() throws {
         let lost = try CentreFixture()
-        try lost.raise(to: .third)
         let (almaty, aktobe, shymkent) = (try lost.seat("KZ-75"), try lost.seat("KZ-10"), try lost.seat("KZ-79"))
         let kept = lost.history
         // KZ-75 and KZ-79 register the same document, and KZ-10 corrects it.

@@ -117,7 +117,7 @@ struct KeptAnswerTests {
     /// Cards, corrections and cancellations of three territories, with acts about persons between them. Meanwhile, the
     /// group is raised and an edition is enacted.
     @Test(arguments: [1, 2] as [UInt64]) func keptAnswersEqualANewCount(seed: UInt64) throws {
-        let fixture = try CentreFixture()
+        let fixture = try CentreFixture(at: .fourth)
         let store = fixture.store
         let history = try AccountHistory(seed: seed, fixture: fixture, days: 28)
         let edition = fixture.catalogue.newest

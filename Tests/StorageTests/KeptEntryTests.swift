@@ -82,8 +82,6 @@ struct KeptEntryTests {
     /// The case moved, and the entry went on under its new number. But the fingerprints were not taken in this case.
     @Test(arguments: [false, true])
     func theEntryOfAMovedCaseIsCancelledWithTheCardOnWhichItRests(isCancellation: Bool) throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let prints = try register(
             "FP-1", "F1",
             [("case_no", .text("75-1")), ("reason", .text("DETAINED")), ("taken_at", .day(Day(20_500)))] + Self.debtor)
@@ -106,8 +104,6 @@ struct KeptEntryTests {
     }
 
     @Test func fingerprintsThatArriveLateOpenTheEntryOfAMovedCase() throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         _ = try register(
             "CR-2", "P1",
             [
@@ -127,8 +123,6 @@ struct KeptEntryTests {
 
     /// No card with the former number of the case has the mark of corruption, either.
     @Test func theEntryOfAMovedCaseIsCancelledWithItsMark() throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let card = try register(
             "CR-2", "P1",
             [

@@ -16,7 +16,7 @@ struct LateCardTests {
     private let kostanay: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }
@@ -71,7 +71,7 @@ struct LateCardTests {
         try register("W6")
         #expect(try late().isEmpty, "an officer has confirmed that the new cards may stand")
 
-        let other = try CentreFixture()
+        let other = try CentreFixture(at: nil)
         try other.replay(fixture.history, inGroupsOf: 4, reopening: false)
         for (own, theirs) in zip(
             try fixture.store.check.stateDigests().tables, try other.store.check.stateDigests().tables)

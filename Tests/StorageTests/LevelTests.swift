@@ -14,7 +14,7 @@ struct LevelTests {
     private let fixture: CentreFixture
 
     init() throws {
-        fixture = try CentreFixture()
+        fixture = try CentreFixture(at: nil)
     }
 
     /// An access entry with more subjects than the decoder accepts.
@@ -128,7 +128,7 @@ struct LevelTests {
     }
 
     /// A centre of release 2.0.0 rises in one step.
-    @Test(arguments: [Level.third, .fourth]) func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
+    @Test(arguments: [Level.fourth, .fifth]) func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
         try fixture.reopen { try fixture.damage("INSERT INTO level VALUES(2, 'esep 2.0.0', 0)") }
         #expect(fixture.store.levelInForce.current == .oldest)
         guard case .recorded = try fixture.raise(to: level) else {

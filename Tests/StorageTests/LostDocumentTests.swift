@@ -66,7 +66,7 @@ extension MovingTests {
     }
 
     @Test func aDocumentThatTwoTerritoriesBringBackIsOneRecordWithItsFormerNumber() throws {
-        let centre = try CentreFixture.newest()
+        let centre = try CentreFixture()
         let lost = Self.at(1, 900)
         for code in ["KZ-75", "KZ-79"] {
             let territory = try centre.seat(code)

@@ -13,7 +13,6 @@ import Wire
 
     init() throws {
         fixture = try CentreFixture()
-        try fixture.raise(to: .third)
     }
 
     private func search(_ territory: TestTerritory) -> String {

@@ -21,9 +21,8 @@ import Wire
         /// Numbers of the document `a1`: provisional and confirmed.
         let numbers: (provisional: String, confirmed: String)
 
-        init(level: UInt32 = 4) throws {
+        init() throws {
             let lost = try CentreFixture()
-            try lost.own(.control(.levelRaised(LevelRaise(level: level, software: "esep"))))
             (almaty, shymkent) = (try lost.seat("KZ-75"), try lost.seat("KZ-79"))
             _ = Self.register(almaty, "a0")
             try lost.send(almaty)
@@ -35,7 +34,7 @@ import Wire
             let confirmed = try #require(try lost.store.records.find(provisional)).confirmed
             numbers = (provisional, ConfirmedNumber(confirmed).text)
             told = [try Self.told(almaty, by: lost), try Self.told(shymkent, by: lost)]
-            after = try CentreFixture()
+            after = try CentreFixture(at: nil)
             try after.replay(kept, inGroupsOf: 3, reopening: false)
             let recovery = Recovery(
                 generation: 1, number: 68, name: "centre-3", address: "h:1", kept: 9, officer: "operator")
@@ -118,13 +117,6 @@ import Wire
         let next = Loss.register(loss.shymkent, "new")
         try loss.after.send(loss.shymkent)
         #expect(try loss.confirmed(next) == 4, "the number of the moved document is not given again")
-    }
-
-    @Test func belowLevelFourAMovedDocumentGetsANewNumber() throws {
-        let loss = try Loss(level: 3)
-        try loss.after.apply(loss.told)
-        let moved = try loss.move(to: loss.heir(of: loss.almaty), [])
-        #expect(try loss.confirmed(moved) == 4)
     }
 
     /// The second move happens before the centre has the document.

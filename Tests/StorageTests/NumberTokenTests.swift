@@ -28,8 +28,7 @@ struct NumberTokenTests {
     }
 
     @Test func noFileHasTheNumberOfACaseAndTheVerdictFindsIt() throws {
-        let fixture = try CentreFixture.newest()
-        fixture.hidesNumbers = true
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         accuse(almaty, in: "26-7500-0310 00417")
         convict(almaty, in: Self.number)
@@ -47,22 +46,23 @@ struct NumberTokenTests {
         }
     }
 
-    /// Until all cards are derived again, the earlier rows answer, and a new card must find its entry there.
+    /// Release 3 stored the numbers in clear. A card that arrives during the derivation must find its entry.
     @Test func aRaiseReplacesTheNumbersAndKeepsTheEntries() throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         func keys() throws -> [String] { try fixture.rows("SELECT scope FROM account WHERE type = '1'").map { $0[0] } }
         accuse(almaty, in: Self.number)
         try fixture.send(almaty)
+        try fixture.damage("UPDATE account SET scope = '#\(Self.number)' WHERE type = '1'")
+        try fixture.rewindToLevelThree()
         try fixture.raise()
         convict(almaty, in: Self.number)
         try fixture.send(almaty)
-        #expect(try states(fixture) == ["CONV"])
-        #expect(try keys() == ["#" + Self.number])
         try fixture.finishDeferredWork()
         #expect(try states(fixture) == ["CONV"])
         #expect(try keys().filter { $0.contains(Self.number) } == [])
-        #expect(try fixture.store.accounts.changes(limit: 9) == [], "a token is no other entry")
+        let changes = try fixture.store.accounts.changes(limit: 9).filter { $0.present?.scope.type == "1" }
+        #expect(changes.map(\.former?.state) == ["SUSP"], "a token is no other entry")
         #expect(try fixture.store.check.accounts().holds)
     }
 }

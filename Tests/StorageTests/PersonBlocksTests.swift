@@ -14,7 +14,7 @@ struct PersonBlocksTests {
     private let almaty: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
     }
 

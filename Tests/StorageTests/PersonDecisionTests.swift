@@ -55,7 +55,7 @@ struct PersonDecisionTests {
 
     /// The finding is on the card that ended the case, whichever card comes first.
     @Test(arguments: [false, true]) func aContradictedEndIsFoundInAnyOrderOfTheCards(isReversed: Bool) throws {
-        let fixture = try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         let list = try #require(almaty.kind("CR-3").field(path: "per_person"))
         func suspect(_ document: String, _ day: Int32) throws {
@@ -98,7 +98,7 @@ struct PersonDecisionTests {
     /// Two sisters and a guest are suspects of one case. One sister marries before the court decides, and the guest
     /// gets a passport with another spelling.
     @Test(arguments: [false, true]) func aCourtActReachesAPersonWithANewName(isActFirst: Bool) throws {
-        let fixture = try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         let suspects = [
             StatedPerson("Оразова Гүлім Маратқызы", iin: "800507100014"),

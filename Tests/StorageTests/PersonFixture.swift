@@ -66,13 +66,6 @@ extension TestTerritory {
 }
 
 extension CentreFixture {
-    /// A centre that works at level 4 from its first day.
-    static func newest() throws -> CentreFixture {
-        let fixture = try CentreFixture()
-        try fixture.raise()
-        return fixture
-    }
-
     /// Applies an act about personal data, which the centre must record.
     func decide(_ act: PersonalAct, sourceLocation: SourceLocation = #_sourceLocation) throws {
         let outcome = try own(.control(.decision(TestAuthority.decided(.personal(act)))))

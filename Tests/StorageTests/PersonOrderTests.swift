@@ -56,7 +56,7 @@ struct PersonOrderTests {
     private static func deliver(
         _ cards: [Card], _ answers: [Answer], _ dice: inout Dice, isRaisedLate: Bool = false
     ) throws -> CentreFixture {
-        let fixture = isRaisedLate ? try CentreFixture() : try CentreFixture.newest()
+        let fixture = try CentreFixture()
         let authors = try territories.map { try fixture.seat($0) }
         let half = cards.count / 2
         var openings: [Int: LogAddress] = [:]
@@ -86,7 +86,10 @@ struct PersonOrderTests {
                 if isRaisedLate, part.lowerBound > 0, dice.below(3) == 0 { try fixture.apply([.own([])]) }
             }
             guard part.lowerBound == 0 else { continue }
-            if isRaisedLate { try fixture.raise() }
+            if isRaisedLate {
+                try fixture.rewindToLevelThree()
+                try fixture.raise()
+            }
             for answer in answers {
                 let pair = SubjectBonds.Bond(
                     try fixture.subject(of: "C\(answer.cards.0)"), try fixture.subject(of: "C\(answer.cards.1)"))
@@ -137,7 +140,7 @@ struct PersonOrderTests {
 
         init(_ persons: [StatedPerson]) throws {
             self.persons = persons
-            fixture = try CentreFixture.newest()
+            fixture = try CentreFixture()
             authors = [try fixture.seat("KZ-75"), try fixture.seat("KZ-39")]
             for (place, person) in persons.enumerated() {
                 authors[place].register("WN-1", "W\(place)", person.fields + [("wanted_ground", .text("INQ"))])
@@ -218,8 +221,11 @@ struct PersonOrderTests {
 
     /// Applies the log of a centre at another one, and compares all tables.
     private static func replay(_ fixture: CentreFixture, inGroupsOf size: Int, _ seed: UInt64) throws {
-        let other = try CentreFixture()
-        try other.replay(fixture.history, inGroupsOf: size, reopening: false)
+        let other = try CentreFixture(at: nil)
+        let upgrade = fixture.rewoundAfter ?? 0
+        try other.replay(Array(fixture.history[..<upgrade]), inGroupsOf: size, reopening: false)
+        if upgrade > 0 { try other.rewindToLevelThree() }
+        try other.replay(Array(fixture.history[upgrade...]), inGroupsOf: size, reopening: false)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) {
             #expect(left.name == right.name && left.digest == right.digest, "\(left.name), seed \(seed)")

@@ -6,7 +6,7 @@ import Storage
 import Testing
 import Wire
 
-/// A group that found persons by the rules of level 3, and is raised to level 4.
+/// A group that found persons by the rules of level 3, and is upgraded.
 struct PersonRaiseTests {
     private static let (one, two) = ("800507100014", "800507100025")
     private static let ali = "Дәуренов Алан Бекзатұлы"
@@ -27,8 +27,14 @@ struct PersonRaiseTests {
 
     private func find(_ iin: String) throws -> [StoredSubject] { try fixture.store.subjects.find(.iin(iin)) }
 
-    private func raise() throws {
+    /// Upgrades the store and lets the first leader raise the level.
+    private func upgrade(joining joined: [[String]] = []) throws {
+        try fixture.rewindToLevelThree(joining: joined)
         try fixture.raise()
+    }
+
+    private func raise(joining joined: [[String]] = []) throws {
+        try upgrade(joining: joined)
         try fixture.finishDeferredWork()
         #expect(try fixture.store.check.accounts().holds)
     }
@@ -40,11 +46,8 @@ struct PersonRaiseTests {
         }
         try want("W4", StatedPerson(Self.ali, iin: Self.one))
         let former = try fixture.subject(of: "W1")
-        #expect(try fixture.subject(of: "W3") == former)
         try look(at: former)
-        try fixture.raise()
-        #expect(try fixture.subject(of: "W3") == former, "the former persons answer until all are derived")
-        try fixture.finishDeferredWork()
+        try raise(joining: [["W1", "W2", "W3"]])
         let subjects = try ["W1", "W2", "W3"].map { try fixture.subject(of: $0) }
         #expect(subjects[0] == former && Set(subjects).count == 3)
         let pairs = subjects.dropFirst().map { SubjectBonds.Bond(former, $0) }
@@ -75,9 +78,9 @@ struct PersonRaiseTests {
                 try want("W\(place)-\(country)", person)
             }
         }
-        let former = try (0...1).map { try fixture.subject(of: "W\($0)-IR") }
+        let former = try (0...1).map { try fixture.subject(of: "W\($0)-AF") }
         try look(at: former[1], action: "person.disclose")
-        try raise()
+        try raise(joining: [["W0-AF", "W0-IR"], ["W1-AF", "W1-IR"]])
         #expect(try fixture.store.subjects.divided(limit: 9).map(\.pair.first) == [former[1], former[0]])
     }
 
@@ -110,7 +113,6 @@ struct PersonRaiseTests {
 
     /// Nothing is left of the person of the first matter. That of the second one is still known.
     @Test func aPersonWhoWasBlockedBeforeTheRaiseIsRecognisedOnANewCard() throws {
-        try fixture.raise(to: .third)
         try want("W1", StatedPerson("Ким Олег Иванович", iin: Self.two))
         try want("W2", StatedPerson(Self.ali, iin: Self.one))
         for (matter, iin) in [Self.two, Self.one].enumerated() {
@@ -123,8 +125,7 @@ struct PersonRaiseTests {
                 try fixture.decide(act)
             }
         }
-        try fixture.raise()
-        try fixture.finishDeferredWork()
+        try raise()
         #expect(try fixture.store.personalData.forgotten() == [1])
         try want("W3", StatedPerson("Ким Олег Иванович", iin: Self.two))
         try want("W4", StatedPerson(Self.ali, iin: Self.one))
@@ -132,9 +133,8 @@ struct PersonRaiseTests {
         #expect(try late.map(\.line.confirmed) == [fixture.number(of: "W4")] && late.map(\.matter) == [2])
     }
 
-    /// Registers a card about a person at level 3, and blocks it.
+    /// Registers a card about a person, and blocks it.
     private func wantAndBlock(_ document: String, _ person: StatedPerson) throws {
-        try fixture.raise(to: .third)
         try want(document, person)
         let found = try #require(try find(person.iin ?? "").first)
         let parts = try fixture.parts(of: found)
@@ -144,7 +144,7 @@ struct PersonRaiseTests {
     /// The derivation of a large centre takes hours.
     @Test func aCardThatArrivesDuringTheRaiseIsLateOnceTheFormerActsAreRead() throws {
         try wantAndBlock("W1", StatedPerson(Self.ali, iin: Self.one))
-        try fixture.raise()
+        try upgrade()
         try want("W2", StatedPerson(Self.ali, iin: Self.one))
         while try fixture.store.derivedPercent() != nil { try fixture.apply([.own([])]) }
         try want("W3", StatedPerson(Self.ali, iin: Self.one))
@@ -163,7 +163,7 @@ struct PersonRaiseTests {
         try wantAndBlock("W1", ali)
         try want("W2", kim)
         let opening = almaty.last
-        try fixture.raise()
+        try upgrade()
         if isDerived { try fixture.apply([.own([])]) }
         try want("W3", ali)
         try fixture.decide(PersonalAct(.destroy, number: 1, parts: [], ground: "94-V/24/1/4", day: Day(20_515)))
@@ -184,7 +184,7 @@ struct PersonRaiseTests {
         let wrong = almaty.last
         try want("W3", ali)
         let left = almaty.last
-        try fixture.raise()
+        try upgrade()
         almaty.correct("WN-1", "W2", as: "W2-c", at: wrong, from: kim.fields, to: ali.fields)
         let short = StatedPerson("Дәуренов Алан", iin: Self.one)
         almaty.correct("WN-1", "W3", as: "W3-c", at: left, from: ali.fields, to: short.fields)
@@ -196,7 +196,6 @@ struct PersonRaiseTests {
 
     /// The officer writes the number that he saw yesterday.
     @Test func aFormerNumberLeadsToThePersonWhoHasTheCards() throws {
-        // By the former rules, another first name with one number and birth date is another person.
         try want("W1", StatedPerson(iin: Self.one))
         try want("W2", StatedPerson("Петренко Олег", birth: "1881-06-08", iin: Self.two))
         try want("W3", StatedPerson(Self.ali, birth: nil))
@@ -209,18 +208,94 @@ struct PersonRaiseTests {
         }
     }
 
+    /// An empty answer would say that nobody is wanted.
+    @Test func nothingAboutPersonsIsAnsweredUntilAllAreDerived() throws {
+        try want("W1", StatedPerson(Self.ali, iin: Self.one))
+        try fixture.rewindToLevelThree()
+        for isRaised in [false, true] {
+            if isRaised { try fixture.raise() }
+            #expect(throws: StorageError.derivingPersons) { try find(Self.one) }
+            #expect(throws: StorageError.derivingPersons) { try fixture.store.accounts.list(limit: 9) }
+            #expect(throws: StorageError.derivingPersons) { try fixture.store.subjects.conflicts(limit: 9) }
+            #expect(try fixture.store.derivedPercent() != nil)
+            #expect(try fixture.store.check.accounts().obstacle == .deriving)
+        }
+        try want("W2", StatedPerson(Self.ali, iin: Self.one))
+        try fixture.finishDeferredWork()
+        #expect(try find(Self.one).map { $0.accounts.count { $0.state == "WANTED" } } == [2])
+    }
+
+    /// Release 3 has committed these entries, and stopped before this node applied them.
+    @Test func entriesThatWereNotAppliedBeforeTheUpgradeCount() throws {
+        try want("W1", StatedPerson(Self.ali, iin: Self.one))
+        try want("W2", StatedPerson(Self.ali, iin: Self.two))
+        let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
+        try fixture.rewindToLevelThree()
+        #expect(try fixture.act(.link(pair)) == .recorded)
+        try want("W3", StatedPerson("Ким Олег Иванович", iin: "800507100036"))
+        // Release 3 gave this number to the person of W3 at another voter.
+        let unknown = SubjectNumber(pair.second.number + 1)
+        #expect(try fixture.act(.link(SubjectBonds.Bond(pair.first, unknown))) == .refused("no-subject"))
+        try fixture.raise()
+        try want("W4", StatedPerson("Омаров Ерлан", iin: "800507100047"))
+        try fixture.finishDeferredWork()
+        #expect(try find(Self.one).map(\.records.count) == [2])
+        #expect(try find("800507100036").map(\.accounts.count) == [1])
+        #expect(try fixture.store.subjects.subject(unknown).records == [], "the number means nobody else")
+        #expect(try fixture.store.check.accounts().holds)
+    }
+
+    /// An official has said that the men of W1 and W2 are one. Then W2 turns out to be about a third man.
+    @Test(arguments: [false, true]) func aCardCorrectedToAnotherManInheritsNoDecision(isRaised: Bool) throws {
+        let (before, after) = (StatedPerson(Self.ali, iin: Self.two), StatedPerson("Ким Олег", iin: "800507100036"))
+        try want("W1", StatedPerson(Self.ali, iin: Self.one))
+        try want("W2", before)
+        let opening = almaty.last
+        let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
+        #expect(try fixture.act(.link(pair)) == .recorded)
+        try fixture.rewindToLevelThree()
+        if isRaised { try fixture.raise() }
+        almaty.correct("WN-1", "W2", as: "W2-c", at: opening, from: before.fields, to: after.fields)
+        try fixture.send(almaty)
+        if !isRaised { try fixture.raise() }
+        try fixture.finishDeferredWork()
+        #expect(try find(Self.one).map(\.records.count) == [1])
+        #expect(try find("800507100036").map(\.records.count) == [1])
+    }
+
+    /// - Parameter applied: number of the last two batches that each of three voters had applied at the upgrade.
+    @Test(arguments: [[2, 2, 2], [2, 1, 2], [2, 1, 0]])
+    func votersHaveEqualSumsOnlyIfTheyWereUpgradedAtTheSameEntry(applied: [Int]) throws {
+        for number in 0..<3 { try want("W\(number)", StatedPerson("Ким Олег\(number)")) }
+        let log = fixture.history
+        let voters = try applied.map { count in
+            let voter = try CentreFixture(at: nil)
+            let stop = log.count - 2 + count
+            try voter.replay(Array(log[..<stop]), inGroupsOf: 9, reopening: false)
+            try voter.rewindToLevelThree()
+            try voter.replay(Array(log[stop...]), inGroupsOf: 9, reopening: false)
+            try voter.raise()
+            try voter.finishDeferredWork()
+            #expect(voter.store.isUpgraded)
+            #expect(try voter.store.accounts.list(type: "3", limit: 9).count == 3)
+            return voter
+        }
+        for (count, voter) in zip(applied, voters) {
+            #expect((voter.store.sums.last == voters[0].store.sums.last) == (count == applied[0]))
+        }
+    }
+
     @Test func aDecisionDuringTheDerivationIsTakenOver() throws {
         for number in 0..<120 { try want("C\(number)", StatedPerson("Ким Олег\(number)")) }
         try want("W1", StatedPerson(Self.ali, iin: Self.one))
         try want("W2", StatedPerson(Self.ali, iin: Self.two))
         let pair = SubjectBonds.Bond(try fixture.subject(of: "W1"), try fixture.subject(of: "W2"))
-        try fixture.raise()
+        try upgrade()
         #expect(try fixture.act(.part([fixture.number(of: "W1")], of: pair.first, to: nil)) == .refused("deriving"))
         try fixture.apply([.own([])])
         let percent = try #require(try fixture.store.derivedPercent())
         #expect((1...49).contains(percent))
         #expect(try fixture.act(.link(pair)) == .recorded)
-        #expect(try find(Self.one).map(\.records.count) == [2])
         try fixture.reopen(withoutIndex: true)
         try fixture.finishDeferredWork()
         #expect(try find(Self.one).map(\.records.count) == [2])

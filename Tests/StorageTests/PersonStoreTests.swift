@@ -16,7 +16,7 @@ struct PersonStoreTests {
     let kostanay: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }

@@ -110,7 +110,7 @@ struct PersonalDataTests {
         }
         #expect(destroyed > 10, "seed \(seed)")
         #expect(try fixture.store.check.accounts().differences.isEmpty, "seed \(seed)")
-        let other = try CentreFixture()
+        let other = try CentreFixture(at: nil)
         try other.replay(fixture.history, inGroupsOf: 1 + dice.below(12), reopening: false)
         let (own, theirs) = (try fixture.store.check.stateDigests(), try other.store.check.stateDigests())
         for (left, right) in zip(own.tables, theirs.tables) {
@@ -247,7 +247,6 @@ struct PersonalDataTests {
     @Test func aPersonWhoReplacedABlockedOneIsFoundBeforeTheDestruction() throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
-        try fixture.raise()
         let blocked = person(iin: "850707100017", "Абенова", "Асел")
         let other = person(iin: "520314100012", "Омаров", "Ерлан", birth: "1952-03-14")
         var openings: [String: LogAddress] = [:]

@@ -17,8 +17,6 @@ struct PrintedNumberTests {
         fixture = try CentreFixture()
         astana = try fixture.seat("KZ-71")
         almaty = try fixture.seat("KZ-75")
-        try fixture.raise(to: .fourth)
-        try fixture.finishDeferredWork()
     }
 
     /// Begins a search. Returns its provisional number.
@@ -47,7 +45,7 @@ struct PrintedNumberTests {
         #expect(try fixture.store.check.accounts().differences.isEmpty)
         let wanted = try fixture.store.check.stateDigests()
         for (size, reopens) in [(1, true), (1_000, false)] {
-            let other = try CentreFixture()
+            let other = try CentreFixture(at: nil)
             try other.replay(fixture.history, inGroupsOf: size, reopening: reopens)
             let found = try other.store.check.stateDigests()
             for (own, theirs) in zip(wanted.tables, found.tables) {

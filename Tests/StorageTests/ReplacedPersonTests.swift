@@ -12,7 +12,7 @@ struct ReplacedPersonTests {
     private let almaty: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
     }
 

@@ -60,7 +60,6 @@ struct ReturnedActStoreTests {
 
     @Test func aRecordThatReturnsAfterItsDestructionIsClosed() throws {
         let lost = try CentreFixture()
-        try lost.raise(to: .third)
         let (almaty, shymkent) = (try lost.seat("KZ-75"), try lost.seat("KZ-79"))
         let kept = lost.history
         almaty.register("CR-2", "P1", person(iin: "850707100017", "Абенова", "Асел") + [("status", .text("SUSP"))])
@@ -69,7 +68,7 @@ struct ReturnedActStoreTests {
         let subject = try #require(try lost.store.subjects.find(.iin("850707100017")).first)
         let parts = try lost.parts(of: subject)
 
-        let after = try CentreFixture()
+        let after = try CentreFixture(at: nil)
         try after.replay(kept, inGroupsOf: 3, reopening: false)
         try after.own(
             .control(

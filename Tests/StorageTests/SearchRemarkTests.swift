@@ -17,8 +17,6 @@ struct SearchRemarkTests {
     init() throws {
         fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
-        try fixture.raise(to: .fourth)
-        try fixture.finishDeferredWork()
     }
 
     private func register(_ kind: String, _ document: String, _ values: [(String, Value)]) throws {

@@ -20,8 +20,6 @@ struct SharedIDTests {
         astana = try fixture.seat("KZ-71")
         almaty = try fixture.seat("KZ-75")
         shymkent = try fixture.seat("KZ-79")
-        try fixture.raise(to: .fourth)
-        try fixture.finishDeferredWork()
     }
 
     // MARK: Cards
@@ -84,7 +82,7 @@ struct SharedIDTests {
     private func expectEqualRowsElsewhere() throws {
         let wanted = try fixture.store.check.stateDigests()
         for (size, reopens) in [(1, true), (1_000, false)] {
-            let other = try CentreFixture()
+            let other = try CentreFixture(at: nil)
             try other.replay(fixture.history, inGroupsOf: size, reopening: reopens)
             let found = try other.store.check.stateDigests()
             for (own, theirs) in zip(wanted.tables, found.tables) {
@@ -354,12 +352,18 @@ struct SharedIDTests {
     @Test func mixturesOfBeforeAreListedOnce() throws {
         let fixture = try CentreFixture()
         let territories = try ["KZ-71", "KZ-75"].map(fixture.seat)
-        for (territory, count) in zip(territories, [1, 2]) {
-            territory.register("CR-1", "1", [("victims_count", .integer(Int64(count)))])
-            territory.register("CR-1", "2", [])
+        for territory in territories {
+            for document in ["1", "2"] { territory.register("CR-1", document, []) }
             try fixture.send(territory)
         }
-        try fixture.raise(to: .fourth)
+        // Release 3 also made one record of cards with one id and different contents, and noted this finding.
+        try fixture.damage(
+            """
+            INSERT INTO finding(record, at, code, severity, path, other, raised, body)
+            SELECT record, at, 'V004', 1, 'doc_id', '', 0, 'MVD' FROM amendment ORDER BY record LIMIT 1
+            """)
+        try fixture.rewindToLevelThree()
+        try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try fixture.store.findings.list(FindingFilter(code: "D009")).count == 1)
         // The record stays as it is, and both territories go on with it.

@@ -11,7 +11,6 @@ import Wire
 
     init() throws {
         first = try CentreFixture()
-        try first.own(.control(.levelRaised(LevelRaise(level: 4, software: "esep 4.0"))))
         let almaty = try first.seat("KZ-75")
         for number in 1...60 {
             almaty.register(
@@ -33,7 +32,7 @@ import Wire
 
     /// - Returns: a voter with the same log, and the number of entries that it has applied.
     private func voter(inGroupsOf size: Int) throws -> (CentreFixture, applied: Int) {
-        let voter = try CentreFixture()
+        let voter = try CentreFixture(at: nil)
         try voter.replay(first.history, inGroupsOf: size, reopening: false)
         return (voter, first.history.count)
     }

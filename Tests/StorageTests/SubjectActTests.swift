@@ -203,8 +203,8 @@ struct SubjectActTests {
         try fixture.send(almaty)
         try fixture.damage("UPDATE finding SET withdrawn = NULL")
         #expect(try open() == ["V109", "V110", "V110"])
-        try fixture.reopen { try fixture.damage("INSERT INTO level VALUES(2, 'esep 2.0.0', 0)") }
-        try fixture.raise(to: .third)
+        try fixture.rewindToLevelThree()
+        try fixture.raise()
         try fixture.finishDeferredWork()
         #expect(try open() == ["V110"])
         #expect(try act(.link(waiting("V110"))) == .recorded)

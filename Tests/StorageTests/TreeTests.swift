@@ -13,13 +13,13 @@ struct TreeTests {
     private let shymkent: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture()
+        fixture = try CentreFixture(at: nil)
         almaty = try fixture.seat("KZ-75")
         shymkent = try fixture.seat("KZ-79")
     }
 
     private func beginTree() throws {
-        try fixture.raise(to: .third)
+        try fixture.raise()
     }
 
     /// Lets both territories and the centre write `count` entries each, in batches of several.
@@ -92,7 +92,7 @@ struct TreeTests {
         }
         #expect(wanted.count == 3)
         for (group, restarts) in [(1, false), (7, true), (1_000, false)] {
-            let other = try CentreFixture()
+            let other = try CentreFixture(at: nil)
             try other.replay(fixture.history, inGroupsOf: group, reopening: restarts)
             let found = try other.store.check.stateDigests().tables
             for (name, digest) in wanted {

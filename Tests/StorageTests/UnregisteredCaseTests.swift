@@ -13,7 +13,7 @@ struct UnregisteredCaseTests {
     private let kostanay: TestTerritory
 
     init() throws {
-        fixture = try CentreFixture.newest()
+        fixture = try CentreFixture()
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }

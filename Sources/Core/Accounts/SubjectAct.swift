@@ -78,14 +78,6 @@ package enum SubjectAct: Hashable, Sendable {
         ([name] + cards.map { "\($0.year)/\($0.serial)" }).joined(separator: " ")
     }
 
-    /// True if the act is about who is one person.
-    package var isAboutPersons: Bool {
-        switch self {
-        case .link, .unlink, .part, .restore: true
-        case .judge, .join: false
-        }
-    }
-
     package var subjects: [SubjectNumber] {
         switch self {
         case .link(let bond), .unlink(let bond): [bond.first, bond.second]

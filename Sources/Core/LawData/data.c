@@ -308,64 +308,63 @@ size_t esep_law_file_count(void) { return sizeof files / sizeof files[0]; }
 
 struct esep_law_file esep_law_file_at(size_t position) { return files[position]; }
 
-// Files that groups below level 4 apply instead. A file with an empty edition replaces that of every edition. The others
-// are those of clusters that began with release 0.1.0. These groups do not have the files of length 0.
+// Files of earlier releases that differ from those of the next one. A release did not have the files of length 0.
 static const unsigned char o_account_types[] = {
-#embed "Former/account_types.json"
+#embed "Former/3/account_types.json"
 };
 static const unsigned char o_ad_1[] = {
-#embed "Former/AD-1.json"
+#embed "Former/3/AD-1.json"
 };
 static const unsigned char o_blocks[] = {
-#embed "Former/blocks.json"
+#embed "Former/3/blocks.json"
 };
 static const unsigned char o_cr_1[] = {
-#embed "Former/CR-1.json"
+#embed "Former/3/CR-1.json"
 };
 static const unsigned char o_cr_2[] = {
-#embed "Former/CR-2.json"
+#embed "Former/3/CR-2.json"
 };
 static const unsigned char o_cr_4[] = {
-#embed "Former/CR-4.json"
+#embed "Former/3/CR-4.json"
 };
 static const unsigned char o_ct_1[] = {
-#embed "Former/CT-1.json"
+#embed "Former/3/CT-1.json"
 };
 static const unsigned char o_cv_2[] = {
-#embed "Former/CV-2.json"
+#embed "Former/3/CV-2.json"
 };
 static const unsigned char o_casefile[] = {
-#embed "Former/CASEFILE.json"
+#embed "Former/3/CASEFILE.json"
 };
 static const unsigned char o_claim[] = {
-#embed "Former/CLAIM.json"
+#embed "Former/3/CLAIM.json"
 };
 static const unsigned char o_in_1[] = {
-#embed "Former/IN-1.json"
+#embed "Former/3/IN-1.json"
 };
 static const unsigned char o_inspection[] = {
-#embed "Former/INSPECTION.json"
+#embed "Former/3/INSPECTION.json"
 };
 static const unsigned char o_request[] = {
-#embed "Former/REQUEST.json"
+#embed "Former/3/REQUEST.json"
 };
 static const unsigned char o_exchange[] = {
-#embed "Former/EXCHANGE.json"
+#embed "Former/3/EXCHANGE.json"
 };
 static const unsigned char o_publication[] = {
-#embed "Former/PUBLICATION.json"
+#embed "Former/3/PUBLICATION.json"
 };
 static const unsigned char o_ed_1[] = {
-#embed "Former/ED-1.json"
+#embed "Former/3/ED-1.json"
 };
 static const unsigned char o_fc_1[] = {
-#embed "Former/FC-1.json"
+#embed "Former/3/FC-1.json"
 };
 static const unsigned char o_ra_2[] = {
-#embed "Former/RA-2.json"
+#embed "Former/3/RA-2.json"
 };
 static const unsigned char o_rules[] = {
-#embed "Former/rules.json"
+#embed "Former/3/rules.json"
 };
 static const unsigned char o_1_ad_1[] = {
 #embed "Former/1/AD-1.json"
@@ -412,49 +411,53 @@ static const unsigned char o_1_likeness[] = {
 static const unsigned char o_1_rules[] = {
 #embed "Former/1/rules.json"
 };
+static const unsigned char o_4_envelope[] = {
+#embed "Former/4/envelope.json"
+};
 
 static const struct esep_law_file former[] = {
-    {"", "AD-1.json", o_ad_1, sizeof o_ad_1},
-    {"", "blocks.json", o_blocks, sizeof o_blocks},
-    {"", "BREACH.json", o_account_types, 0},
-    {"", "CONSENT.json", o_account_types, 0},
-    {"", "READING.json", o_account_types, 0},
-    {"", "EXUSER.json", o_account_types, 0},
-    {"", "EXRIGHT.json", o_account_types, 0},
-    {"", "RESOURCE.json", o_account_types, 0},
-    {"", "TREATY.json", o_account_types, 0},
-    {"", "ENROLMENT.json", o_account_types, 0},
-    {"", "OBSERVATION.json", o_account_types, 0},
-    {"", "SUGGESTION.json", o_account_types, 0},
-    {"", "INCIDENT.json", o_account_types, 0},
-    {"", "DEMAND.json", o_account_types, 0},
-    {"", "POLICY.json", o_account_types, 0},
-    {"", "UNDERTAKING.json", o_account_types, 0},
-    {"", "PROTECTION.json", o_account_types, 0},
-    {"", "TRANSFER.json", o_account_types, 0},
-    {"", "OUTCOME.json", o_account_types, 0},
-    {"", "AGENCY.json", o_account_types, 0},
-    {"", "DUTY.json", o_account_types, 0},
-    {"", "REVIEW.json", o_account_types, 0},
-    {"", "CR-1.json", o_cr_1, sizeof o_cr_1},
-    {"", "CR-2.json", o_cr_2, sizeof o_cr_2},
-    {"", "CR-4.json", o_cr_4, sizeof o_cr_4},
-    {"", "CT-1.json", o_ct_1, sizeof o_ct_1},
-    {"", "CT-2.json", o_account_types, 0},
-    {"", "CV-2.json", o_cv_2, sizeof o_cv_2},
-    {"", "ED-1.json", o_ed_1, sizeof o_ed_1},
-    {"", "CASEFILE.json", o_casefile, sizeof o_casefile},
-    {"", "CLAIM.json", o_claim, sizeof o_claim},
-    {"", "IN-1.json", o_in_1, sizeof o_in_1},
-    {"", "INSPECTION.json", o_inspection, sizeof o_inspection},
-    {"", "FC-1.json", o_fc_1, sizeof o_fc_1},
-    {"", "EXCHANGE.json", o_exchange, sizeof o_exchange},
-    {"", "PUBLICATION.json", o_publication, sizeof o_publication},
-    {"", "REQUEST.json", o_request, sizeof o_request},
-    {"", "account_types.json", o_account_types, sizeof o_account_types},
-    {"", "collections.json", o_account_types, 0},
-    {"", "RA-2.json", o_ra_2, sizeof o_ra_2},
-    {"", "rules.json", o_rules, sizeof o_rules},
+    {"4", "envelope.json", o_4_envelope, sizeof o_4_envelope},
+    {"3", "AD-1.json", o_ad_1, sizeof o_ad_1},
+    {"3", "blocks.json", o_blocks, sizeof o_blocks},
+    {"3", "BREACH.json", o_account_types, 0},
+    {"3", "CONSENT.json", o_account_types, 0},
+    {"3", "READING.json", o_account_types, 0},
+    {"3", "EXUSER.json", o_account_types, 0},
+    {"3", "EXRIGHT.json", o_account_types, 0},
+    {"3", "RESOURCE.json", o_account_types, 0},
+    {"3", "TREATY.json", o_account_types, 0},
+    {"3", "ENROLMENT.json", o_account_types, 0},
+    {"3", "OBSERVATION.json", o_account_types, 0},
+    {"3", "SUGGESTION.json", o_account_types, 0},
+    {"3", "INCIDENT.json", o_account_types, 0},
+    {"3", "DEMAND.json", o_account_types, 0},
+    {"3", "POLICY.json", o_account_types, 0},
+    {"3", "UNDERTAKING.json", o_account_types, 0},
+    {"3", "PROTECTION.json", o_account_types, 0},
+    {"3", "TRANSFER.json", o_account_types, 0},
+    {"3", "OUTCOME.json", o_account_types, 0},
+    {"3", "AGENCY.json", o_account_types, 0},
+    {"3", "DUTY.json", o_account_types, 0},
+    {"3", "REVIEW.json", o_account_types, 0},
+    {"3", "CR-1.json", o_cr_1, sizeof o_cr_1},
+    {"3", "CR-2.json", o_cr_2, sizeof o_cr_2},
+    {"3", "CR-4.json", o_cr_4, sizeof o_cr_4},
+    {"3", "CT-1.json", o_ct_1, sizeof o_ct_1},
+    {"3", "CT-2.json", o_account_types, 0},
+    {"3", "CV-2.json", o_cv_2, sizeof o_cv_2},
+    {"3", "ED-1.json", o_ed_1, sizeof o_ed_1},
+    {"3", "CASEFILE.json", o_casefile, sizeof o_casefile},
+    {"3", "CLAIM.json", o_claim, sizeof o_claim},
+    {"3", "IN-1.json", o_in_1, sizeof o_in_1},
+    {"3", "INSPECTION.json", o_inspection, sizeof o_inspection},
+    {"3", "FC-1.json", o_fc_1, sizeof o_fc_1},
+    {"3", "EXCHANGE.json", o_exchange, sizeof o_exchange},
+    {"3", "PUBLICATION.json", o_publication, sizeof o_publication},
+    {"3", "REQUEST.json", o_request, sizeof o_request},
+    {"3", "account_types.json", o_account_types, sizeof o_account_types},
+    {"3", "collections.json", o_account_types, 0},
+    {"3", "RA-2.json", o_ra_2, sizeof o_ra_2},
+    {"3", "rules.json", o_rules, sizeof o_rules},
     {"1", "AD-1.json", o_1_ad_1, sizeof o_1_ad_1},
     {"1", "CR-1.json", o_1_cr_1, sizeof o_1_cr_1},
     {"1", "CR-2.json", o_1_cr_2, sizeof o_1_cr_2},

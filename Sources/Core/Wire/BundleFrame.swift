@@ -17,7 +17,7 @@ package import Vault
 ///         46      4  the centre's epoch whose key seals it (1), or the number of the territory's reply key (2)
 ///         50      4  length of the body before compression
 ///         54      8  clock of the node that wrote the frame, milliseconds since 1970
-///         62      8  downlink position that the territory has reached (1); 0 (2)
+///         62      8  downlink position that the territory has reached (1); level of the centre, 0 below 5 (2)
 ///         70      4  `Reply.markedNumber` of the key to which the receipt is to be sealed (1); 0 (2)
 ///         74     32  reply key (1); zeros (2). In clear, so that a receipt is possible if the envelope does not open
 ///        106     32  key drawn for this envelope (see `Envelope`), whose head is bytes 0 to 105
@@ -77,6 +77,15 @@ package struct BundleFrame: Hashable, Sendable {
 
         /// Value in a receipt, which needs no reply.
         package static let none = Reply(downlink: 0, number: 0, key: [UInt8](repeating: 0, count: Envelope.keyLength))
+
+        /// Value in a receipt of a centre at this level. A territory without a line learns the level from it. Earlier
+        /// programs do not read the number.
+        package static func ofReceipt(at level: Level) -> Reply {
+            Reply(downlink: level < .fifth ? 0 : UInt64(level.number), number: 0, key: none.key)
+        }
+
+        /// Level that a receipt names; below the first one if it names none.
+        package var centreLevel: Level { Level(number: UInt32(clamping: downlink)) }
     }
 
     package static let headLength = 144

@@ -18,12 +18,14 @@ package struct Level: Hashable, Comparable, Sendable {
     package static let third = Level(number: 3)
     /// The fourth release.
     package static let fourth = Level(number: 4)
+    /// The fifth release.
+    package static let fifth = Level(number: 5)
     /// The lowest level at which a group of the centre works. A store of an earlier release rises with the first leader
     /// after the upgrade, so its nodes are upgraded together.
-    package static let oldest = third
+    package static let oldest = fourth
     /// The highest level that this program supports. A node can be held at a lower one, so code that asks for the
     /// level of a node uses `LevelInForce.highest`.
-    package static let newest = fourth
+    package static let newest = fifth
     /// The lowest level of a territory's program with which this centre works. There is no upper bound: a territory
     /// with a newer program works at the level of the centre. "Upgrades" in `ops/operators.md` states the same range.
     package static let oldestTerritory = first

@@ -209,7 +209,7 @@ struct FormPageTests {
 
     @Test(arguments: Language.allCases)
     func aFormThatCannotBeCountedSaysWhy(language: Language) async throws {
-        let node = CountedNode(edition: try FormerLaw.catalogue(of: .first).newest)
+        let node = CountedNode(edition: try FormerLaw.catalogue(at: 3, of: .first).newest)
         let form = try #require(node.edition.forms.first { $0.indicators.isEmpty })
         let visit = node.visit(language, names: ["form": form.key, "period": "2026-11"])
         guard case .page(_, let content, 200) = try await FormOfPeriod().show(visit) else {

@@ -130,8 +130,6 @@ struct FiguresAndAccountsTests {
     @Test(arguments: counted.indices)
     func eachFigureOfConvictedOrBannedPersonsEqualsItsAccount(place: Int) throws {
         let (indicator, type, fields) = Self.counted[place]
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         for place in 0...1 { register("FIRST", about: place, on: Self.from, [("outcome", .text("CONV"))] + fields) }
         try fixture.send(territories[0])
         #expect(try figure(indicator, "2026") == 2, "\(indicator)")
@@ -145,8 +143,6 @@ struct FiguresAndAccountsTests {
     }
 
     @Test func theFigureOfPersonsConvictedAbroadEqualsTheAccount() throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         for place in 0...1 {
             let card: [(String, Value)] = [
                 ("state", .text("RU")), ("stage", .text("CONV")), ("doc_date", .day(Self.from)),
@@ -164,8 +160,6 @@ struct FiguresAndAccountsTests {
     func theFormOfTheHigherCourtExplainsTheOtherConvictedPersons(
         indicator: String, form: String, lower: String, higher: String
     ) throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let reviews = [("CONV", "CONV"), ("CONV", "ACQ"), ("CONV", "TERM"), ("ACQ", "CONV"), ("ACQ", "ACQ")]
         for (place, (before, after)) in reviews.enumerated() {
             register(lower, about: place, on: Self.from, [("outcome", .text(before))])
@@ -185,8 +179,6 @@ struct FiguresAndAccountsTests {
     /// Forms 6A and 6Ka count persons whom a court sentenced to life imprisonment before or after the review.
     @Test(arguments: [("F6A", "FIRST", "APPEAL"), ("F6KA", "APPEAL", "CASSATION")])
     func theFormsOfLifeImprisonmentEqualTheAccount(form: String, lower: String, higher: String) throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         func sentenced(to kind: String) -> [(String, Value)] {
             [("outcome", .text("CONV")), ("sentence_kind", .text(kind))]
         }
@@ -205,8 +197,6 @@ struct FiguresAndAccountsTests {
     /// Form 10 counts the bans that came into force before a court of cassation, and form 6-K those that only this
     /// court gave. The account has both, and says which of them have ended.
     @Test func theFormOfCassationExplainsTheOtherBans() throws {
-        try fixture.raise()
-        try fixture.finishDeferredWork()
         let convicted: (String, Value) = ("outcome", .text("CONV"))
         let ban = [convicted] + Self.ban
         let acts: [(appeal: [(String, Value)], cassation: [(String, Value)])] = [

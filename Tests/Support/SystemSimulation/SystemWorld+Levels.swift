@@ -6,21 +6,21 @@ import Wire
 /// Replaces the programs of a group one after another while it works.
 extension SystemWorld {
     /// The first seed with all events of the simulated world. Smaller seeds keep the events that they had when they
-    /// were recorded: there all programs support the third level only.
+    /// were recorded: there all programs support the newest level.
     package static let withAllEvents: UInt64 = 1_000_000_000
 
     var hasAllEvents: Bool { seed >= Self.withAllEvents }
 
     /// Draws the level that a new node's program supports.
     func firstProgram() -> Level {
-        if hasPersonalActs { return .newest }
-        return hasAllEvents && chance.next(below: 2) == 0 ? .newest : .third
+        if hasPersonalActs || !hasAllEvents { return .newest }
+        return chance.next(below: 2) == 0 ? .newest : .oldest
     }
 
     /// Gives a starting node the new program: by chance, or if the group's level requires it.
     func replaceProgram(of host: CentreHost) {
         guard hasAllEvents, host.newest < .newest else { return }
-        let inForce = centres.compactMap(\.role?.level).max() ?? .third
+        let inForce = centres.compactMap(\.role?.level).max() ?? .oldest
         guard isHealing || host.newest < inForce || chance.next(below: 2) == 0 else { return }
         host.newest = .newest
         say("centre-\(host.id) has the new program")
@@ -28,12 +28,11 @@ extension SystemWorld {
 
     /// Exchanges greetings with all running nodes.
     func greet(_ host: CentreHost) {
-        guard hasAllEvents else { return }
         for other in centres where other !== host && other.isUp {
             if other.newest != host.newest { hadTwoLevels = true }
             give(.greeted(other.id, other.newest), to: host)
             give(.greeted(host.id, host.newest), to: other)
-            offerAgain(other, to: host)
+            if hasAllEvents { offerAgain(other, to: host) }
             guard judgesClocks else { continue }
             give(.clockHeard(other.id, wallMilliseconds: moment(other.skew).wallMilliseconds), to: host)
             give(.clockHeard(host.id, wallMilliseconds: moment(host.skew).wallMilliseconds), to: other)

@@ -24,7 +24,7 @@ final class TerritoryHost {
     private(set) var law = PersonalActs.law()
     private var moving: Moving?
     /// Level of the centre's group, as the greetings of its nodes told it.
-    let levelInForce = LevelInForce(.third)
+    let levelInForce = LevelInForce(.oldest)
     var role: Territory?
     var run = 0
     private(set) var sealer: Sealer

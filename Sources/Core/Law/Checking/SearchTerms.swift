@@ -146,14 +146,6 @@ extension PartyIdentity {
         return (name == nil ? [] : [now]) + previous
     }
 
-    /// Terms that only the newest name fold produces. Most names have none.
-    package var otherTerms: [SearchTerm] {
-        let birth = birthDay?.text
-        return allNames.flatMap { name in
-            termsOfOtherKeys(of: name, than: Names.key(surname: name.surname, name: name.name), birth)
-        }
-    }
-
     private func termsOfOtherKeys(of name: Name, than key: String, _ birth: String?) -> [SearchTerm] {
         Names.otherKeys(surname: name.surname, name: name.name, than: key).flatMap {
             SearchTerm.named($0, birth: birth, isOther: true, slot: slot)

@@ -42,23 +42,36 @@ package struct EditionSource: Sendable {
 
     // MARK: Editions that were made with an earlier release
 
-    /// True if the edition was made from the text of an earlier release.
-    package var isFormer: Bool {
-        let account = files["account_types.json"].map { DataFiles(files: ["account_types.json": $0]) }
-        let isFormer = try? account?.reading { files throws(CatalogueDefect) in
-            try files["account_types.json"]?.root.elements("types").contains { $0.member("rules") != nil } ?? false
+    /// Level of the text from which the edition was made, as `Edition.level`.
+    package var level: Int {
+        let telling = files.filter { $0.key == "envelope.json" || $0.key == "account_types.json" }
+        let level = try? DataFiles(files: telling).reading { files throws(CatalogueDefect) in
+            if let stated = try files["envelope.json"]?.root.member("level")?.integer() { return Int(stated) }
+            let types = try files["account_types.json"]?.root.elements("types") ?? []
+            return types.contains { $0.member("rules") != nil } ? 3 : 4
         }
-        return isFormer == true
+        // Loading names the defect.
+        return level ?? 4
     }
 
-    /// Returns the edition with the present text in place of that of an earlier release (`EditionRenewal`), and the
-    /// names of the texts that the nation changed. Returns the edition as it is if the new text does not fit it, for
-    /// example because the nation removed a card that a new rule reads.
-    package func renewed() -> (source: EditionSource, kept: [String]) {
-        let own = Self.embedded()
-        guard isFormer, let present = own.last(where: { $0.from <= from }) ?? own.first else { return (self, []) }
-        let formers = FormerLaw.sources(of: FormerLaw.beginning(of: files))
-        guard let released = formers.first(where: { $0.from == present.from }) else { return (self, []) }
+    /// Returns the edition with the text of a later level in place of its release's (`EditionRenewal`), and the names
+    /// of the texts that the nation changed. It passes through each level, as it does in a cluster that is upgraded
+    /// release by release. It stays at a level if the next text does not fit it, for example because the nation removed
+    /// a card that a new rule reads.
+    package func renewed(to wanted: Int = FormerLaw.presentLevel) -> (source: EditionSource, kept: [String]) {
+        var result = (source: self, kept: [String]())
+        for level in stride(from: max(3, level), to: wanted, by: 1) {
+            guard let next = result.source.renewed(from: level) else { break }
+            result = (next.source, result.kept + next.kept.filter { !result.kept.contains($0) })
+        }
+        return result
+    }
+
+    private func renewed(from level: Int) -> (source: EditionSource, kept: [String])? {
+        let own = FormerLaw.sources(at: level + 1)
+        guard let present = own.last(where: { $0.from <= from }) ?? own.first else { return nil }
+        let formers = FormerLaw.sources(at: level, of: FormerLaw.beginning(of: files))
+        guard let released = formers.first(where: { $0.from == present.from }) else { return nil }
         do throws(CatalogueDefect) {
             let (files, kept) = try DataFiles(files: files).reading { own throws(CatalogueDefect) in
                 try DataFiles(files: released.files).reading { released throws(CatalogueDefect) in
@@ -73,9 +86,9 @@ package struct EditionSource: Sendable {
                 _ = try loader.load()
                 return try DuplicatesProof(loader: loader).defects()
             }
-            return defects.isEmpty ? (renewed, kept) : (self, [])
+            return defects.isEmpty ? (renewed, kept) : nil
         } catch {
-            return (self, [])
+            return nil
         }
     }
 }

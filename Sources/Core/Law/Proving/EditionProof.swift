@@ -30,7 +30,7 @@ package struct EditionProof {
     /// stricter than for enacted editions: names must be valid as columns and files, and every file and member must
     /// have an effect.
     package func defects() -> [CatalogueDefect] {
-        if source.isFormer, !base.isFormer, case let renewed = source.renewed().source, !renewed.isFormer {
+        if case let renewed = source.renewed(to: base.level).source, renewed.level > source.level {
             let forgotten = (try? source.load()).map(forgottenRules) ?? []
             return forgotten + EditionProof(source: renewed, base: base, changed: changed).defects()
         }
@@ -202,7 +202,7 @@ package struct EditionProof {
 
     /// Finds account rules of an earlier release that were changed in `rules`, but not in `rules_2`, which comes first.
     private func forgottenRules(of edition: Edition) -> [CatalogueDefect] {
-        let released = try? FormerLaw.catalogue(of: .later).edition(on: edition.from).accountTypes
+        let released = try? FormerLaw.catalogue(at: 3).edition(on: edition.from).accountTypes
         var found: [CatalogueDefect] = []
         for type in edition.accountTypes {
             guard let own = type.former, let earlier = released?.first(where: { $0.code == type.code })?.former else {

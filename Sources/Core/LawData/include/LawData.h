@@ -18,8 +18,8 @@ size_t esep_law_file_count(void);
 /// The file at a position below the count.
 struct esep_law_file esep_law_file_at(size_t position);
 
-/// Files of the law as groups below level 4 apply it, and how many there are. In the place of the edition: `1` for files
-/// of clusters that began with release 0.1.0, and nothing for files of all clusters. A file of length 0 did not exist.
+/// Files of earlier releases that differ from those of the next one, and how many there are. In the place of the
+/// edition: the release, `4`, `3`, or `1` for clusters that began with 0.1.0. A file of length 0 did not exist.
 size_t esep_former_file_count(void);
 struct esep_law_file esep_former_file_at(size_t position);
 

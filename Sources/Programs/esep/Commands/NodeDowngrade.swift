@@ -8,10 +8,9 @@ struct NodeDowngrade: Command {
         commandName: "downgrade", abstract: "Give the files of a stopped node back to an older program.",
         discussion: """
             Possible as long as the centre works at the older program's level or below: see --highest-level of \
-            esep node start. All documents, numbers and keys stay. The older program builds its search index again at \
-            its first start. A refusal changes nothing.
+            esep node start. All documents, numbers and keys stay. A refusal changes nothing.
 
-              esep node downgrade --to-level 3 --data centre-1
+              esep node downgrade --to-level 4 --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The stopped node's directory.", valueName: "dir")) var data: String

@@ -22,9 +22,7 @@ extension CentreService {
         var hasFailed = false
         while true {
             try? await Task.sleep(for: Self.reportsPause)
-            // An older leader answers as if an officer had asked.
             if !Task.isCancelled, let leader = node.said.standing?.leader, leader != replica, !files.awaitsKeys,
-                (peers.programLevel(of: leader) ?? .first) >= .fourth,
                 let answer = await peers.ask(leader, KnownReports.question)
             {
                 nodeReports.learn(answer)

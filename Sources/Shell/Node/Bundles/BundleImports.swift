@@ -327,7 +327,7 @@ struct BundleImports {
         let head = BundleSealing.Head(
             what: .receipt, cluster: authority.cluster, author: author, first: after + 1, last: last,
             keyNumber: reply.content.number, wallMilliseconds: SystemClock.wallMilliseconds,
-            certificate: NodeCertificates.text(of: successions))
+            reply: .ofReceipt(at: store.levelInForce.current), certificate: NodeCertificates.text(of: successions))
         let frame = try BundleSealing.sealed(head, receipt.encoded(), to: reply.content.key) {
             bytes throws(TransportError) in
             try authority.signature(over: bytes)

@@ -175,7 +175,7 @@ struct ApprovalOperations {
 
     /// Warnings for operators about requests that one person could carry out alone.
     var warnings: [String] {
-        guard rules.mayBeOnePerson, decisions.store.levelInForce.current >= .fourth else { return objectionWarnings }
+        guard rules.mayBeOnePerson else { return objectionWarnings }
         let unknown = """
             The centre knows the IIN of no officer, so two logins of one person can agree with each other. Give the \
             IINs while officers are optional: `esep officer reset LOGIN --iin -`.

@@ -232,12 +232,10 @@ struct DecisionOperations {
                 .refused, "Two files of the edition have one name. Nothing was changed.", remedy: "Keep one of them.",
                 field: "files")
         }
+        // Voters of earlier releases would read a later text in another way.
+        try requireKnownToGroup(Level(number: UInt32(clamping: asked.level)))
         let defects = EditionProof(source: asked, base: law.catalogue).defects()
-        guard let first = defects.first else {
-            // Earlier releases ignore the account rules of an edition with the present text.
-            try requireKnownToGroup(asked.isFormer ? .oldest : .fourth)
-            return law.current.isFormer ? asked : asked.renewed().source
-        }
+        guard let first = defects.first else { return asked.renewed(to: law.catalogue.level).source }
         let others: Sentence =
             defects.count == 1 ? "" : " There are \(defects.count - 1) more: see `esep catalogue check`."
         throw NodeError(

@@ -33,13 +33,13 @@ extension LawInForce {
     func editionFiles(
         on day: Day, decisions: [Decision], _ configuration: NodeConfiguration
     ) -> EditionFilesAnswer {
-        let (from, isFormer) = (catalogue.edition(on: day).from, current.isFormer)
+        let (from, level) = (catalogue.edition(on: day).from, current.level)
         for decision in decisions {
             if case .editionEnacted(let text) = decision.matter, text.from == from {
-                return EditionFilesAnswer(isFormer ? EditionSource(text) : EditionSource(text).renewed().source)
+                return EditionFilesAnswer(NationLaw.source(of: text, at: level).source)
             }
         }
-        let own = isFormer ? FormerLaw.sources(of: configuration.beginning) : EditionSource.embedded()
+        let own = FormerLaw.sources(at: Int(level.number), of: configuration.beginning)
         return EditionFilesAnswer(own.first { $0.from == from } ?? EditionSource(from: from, files: [:]))
     }
 }

@@ -15,7 +15,6 @@ extension MemberOperations {
     func replaceAuthority(
         _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, _ caller: Caller
     ) async throws(NodeError) -> MemberChangeAnswer {
-        try decisions.requireKnownToGroup(.fourth)
         try Self.requireShortChains(after: decisions.law.current.authority.next)
         let seats = try NodeError.translated(store.seats()).filter(\.isInUse)
         var named: [ReplicaID] = []

@@ -65,7 +65,8 @@ extension StateComparison.Finding {
 ///
 /// A member that differs from most voters takes a copy of the leader's store. A leader that differs first transfers the
 /// lead. If no answer has a majority, nothing shows which one is right. No store is then replaced, and an operator must
-/// look.
+/// look. The exception is an upgrade from below level 4: voters that had stopped at different entries number persons
+/// differently, each in a right way, and the leader's way counts.
 extension CentreService {
     /// Time after a replaced store in which the node does not replace it again. If it still differs, a copy does not
     /// help.
@@ -99,7 +100,9 @@ extension CentreService {
                 _ = await node.change { .transfer($0, to: next) }.value()
                 return
             }
-            if !hasRenewedStore, states.beginWanting() { node.give(.awaitsCopy) }
+        }
+        if followsLeader(finding, said.standing?.role), !hasRenewedStore, states.beginWanting() {
+            node.give(.awaitsCopy)
         }
         guard states.wantsCopy, said.standing?.role != .leader, let head = copies.receiver.head,
             head.mark.index <= said.applied
@@ -109,6 +112,11 @@ extension CentreService {
             "stopping: a copy of the leader's store replaces the store of this node, which differs from most others",
             metadata: ["index": "\(head.mark.index)"])
         renewStore(head)
+    }
+
+    /// True if this node must take the leader's store.
+    private func followsLeader(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
+        if case .disputed? = finding { store.isUpgraded && role == .follower } else { isStray(replica) }
     }
 
     /// True if a copy has replaced the store a short time ago.
@@ -141,6 +149,9 @@ extension CentreService {
                 : "\(what): it takes a copy of the leader's store by itself"
         case .disputed(let members, let index):
             let names = members.map(name).joined(separator: " and ")
+            if store.isUpgraded, !hasRenewedStore {
+                return "\(names) were upgraded at different log entries: followers take a copy of the leader's store"
+            }
             return
                 "the accounts and other derived data of \(names) differ at log entry \(index), and nothing shows which "
                 + "are right: stop one after the other, and run `esep node verify` on each"

@@ -12,11 +12,11 @@ extension LocalNodeFactory {
         options.highestLevel = number
         let files = try Self.files(options)
         let directory = files.directory
+        // `OpenedFiles` refuses a territory that has worked above the level.
         if files.configuration.role == .centre {
             try CentrePlace(directory: directory, configuration: files.configuration).check()
             do throws(StorageError) {
-                try CentreDowngrade.run(
-                    path: directory.store, log: directory.raftLog, owner: files.owner, to: level)
+                try CentreDowngrade.check(path: directory.store, log: directory.raftLog, owner: files.owner, for: level)
             } catch .heldBack(_, let group) {
                 throw NodeError(
                     .refused,
@@ -26,16 +26,8 @@ extension LocalNodeFactory {
             } catch {
                 throw NodeError(error)
             }
-        } else {
-            // `OpenedFiles` refuses a territory that has worked above the level.
-            try NodeError.translated(TerritoryDowngrade.run(path: directory.store, owner: files.owner, to: level))
         }
-        try NodeCertificates.unsealKey(files)
-        try NodeError.translating { () throws(StorageError) in
-            // The older program makes its own index.
-            try NodeIndex.remove(path: directory.index)
-            try files.keyring.close()
-        }
+        try NodeError.translated(files.keyring.close())
         do {
             try NodeConfiguration.change(directory) { $0.program = nil }
         } catch {

@@ -93,13 +93,13 @@ package struct LocalNodeFactory: Sendable {
         }
         if token.role == .centre { try Self.checkCentreOptions(options) }
         let addresses = options.peers ?? token.addresses
-        let (answer, keys, bundleKey) = try await seat(
+        let (answer, extras) = try await seat(
             JoinRequest(
                 cluster: token.cluster, secret: token.secret, name: options.name ?? token.name,
                 signingRequest: key.signingRequest, treeSeed: seed, address: options.listen ?? "",
                 wallMilliseconds: SystemClock.wallMilliseconds, isRebuild: options.isRebuild,
                 replaces: options.replaces ?? ""), token: token, addresses: addresses)
-        let isCentre = token.role == .centre
+        let (isCentre, keys, bundleKey) = (token.role == .centre, extras.keys, extras.bundleKey)
         var configuration = NodeConfiguration(
             name: answer.name, role: isCentre ? .centre : .territory, place: answer.territory,
             cluster: Hex.encode(answer.cluster),
@@ -107,6 +107,7 @@ package struct LocalNodeFactory: Sendable {
             centre: options.peers ?? answer.peers.map(\.address), centreIsPinned: options.peer == nil ? nil : true,
             secretFile: options.secretFile)
         configuration.catalogueLevel = answer.catalogue.first
+        if !isCentre { configuration.joinedLevel = extras.level.number }
         if isCentre, keys == nil { configuration.awaitsKeys = true }
         if options.isRebuild {
             configuration.formers = answer.formers
@@ -159,10 +160,17 @@ package struct LocalNodeFactory: Sendable {
         try store.close()
     }
 
+    /// What the centre sends beside its answer to a node that joins.
+    private struct JoinExtras {
+        var level: Level
+        var keys: KeyringCopy?
+        var bundleKey: BundleKey?
+    }
+
     /// Sends the request to the centre's nodes, one after another, until one of them accepts or refuses it.
     private func seat(
         _ request: JoinRequest, token: JoinToken, addresses: [String]
-    ) async throws(NodeError) -> (JoinAnswer, KeyringCopy?, BundleKey?) {
+    ) async throws(NodeError) -> (JoinAnswer, JoinExtras) {
         var reasons: [String] = []
         var refused: NodeError?
         for address in addresses {
@@ -170,13 +178,13 @@ package struct LocalNodeFactory: Sendable {
                 throw NodeError(.invalid, "\(address) is not an address.", remedy: "Give HOST:PORT.", field: "peer")
             }
             do throws(TransportError) {
-                let (first, keys, bundleKey) = try await ask(request, host: host, port: port, token: token)
+                let (first, extras) = try await ask(request, host: host, port: port, token: token)
                 switch first {
                 case .joined(let answer):
-                    guard keys != nil || !request.isRebuild else {
+                    guard extras.keys != nil || !request.isRebuild else {
                         throw TransportError.badMessage("the answer contains no keys")
                     }
-                    return (answer, keys, bundleKey)
+                    return (answer, extras)
                 case .joinRefused(let refusal) where refusal.code == .notLeader:
                     reasons.append("\(address): \(refusal.reason)")
                 case .joinRefused(let refusal) where refusal.code == .nameTaken:
@@ -206,33 +214,34 @@ package struct LocalNodeFactory: Sendable {
     ///   of the centre, the centre's greeting instead of an answer.
     private func ask(
         _ request: JoinRequest, host: String, port: Int, token: JoinToken
-    ) async throws(TransportError) -> (Message?, KeyringCopy?, BundleKey?) {
+    ) async throws(TransportError) -> (Message?, JoinExtras) {
         let connection = try await Dialer.connect(
             host: host, port: port, cluster: token.cluster, identity: nil, trust: .pinned(token.authority),
             configuration: Configuration(level: .newest))
         defer { connection.close("the answer is read") }
-        guard connection.greeting.groupLevel <= .newest else { return (.greeting(connection.greeting), nil, nil) }
+        var extras = JoinExtras(level: connection.greeting.groupLevel)
+        guard extras.level <= .newest else { return (.greeting(connection.greeting), extras) }
         connection.post(.join(request), .control)
         var messages = connection.messages.makeAsyncIterator()
         var first = try await messages.next()
-        var bundleKey: BundleKey?
         if case .bundleKey(let key)? = first {
-            bundleKey = key
+            extras.bundleKey = key
             first = try await messages.next()
         }
         // A node of the centre gets its keys when it is added to the group.
-        guard request.isRebuild, case .joined? = first else { return (first, nil, bundleKey) }
+        guard request.isRebuild, case .joined? = first else { return (first, extras) }
         var parts: [KeyringCopy] = []
         // After many destructions the keys need several messages. Each names the number of those that follow.
         var left = UInt64(KeyringCopy.mostParts)
         while left > 0 {
             guard case .peer(.keys(let following, let part))? = try await messages.next(), following < left else {
-                return (first, nil, bundleKey)
+                return (first, extras)
             }
             parts.append(part)
             left = following
         }
-        return (first, KeyringCopy(joining: parts), bundleKey)
+        extras.keys = KeyringCopy(joining: parts)
+        return (first, extras)
     }
 
     // MARK: Opening

@@ -66,16 +66,6 @@ enum NodeCertificates {
         try SmallFile.erase(files.directory.clearKey)
     }
 
-    /// Writes the private key in clear, for a program of an earlier release. That program signs its own certificate for
-    /// the network API.
-    static func unsealKey(_ files: OpenedFiles) throws(NodeError) {
-        let key = Array(try identity(files).keyPEM.utf8)
-        try NodeError.translating { () throws(StorageError) in
-            try SmallFile.replace(files.directory.clearKey, with: key)
-            try SmallFile.remove([files.directory.apiCertificate])
-        }
-    }
-
     /// Returns the private key that is in clear; nil if there is none. It is the newer one if the keyring has a key,
     /// too, because an earlier release can have replaced it.
     private static func clearKey(_ directory: NodeDirectory) throws(StorageError) -> [UInt8]? {

@@ -153,6 +153,8 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     package var program: String?
     /// Highest level at which a territory's node has worked. Absent means the first level.
     package var centreLevel: UInt32?
+    /// Level of the centre when a territory's node joined. Absent from the node's first start on.
+    package var joinedLevel: UInt32?
     /// Cards and rules with which the cluster began. They hold until the centre works at level 4, and later for
     /// territories with an older program. Equal at all nodes; absent in clusters of release 0.1.0.
     package var catalogueLevel: UInt8?

@@ -120,7 +120,7 @@ extension NodeError {
         case .foreign, .newer, .outdated, .heldBack, .unsafeSettings, .sumTooLarge: code = .refused
         case .wrongSecret: code = .forbidden
         case .damaged, .deletedIndex, .damagedLog, .shortLog, .failedSync: code = .damaged
-        case .incompleteIndex: code = .starting
+        case .incompleteIndex, .derivingPersons: code = .starting
         case .notErased, .failed: code = .inner
         }
         self.init(code, "\(error)", isDefinite: !error.isIndefinite)

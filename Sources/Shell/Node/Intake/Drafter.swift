@@ -206,7 +206,7 @@ struct Drafter {
     /// Returns a write that says which record an officer of the centre has chosen. Several records can have the id that
     /// the entry names. The write replaces a value that the opening never had, so it changes nothing.
     private func choice(of opening: LogAddress?, after writes: [Write]) -> [Write] {
-        guard let opening, territory == nil, level.current >= .fourth else { return [] }
+        guard let opening, territory == nil else { return [] }
         let place = (writes.map(\.place).max() ?? 0) + 1
         return [
             Write(

@@ -122,7 +122,7 @@ final class CentreAddresses: Sendable {
     }
 
     /// Stores the level at which this node works for the next start.
-    func keep(_ level: Level) { keep { $0.centreLevel = level.number } }
+    func keep(_ level: Level) { keep { $0.centreLevel = max($0.centreLevel ?? 0, level.number) } }
 
     private func keep(_ change: (inout NodeConfiguration) -> Void) {
         do {

@@ -145,7 +145,7 @@ struct CentreLink: Sendable {
                 connection.close(refusal)
                 return fault(address, .rejected, refusal)
             }
-            raiseLevel(by: connection.greeting)
+            raiseLevel(to: connection.greeting.groupLevel)
             return .leads(Line(address: address, connection: connection, messages: messages))
         } catch {
             faults.note(address, LineFault(error))
@@ -217,17 +217,17 @@ struct CentreLink: Sendable {
         }
     }
 
-    /// Raises the level in force to the level in the leader's greeting. Greetings of other nodes do not count, because
-    /// this node sends its entries only to the leader.
-    private func raiseLevel(by greeting: Greeting) {
-        guard level.raise(to: greeting.groupLevel) else { return }
+    /// Raises the level in force to that of a leader's greeting or of a receipt. Greetings of other nodes do not count,
+    /// because this node sends its entries only to the leader.
+    func raiseLevel(to group: Level) {
+        guard level.raise(to: group) else { return }
         addresses.keep(level.current)
         node.law.raise(to: level.current)
-        logger.notice("the centre works at level \(greeting.groupLevel.number)")
-        guard greeting.groupLevel > level.highest else { return }
+        logger.notice("the centre works at level \(group.number)")
+        guard group > level.highest else { return }
         let next =
-            greeting.groupLevel > .newest
-            ? "Install \(greeting.software) or a later release" : "Start the node without --highest-level"
+            group > .newest
+            ? "Install esep \(group.number).0.0 or a later release" : "Start the node without --highest-level"
         logger.warning(
             """
             this node supports the levels up to \(level.highest.number). Documents are still registered and sent, but \

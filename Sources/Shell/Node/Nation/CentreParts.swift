@@ -34,7 +34,7 @@ struct CentreParts {
         index.reportDeletion(to: logger)
         let store = try CentreStore(
             path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
-            former: files.configuration.beginning, authorities: authorities, verified: files.verifiedDecisions,
+            authorities: authorities, verified: files.verifiedDecisions,
             blind: files.blind, opening: opener, index: index, highest: files.highest)
         let log = try RaftStore(
             path: files.directory.raftLog, owner: files.owner,

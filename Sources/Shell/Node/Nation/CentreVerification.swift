@@ -42,14 +42,14 @@ struct CentreVerification {
                 dictionaries: BlockDictionaries(catalogue), trees: try files.keyring.trees())
             let store = try CentreStore(
                 path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
-                former: files.configuration.beginning, authorities: authorities, blind: files.blind, opening: opener,
+                authorities: authorities, blind: files.blind, opening: opener,
                 index: try NodeIndex(path: files.directory.index, owner: files.owner, isLooking: true), isLooking: true)
             let log = try RaftStore(lookingAt: files.directory.raftLog, owner: files.owner, beside: store)
             var checks: [VerifyReport.Check] = []
             if !accountsOnly { checks += try group(store, log) }
             if !accountsOnly { checks.append(check("archive", try store.check.archive(), of: "entries")) }
             if !accountsOnly { checks += try heads(store) }
-            let accounts = try store.check.accounts(isStopped: true) { seen in
+            let accounts = try store.check.accounts { seen in
                 progress(seen.done, seen.total)
                 return true
             }

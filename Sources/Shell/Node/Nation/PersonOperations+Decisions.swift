@@ -88,7 +88,6 @@ extension PersonOperations {
     }
 
     private func join(_ number: String, _ other: String, caller: Caller) async throws(NodeError) {
-        try requireFourthLevel()
         try await act(.join(try serial(number), try serial(other)), caller)
     }
 
@@ -120,25 +119,12 @@ extension PersonOperations {
         try JournalWords.requireNameless([basis], about: persons)
     }
 
-    /// Throws if members of the centre would take the act for a mere journal entry.
-    private func requireFourthLevel() throws(NodeError) {
-        guard store.levelInForce.current >= .fourth else {
-            throw NodeError(
-                .refused,
-                "The centre works at level \(store.levelInForce.current.number), which does not know this act. "
-                    + "Nothing was changed.",
-                remedy: "`esep cluster status` shows which nodes hold the level. Upgrade them, then repeat the command."
-            )
-        }
-    }
-
     // MARK: Several persons at once
 
     /// Decides about every pair of a question, so that it cannot come back in parts.
     ///
     /// - Parameter persons: subjects of each person.
     private func sort(_ persons: [[UInt64]], caller: Caller) async throws(NodeError) {
-        try requireFourthLevel()
         let persons = persons.map { $0.map { SubjectNumber($0) } }
         try requireNameless(caller.basis, about: Array(persons.joined()))
         var decisions: [SubjectAct] = []
@@ -175,7 +161,6 @@ extension PersonOperations {
 
     /// Decides that cards are about somebody else than they say, or takes this back.
     private func part(_ request: CardPartRequest, caller: Caller) async throws(NodeError) {
-        try requireFourthLevel()
         let cards = try request.records.map { text throws(NodeError) in try serial(text) }
         guard let subject = request.subject else { return try await act(.restore(cards), caller) }
         try await act(.part(cards, of: SubjectNumber(subject), to: request.about.map { SubjectNumber($0) }), caller)

@@ -67,10 +67,8 @@ struct PersonOperations {
         let (position, term) = try await acts.leaderPosition()
         let asked = SubjectQuery(query)
         let percent = try derivedPercent()
-        let isRanked = try NodeError.translating { () throws(StorageError) in try store.subjects.findsAnyFacts() }
-        if !isRanked { try query.requireFullName() }
         let (found, perhaps) = try NodeError.translating { () throws(StorageError) in
-            let found = try store.subjects.search(asked, limit: isRanked ? FoundPerson.maxShown : Self.mostFound)
+            let found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
             let perhaps = try found.subjects.map { subject throws(StorageError) in
                 try store.subjects.perhaps(subject.number)
             }
@@ -85,13 +83,11 @@ struct PersonOperations {
         for (subject, others) in zip(found.subjects, perhaps) {
             var answer = try answer(about: subject, others, on: day)
             answer.isOtherSpelling = asked.isOtherSpelling(of: subject)
-            answer.foundBy = isRanked ? ComparedFacts(subject.facts) : nil
+            answer.foundBy = ComparedFacts(subject.facts)
             subjects.append(answer)
         }
-        // Below level 4, the subjects have no order, so exact names come first.
-        let ordered = subjects.filter { !$0.isOtherSpelling } + subjects.filter(\.isOtherSpelling)
         return PersonFindAnswer(
-            freshness: try overview.freshness(), subjects: isRanked ? subjects : ordered, isCut: found.isCut,
+            freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
             leftOut: UInt64(found.leftOut), derivedPercent: percent)
     }
 
@@ -141,9 +137,6 @@ struct PersonOperations {
         let others = try NodeError.translated(store.subjects.perhaps(subject))
         return try blocks(of: others.shown.flatMap(\.members))
     }
-
-    /// Largest number of persons in an answer of a centre below level 4.
-    private static let mostFound = 100
 
     /// Returns how far the centre has derived the accounts again; nil if no work is left. Call this before the accounts
     /// are read, because the work can end in between.
@@ -362,16 +355,6 @@ extension PersonQuery {
             (["name", surname, name, birth?.text ?? ""] + [patronymic, document].filter { !$0.isEmpty })
                 .joined(separator: " ")
         }
-    }
-
-    /// Throws if only a centre at level 4 can answer.
-    fileprivate func requireFullName() throws(NodeError) {
-        guard case .name(let surname, let name, _, let patronymic, let document) = self else { return }
-        guard surname.isEmpty || name.isEmpty || !patronymic.isEmpty || !document.isEmpty else { return }
-        throw NodeError(
-            .refused, "The centre does not find persons by such facts yet. There was no search.",
-            remedy: "Give the IIN, or both surname and first name, with the birth date if you know it.",
-            field: "surname")
     }
 }
 

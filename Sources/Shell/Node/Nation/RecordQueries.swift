@@ -61,7 +61,7 @@ struct RecordQueries {
             let known = try Drafter.identity(named: name).flatMap { identity throws(StorageError) in
                 try store.records.find(identity)
             }
-            return try known == nil && !law.current.isFormer ? store.records.find(name) : known
+            return try known ?? store.records.find(name)
         }
         return stored.flatMap { one in read(one).map { (one.anchor, $0) } }
     }

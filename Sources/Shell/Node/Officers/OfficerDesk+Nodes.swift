@@ -104,7 +104,7 @@ extension CentreService {
     /// message.
     func spreadWrongCodes() async {
         while !Task.isCancelled {
-            if levelInForce.current >= .fourth, let codes = officerDesk.wrongCodes?.bytes {
+            if let codes = officerDesk.wrongCodes?.bytes {
                 await withDiscardingTaskGroup { group in
                     for peer in peers.connected() where node.said.isMember(peer) {
                         group.addTask { _ = await self.peers.ask(peer, codes) }

@@ -149,10 +149,8 @@ struct PersonalDataOperations {
                 let persons = try store.subjects.identities(of: subjects)
                 act.looks = try await UnfoundSearches(for: persons)
                     .find(in: store.journal, limit: Limits.personalParts)
-                if store.levelInForce.current >= .fourth {
-                    let reasons = NamingReasons(persons: persons, subjects: subjects)
-                    act.parts = try await reasons.find(in: store.journal, limit: Limits.personalParts)
-                }
+                let reasons = NamingReasons(persons: persons, subjects: subjects)
+                act.parts = try await reasons.find(in: store.journal, limit: Limits.personalParts)
             } catch {
                 throw NodeError(error)
             }
@@ -221,7 +219,6 @@ struct PersonalDataOperations {
     private func requireOpenClaim(
         of matter: PersonalRegister.Matter, _ lines: [CentrePersonalData.Line]
     ) throws(NodeError) {
-        guard store.levelInForce.current >= .fourth else { return }
         var claims: [FoundProceeding] = []
         for line in try persons(in: lines).flatMap(\.records)
         where law.catalogue.newest.proceeding(openedBy: line.kind)?.isAboutOwnData == true {

@@ -92,7 +92,7 @@ struct PublishedList {
         for block in try queries.blocks(of: account?.subjects ?? []) { check.withdraw(on: block.day) }
         // Only somebody who was listed can be withdrawn.
         let isListed = verdict.map { publication.hasAdmitted($0.record, hasEntry: account?.entry != nil, today) }
-        guard isListed ?? false || law.current.isFormer else { return nil }
+        guard isListed ?? false else { return nil }
         var entry = PublishedListAnswer.Entry(
             number: ConfirmedNumber(number).text, person: nil, withdrawn: check.withdrawn?.text)
         if check.isPublished, let subject = account?.entry?.subject, try isDoubtful(subject) {

@@ -14,7 +14,7 @@ struct TerritoryBundles {
     let journal: TerritoryJournal
     let files: OpenedFiles
     let own: OwnCertificate
-    let credentials: ReceivedCredentials
+    let link: CentreLink
     let reseating: TerritoryReseating
 
     private var keys: BundleKeys { BundleKeys(keyring: files.keyring) }
@@ -94,6 +94,8 @@ struct TerritoryBundles {
             try await journal.write(
                 "bundle.import", "receipt up to entry \(receipt.frontier)", at: receipt.frontier, caller)
         }
+        // Its decisions can need the law of the centre's level.
+        link.raiseLevel(to: frame.reply.centreLevel)
         // The receipt can bring a destruction, which deletes used keys as soon as the receipt is stored.
         let key = BundleFrame.Reply.number(frame.keyNumber)
         try NodeError.translated(keys.used(key))
@@ -102,7 +104,7 @@ struct TerritoryBundles {
         if let refusal { throw .changedBundle(refusal) }
         if let copy = receipt.credentials {
             // An earlier receipt can come again. It must not delete passwords that later decisions name.
-            credentials.replace(
+            link.credentials.replace(
                 with: copy, keeping: node.law.current.secretNames(on: SystemClock.today), isReceipt: true)
             try follow(copy)
         }

@@ -44,18 +44,17 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.own = own
         lastContact = LastContact(files.directory)
         refusedCards = RefusedCards(files.directory)
-        let levelInForce = LevelInForce(
-            Level(number: configuration.centreLevel ?? Level.first.number), highest: files.highest)
+        let levelInForce = LevelInForce(try Self.startingLevel(files), highest: files.highest)
         self.levelInForce = levelInForce
         let salt = SystemRandom.number()
         self.salt = salt
         let stopping = stopping
         let reseating = TerritoryReseating(files: files, stopping: stopping, logger: logger)
         self.reseating = reseating
-        let former = levelInForce.current < .fourth ? try? FormerLaw.catalogue(of: configuration.beginning) : nil
         let law = LawInForce(
             NationLaw(
-                catalogue: catalogue, former: former, cluster: configuration.clusterBytes,
+                catalogue: catalogue, at: levelInForce.current, beginning: configuration.beginning,
+                cluster: configuration.clusterBytes,
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity), highest: files.highest))
         self.law = law
         let (node, drafters, indexing) = try NodeError.translating { () throws(StorageError) in
@@ -289,7 +288,21 @@ extension TerritoryService {
 
     var bundleFiles: TerritoryBundles {
         TerritoryBundles(
-            node: node, journal: ownJournal, files: files, own: own, credentials: link.credentials, reseating: reseating
-        )
+            node: node, journal: ownJournal, files: files, own: own, link: link, reseating: reseating)
+    }
+
+    /// Returns the level at which the node starts. A new node has the centre's law before its first line.
+    private static func startingLevel(_ files: OpenedFiles) throws(NodeError) -> Level {
+        let worked = Level(number: files.configuration.centreLevel ?? Level.first.number)
+        guard let joined = files.configuration.joinedLevel else { return worked }
+        let level = max(worked, min(Level(number: joined), files.highest))
+        do {
+            try NodeConfiguration.change(files.directory) { ($0.centreLevel, $0.joinedLevel) = (level.number, nil) }
+        } catch {
+            throw NodeError(
+                .inner, "\(files.directory.configuration) cannot be written: \(error). The node was not started.",
+                remedy: "Free some space on its disk, then start the node again.")
+        }
+        return level
     }
 }

@@ -24,7 +24,6 @@ package final class CentreStore: Sendable {
     let blind: BlindIndexKey
     let opening: any BlockDecryptor
     let recent = Mutex(RecentRecords())
-    let bonds: Mutex<SubjectBonds>
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
     let likeness = LikenessMemory()
@@ -41,13 +40,12 @@ package final class CentreStore: Sendable {
     /// - Parameters:
     ///   - centre: name of the centre's first node, which is the first author.
     ///   - catalogue: editions that are compiled into the program.
-    ///   - former: the cards with which the cluster began; nil if these editions also hold below level 4.
     ///   - authorities: keys that may sign decisions of the nation.
     ///   - verified: note of the decisions whose signatures need no further check; nil to verify all.
     ///   - highest: highest level that this node supports.
     ///   - isLooking: true for a command that only reads: no node has the store open, and the file stays unchanged.
     package init(
-        path: String, owner: FileOwner, centre: String, catalogue: Catalogue, former: FormerLaw.Beginning? = nil,
+        path: String, owner: FileOwner, centre: String, catalogue: Catalogue,
         authorities: [SenderKey] = [], verified: VerifiedDecisions? = nil,
         blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, highest: Level = .newest,
         isLooking: Bool = false
@@ -68,10 +66,7 @@ package final class CentreStore: Sendable {
         self.blind = blind
         self.opening = opening
         let base = NationLaw(
-            catalogue: catalogue,
-            former: level < .fourth ? former.flatMap { try? FormerLaw.catalogue(of: $0) } : nil,
-            cluster: owner.cluster, authorities: authorities)
-        bonds = Mutex(SubjectBonds())
+            catalogue: catalogue, at: max(level, .oldest), cluster: owner.cluster, authorities: authorities)
         let genesis = LogChain.genesis(cluster: owner.cluster, author: AuthorNumber.centre.number)
         let law = try file.turn { connection in
             let law = CentreLaw(
@@ -93,6 +88,7 @@ package final class CentreStore: Sendable {
             return law
         }
         holder = CentreLawHolder(law)
+        isUpgraded = try !file.read(PersonRules.areInForce)
         let isAnyClosed = try file.read { connection in
             let select = try connection.statement("SELECT EXISTS(SELECT 1 FROM closed)")
             defer { select.reset() }
@@ -100,8 +96,6 @@ package final class CentreStore: Sendable {
         }
         hasClosures.withLock { $0 = isAnyClosed }
         opening.learn(law.catalogue)
-        let held = try file.read { try SubjectBonds(readingFrom: $0) }
-        bonds.withLock { $0 = held }
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
         beginLikeness()
@@ -135,6 +129,9 @@ package final class CentreStore: Sendable {
             try connection.execute("UPDATE applied SET stamp = stamp - 1")
         }
     }
+
+    /// True if this process has opened the store before its persons were derived.
+    package let isUpgraded: Bool
 
     /// Last sums over the derived tables (`StateWalk`), which other voters compare with their own.
     package var sums: [StateSum] { lastSums.withLock { $0 } }
@@ -306,18 +303,17 @@ package final class CentreStore: Sendable {
         _ entries: [Application]
     ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
         do {
-            let (applied, indexing, bonds, names, table, law, sums) = try file.turn(
+            let (applied, indexing, names, table, law, sums) = try file.turn(
                 synced: false, mark: entries.last?.mark.index.number
             ) {
                 connection in
                 let work = try CentreApply(store: self, connection: connection)
                 return (
-                    try work.perform(entries), work.indexing, work.bonds, work.preparer.names, work.likeness.table,
+                    try work.perform(entries), work.indexing, work.preparer.names, work.likeness.table,
                     work.changedLaw, work.sums
                 )
             }
             lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
-            self.bonds.withLock { $0 = bonds }
             self.names.withLock { $0 = names }
             if let table { likeness.keep(table) }
             return (applied, indexing, law)

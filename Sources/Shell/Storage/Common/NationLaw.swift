@@ -28,10 +28,9 @@ package struct NationLaw: Sendable {
     private var earlierAuthorities: [SenderKey] = []
     /// Highest level of the node. Later decisions have no effect, as with an older program.
     private let highest: Level
-    /// The program's own editions.
+    /// The program's own editions at the newest level.
     private let present: Catalogue
-    /// The program's own editions below level 4. Nil from level 4 on.
-    private var former: Catalogue?
+    /// Texts of the enacted editions, until the newest level is in force.
     private var enactedTexts: [EditionText] = []
     /// Editions that `prepare(for:)` has loaded and that no decision has enacted yet.
     private var prepared: [PreparedEdition] = []
@@ -62,35 +61,47 @@ package struct NationLaw: Sendable {
 
     /// - Parameters:
     ///   - catalogue: the program's own editions.
-    ///   - former: the editions that hold until `raise(to:)` puts level 4 in force; nil if that is in force.
+    ///   - level: level in force. Below the newest one, the editions of its release hold until `raise(to:)`.
+    ///   - beginning: cards with which the cluster began.
     ///   - authorities: keys that may sign decisions until one replaces the authority. Without keys, every decision is
     ///     refused.
     package init(
-        catalogue: Catalogue, former: Catalogue? = nil, cluster: [UInt8], authorities: [SenderKey],
-        highest: Level = .newest
+        catalogue: Catalogue, at level: Level = .newest, beginning: FormerLaw.Beginning = .later, cluster: [UInt8],
+        authorities: [SenderKey], highest: Level = .newest
     ) {
         self.highest = highest
         present = catalogue
-        self.former = former
-        self.catalogue = former ?? catalogue
+        self.level = max(level, .third)
+        self.catalogue = Self.own(at: level, of: beginning, present: catalogue)
         self.cluster = cluster
         self.authorities = authorities
     }
 
-    /// True while the group works below level 4.
-    package var isFormer: Bool { former != nil }
+    /// Level whose texts are in force. Levels 1 and 2 have those of level 3.
+    package private(set) var level: Level
 
-    /// Puts a level in force. From level 4 on, the program's own editions hold, and enacted ones take their texts.
-    package mutating func raise(to level: Level) {
-        guard former != nil, level >= .fourth else { return }
-        former = nil
-        catalogue = present
+    private static func own(at level: Level, of beginning: FormerLaw.Beginning, present: Catalogue) -> Catalogue {
+        guard level < .newest else { return present }
+        do throws(CatalogueDefect) {
+            return try FormerLaw.catalogue(at: Int(level.number), of: beginning)
+        } catch {
+            // The files are a part of the program. Another law in their place would make voters differ.
+            preconditionFailure("the law of level \(level.number) does not load: \(error)")
+        }
+    }
+
+    /// Puts a level in force: the program's editions of that level hold, and enacted ones take their texts.
+    package mutating func raise(to raised: Level) {
+        guard raised > level else { return }
+        level = raised
+        catalogue = Self.own(at: level, of: .later, present: present)
         for (place, text) in enactedTexts.enumerated() {
-            let (source, kept) = EditionSource(text).renewed()
+            let (source, kept) = Self.source(of: text, at: level)
             // The text was valid when it was enacted, and a renewed one is only used if it loads.
             if let edition = try? source.load() { catalogue = catalogue.adding(edition) }
             enacted[place].kept = kept
         }
+        if level >= .newest { enactedTexts = [] }
         generation += 1
     }
 
@@ -99,10 +110,10 @@ package struct NationLaw: Sendable {
     package mutating func prepare(for decisions: [Decision]) {
         let texts = decisions.compactMap { if case .editionEnacted(let text) = $0.matter { text } else { nil } }
         guard texts.count > 1 else { return }
-        let isFormer = isFormer
+        let level = level
         let loaded = Mutex<[PreparedEdition]>([])
         DispatchQueue.concurrentPerform(iterations: texts.count) { place in
-            let (source, kept) = Self.source(of: texts[place], isFormer: isFormer)
+            let (source, kept) = Self.source(of: texts[place], at: level)
             // A defect is reported when the decision is applied.
             guard let edition = try? source.load() else { return }
             loaded.withLock { $0.append(PreparedEdition(text: texts[place], kept: kept, edition: edition)) }
@@ -110,9 +121,9 @@ package struct NationLaw: Sendable {
         prepared = loaded.withLock { $0 }
     }
 
-    private static func source(of text: EditionText, isFormer: Bool) -> (source: EditionSource, kept: [String]) {
-        let own = EditionSource(text)
-        return isFormer ? (own, []) : own.renewed()
+    /// Returns the files of an enacted edition as they hold at a level.
+    package static func source(of text: EditionText, at level: Level) -> (source: EditionSource, kept: [String]) {
+        EditionSource(text).renewed(to: Int(level.number))
     }
 
     /// Applies a decision, or throws the reason why it has no effect.
@@ -215,14 +226,14 @@ package struct NationLaw: Sendable {
         }
         catalogue = catalogue.adding(edition)
         enacted.append(Enacted(from: text.from, act: act, kept: kept))
-        if former != nil { enactedTexts.append(text) }
+        if level < .newest { enactedTexts.append(text) }
     }
 
     private func load(_ text: EditionText, proven: Bool) throws(Refusal) -> (kept: [String], edition: Edition) {
-        let (source, kept) = Self.source(of: text, isFormer: isFormer)
-        // From level 4 on, only present texts are enacted. One of an earlier release was valid in its group, and a node
-        // that joins today must not refuse it for lacking what came later.
-        let isProven = proven || !isFormer && EditionSource(text).isFormer
+        let (source, kept) = Self.source(of: text, at: level)
+        // An edition of an earlier level was valid in its group. A node that joins today must not refuse it for lacking
+        // what came later.
+        let isProven = proven || EditionSource(text).level < level.number
         do throws(CatalogueDefect) {
             if !isProven { try EditionProof(source: source, base: catalogue).requireSound() }
             return (kept, try source.load())
@@ -262,7 +273,6 @@ package final class LawInForce: Sendable {
 
     /// Puts a level of the centre's group in force at a territory.
     package func raise(to level: Level) {
-        guard current.isFormer, level >= .fourth else { return }
         held.withLock { $0.raise(to: level) }
     }
 
@@ -279,7 +289,7 @@ package final class LawInForce: Sendable {
         }
         held.withLock { held in
             // The level can rise at the same time.
-            if !held.isFormer { law.raise(to: .fourth) }
+            law.raise(to: held.level)
             held = law
         }
         return nil

@@ -11,6 +11,8 @@ package enum StorageError: Error, Hashable, Sendable {
     case deletedIndex(file: String, what: String)
     /// The node is still adding stored rows to its search index, so a lookup could miss some.
     case incompleteIndex(lacks: UInt64)
+    /// The centre derives the persons of a store from before level 4, so an answer about them would be wrong.
+    case derivingPersons
     /// The disk has lost a part of the Raft log that this node of the centre may have acknowledged.
     case damagedLog(folder: String, what: String)
     /// The log ends before an entry that this node has acknowledged.
@@ -48,7 +50,7 @@ package enum StorageError: Error, Hashable, Sendable {
             .unsafeSettings,
             .wrongSecret:
             true
-        case .full, .incompleteIndex, .locked, .notErased, .sumTooLarge, .failed: false
+        case .full, .incompleteIndex, .derivingPersons, .locked, .notErased, .sumTooLarge, .failed: false
         }
     }
 }
@@ -74,6 +76,12 @@ extension StorageError: CustomStringConvertible {
             """
             The node is making its search index, which still lacks \(count) rows. Nothing was done. Try again later: \
             `esep node status` shows how many rows are left.
+            """
+        case .derivingPersons:
+            """
+            After its upgrade, the centre reads all cards again to find out who is who. Until then it answers nothing \
+            about persons, accounts and figures. Nothing was done. Try again later: `esep node status` shows the \
+            progress.
             """
         case .damagedLog(let folder, let what):
             """

@@ -183,13 +183,15 @@ extension CentreApply {
         _ record: DescribedRecord, anchor: Int64, at: LogAddress, number: Serial, territory: String,
         previous: DescribedRecord? = nil, place: Int = 0
     ) throws -> [Law.Finding] {
-        var findings: [Law.Finding] = []
-        let held = previous == nil ? [:] : try slots(of: anchor)
+        let held = previous == nil ? [:] : try self.subjects(of: anchor)
         let last = try place == 0 && law.persons == .present ? lastSubject() : SubjectNumber(.max)
-        let subjects = try link(
-            record, held: held, previous: previous, by: .init(anchor: anchor, at: at, place: place), &findings)
+        let cause = PersonLinker.Cause(anchor: anchor, at: at, place: place)
+        let subjects =
+            law.persons == .present
+            ? try personLinker.link(record, previous: previous, by: cause)
+            : try personDerivation.link(record, previous: previous, by: cause)
         let linked = LinkedCards(statements)
-        for subject in subjects.present.values where subject > last {
+        for subject in subjects.values where subject > last {
             linked.learn(subject, (anchor, record.kind.code))
         }
         linkedCards = linked
@@ -209,11 +211,10 @@ extension CentreApply {
         if record.isOpened { try accounts.deriveAwaiting(record, anchor: anchor) }
         try accounts.deriveCaused(
             by: record, anchor: anchor, previous: previous,
-            subjects: try withOtherCards(subjects.all.union(held.values), after: last))
+            subjects: try withOtherCards(Set(subjects.values).union(held.values), after: last))
         try sharing.shareReferences(record, anchor: anchor, previous: previous)
-        for finding in findings { try judge.raise(finding, of: anchor, body: record.sender, at: at.packed, waits: []) }
-        findings += try judge.judge(
-            record, anchor: anchor, at: at, number: number, subjects: subjects.present, previous: previous)
+        let findings = try judge.judge(
+            record, anchor: anchor, at: at, number: number, subjects: subjects, previous: previous)
         try proceedings.update(after: record, previous: previous, anchor: anchor, isNew: place == 0)
         return findings
     }
@@ -225,26 +226,6 @@ extension CentreApply {
         _ subjects: Set<SubjectNumber>, after last: SubjectNumber
     ) throws -> Set<SubjectNumber> {
         try subjects.filter { try $0 <= last || persons().members(of: $0).count > 1 }
-    }
-
-    /// Finds the subjects of a record by the rules in force, and also by the later ones while these are derived.
-    private func link(
-        _ record: DescribedRecord, held: [UInt16: SubjectNumber], previous: DescribedRecord?,
-        by cause: PersonLinker.Cause, _ findings: inout [Law.Finding]
-    ) throws -> RecordSubjects {
-        if law.persons == .present {
-            return RecordSubjects(
-                present: try PersonLinker(apply: self, set: .present).link(record, previous: previous, by: cause))
-        }
-        var subjects = RecordSubjects(
-            present: try linker.link(
-                record, anchor: cause.anchor, held: held, previous: previous, place: cause.place ?? 0,
-                findings: &findings))
-        if law.persons == .deriving {
-            subjects.next = try PersonLinker(apply: self, set: .next)
-                .link(record, previous: previous, by: cause, former: subjects.present)
-        }
-        return subjects
     }
 
     /// Returns the region under which reports count a record. A document that a successor registers for a closed body

@@ -17,10 +17,11 @@ extension CentreApply {
         }
         let insert = try connection.statement("INSERT INTO level(number, software, at) VALUES(?, ?, ?)")
         try insert.run(Int64(level.number), raise.software, at.packed)
+        let isFromBelowFour = raised < .fourth
         self.raise(to: level)
         try decisions.makeTables()
-        try derivation.begin(Derivation.ofLevel)
-        if raised >= .fourth { try downlinkPacking.begin() }
+        try derivation.begin(isFromBelowFour ? Derivation.ofLevel : "")
+        if isFromBelowFour, level >= .fourth { try downlinkPacking.begin() }
         try tree.begin(with: Array(authors.values))
         return .recorded(at: at, index: index)
     }
@@ -36,7 +37,7 @@ extension CentreApply {
     ///
     /// - Parameter what: the entry, and what is wrong with it.
     func skipUnreadable(_ what: String) throws {
-        guard raised < .oldest else { throw StorageError(unreadable: what, leader: try leaderSoftware()) }
+        guard raised < .third else { throw StorageError(unreadable: what, leader: try leaderSoftware()) }
     }
 
     /// Returns the program of the last leader, or nil if unknown. Each leader begins with an entry about its start.

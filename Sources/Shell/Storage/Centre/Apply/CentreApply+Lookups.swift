@@ -60,10 +60,6 @@ extension CentreApply {
 
 /// Limits on what one decision reads.
 enum CentreLimits {
-    /// Records of a subject that are decrypted to compare two persons with one number.
-    static let identityRecords = 8
-    /// Records of a subject that are decrypted to find so many with a name or a birth date.
-    static let openedRecords = 64
     /// Records with one key that a national rule sees.
     static let nationRecords = 64
     /// Records that are judged or derived again at once because a record that they name has arrived.

@@ -28,7 +28,7 @@ final class CentreApply {
     var changedLaw: CentreLaw? { isLawChanged ? law : nil }
     /// Level to which the group was raised at this entry of the log.
     private(set) var raised: Level
-    /// Level of the group at this entry of the log.
+    /// Level whose rules apply at this entry of the log. A group below the oldest level has those of the oldest one.
     var level: Level { max(raised, .oldest) }
     var authors: [AuthorNumber: CentreAuthor]
     /// Cards of territories that this transaction has applied, by address.
@@ -43,14 +43,11 @@ final class CentreApply {
     /// Closed bodies.
     var retired: Set<String>
     var handed = SubmissionCounts()
-    /// True for subjects that have an IIN or a BIN, as far as this transaction has looked them up.
-    var numbered: [SubjectNumber: Bool] = [:]
     /// Tokens of the numbers that this transaction has stored or looked up.
     var numberTokens: [String: String] = [:]
     /// Matters that have destroyed other data of these persons, as far as the present entry has grouped them.
     var destroyedBeside: [SubjectNumber: Set<UInt32>] = [:]
     var judging = Judging()
-    var bonds: SubjectBonds
     var likeness = Liking()
     var tree: TreeRows
     /// Leader's clock in the proposal that is applied.
@@ -71,12 +68,11 @@ final class CentreApply {
     init(store: CentreStore, connection: Connection) throws {
         self.store = store
         self.connection = connection
-        statements = try CentreStatements(connection)
+        statements = CentreStatements(connection)
         counters = CentreCounters(connection: connection)
         tree = try TreeRows(statements)
         authors = try CentreAuthor.all(connection)
         retired = Set(try CentreStore.bodies(connection).filter { $0.closedBy != nil }.map(\.code))
-        bonds = store.bonds.withLock { $0 }
         // This preparer only gets entries of the centre. Entries of territories arrive prepared.
         var salts = AuthorSalts()
         if let own = authors[.centre], let salt = own.salt {
@@ -92,6 +88,12 @@ final class CentreApply {
         stamp = Stamp(bits: UInt64(bitPattern: state.integer(0)))
         latestMilliseconds = UInt64(bitPattern: state.integer(1))
         state.reset()
+        statements.sets = try writtenSets()
+    }
+
+    /// Returns the sets of tables that get accounts and facts. Those from before level 4 get nothing more.
+    func writtenSets() throws -> [TableSet] {
+        try TableSet.all(in: connection).filter { $0 == .next || law.persons == .present }
     }
 
     /// Puts new law in force for the entries after this one.
@@ -128,7 +130,9 @@ final class CentreApply {
 
     func perform(_ applications: [CentreStore.Application]) throws -> CentreApplied {
         var entries: [CentreApplied.One] = []
+        if law.persons == .former, !applications.isEmpty { try personDerivation.begin() }
         for application in applications {
+            let isByOtherRules = isByOtherRules(application)
             switch application {
             case .nothing(let mark):
                 entries.append(.init(mark: mark, result: .nothing))
@@ -136,7 +140,7 @@ final class CentreApply {
                 entries.append(.init(mark: mark, result: try apply(batch, at: mark.index)))
                 try downlinkPacking.packNext()
             }
-            if level >= .fourth, StateWalk.isDue(at: application.mark.index) {
+            if isByOtherRules || raised >= .fourth && StateWalk.isDue(at: application.mark.index) {
                 try finish(application.mark.index)
                 sums.append(
                     try StateWalk(connection: connection)
@@ -157,6 +161,15 @@ final class CentreApply {
             nextDue: try Judging.nextDue(connection))
         applied.level = raised
         return applied
+    }
+
+    /// True if an earlier release stores other rows for this entry. Voters that it left at different entries then
+    /// differ, for example in the numbers of persons. An extra step of the `StateWalk` shows this at once: voters have
+    /// equal sums only if they have made the same steps.
+    private func isByOtherRules(_ application: CentreStore.Application) -> Bool {
+        guard case .proposal(_, let batch) = application else { return false }
+        if case .batch = batch.content, raised < .fourth { return true }
+        return law.persons == .deriving
     }
 
     private func apply(_ batch: PreparedBatch, at index: LogIndex) throws -> CentreApplied.Result {

@@ -1,7 +1,6 @@
 import Law
 import Records
 import Roles
-import Wire
 
 /// Part of the work of a transaction, such as accounts or findings. All parts share the state in `CentreApply`.
 protocol CentreDuty {
@@ -13,7 +12,6 @@ extension CentreDuty {
     var connection: Connection { apply.connection }
     var statements: CentreStatements { apply.statements }
     var law: CentreLaw { apply.law }
-    var level: Level { apply.level }
     var today: Day { apply.today }
 }
 
@@ -23,8 +21,6 @@ extension CentreApply {
     var placing: RecordPlacing { RecordPlacing(apply: self) }
     var sharing: RecordSharing { RecordSharing(apply: self) }
     var numbers: NumberLedger { NumberLedger(apply: self) }
-    var linker: SubjectLinker { SubjectLinker(apply: self) }
-    var conflicts: SubjectConflicts { SubjectConflicts(apply: self) }
     var accounts: AccountWork { AccountWork(apply: self) }
     var judge: CentreJudge { CentreJudge(apply: self) }
     var likenessReview: LikenessReview { LikenessReview(apply: self) }

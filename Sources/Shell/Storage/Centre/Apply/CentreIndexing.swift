@@ -56,9 +56,6 @@ struct CentreIndexing {
             for term in document.alone?.asking.terms ?? [] { ask(term.token, &tokens) }
             for record in document.alone?.asking.records ?? [] { ask(record, &identities) }
             for party in document.alone?.parties ?? [] {
-                if let number = party.keys.number { ask(number, &tokens) }
-                for token in party.keys.names { ask(token, &tokens) }
-                for token in party.keys.documents { ask(token, &tokens) }
                 if let stated = party.stated {
                     ask(stated.core, &tokens)
                     subjects.append(stated)

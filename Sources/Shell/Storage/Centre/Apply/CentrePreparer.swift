@@ -176,14 +176,16 @@ package struct CentrePreparer: Sendable {
         else {
             return nil
         }
-        record.parties = record.kind.parties(in: record.values).map { describe($0, of: record.name) }
+        let name = record.name
+        record.parties = record.kind.parties(in: record.values).map { party in
+            DescribedParty(slot: party.slot, stated: stated.subject(of: party, in: name, blind))
+        }
         record.event = record.kind.eventDay(in: record.values)
         let closure = documents.lazy.compactMap(\.closure).first
         if let closure { record.addClosedParties(closure) }
         let keys = keys(of: record, plan)
         record.keys = keys.map { $0.token } + plates(of: record, plan)
         let references = law.references[record.kind.code]
-        let name = record.name
         record.named = references?.fields.compactMap(record.values.text) ?? []
         record.referring = references?.domains.map { blind.token($0, name) } ?? []
         guard record.isCounted else { return record }
@@ -208,7 +210,7 @@ package struct CentrePreparer: Sendable {
 
     private func asking(about record: DescribedRecord, _ lookup: KindLookup) -> Asking {
         var asking = Asking()
-        for place in lookup.numberFacts where law.persons != .former {
+        for place in lookup.numberFacts {
             guard case .text(let number) = record.facts[place] else { continue }
             asking.numbers.append((number, blind.numberToken(number)))
         }
@@ -283,9 +285,7 @@ package struct CentrePreparer: Sendable {
             shown.values = names.values(shown.values, of: kind, in: author)
         }
         let written = shown.values
-        if !law.nation.isFormer {
-            shown.values = names.values(written, of: kind, naming: documents.numberedCards, in: catalogue)
-        }
+        shown.values = names.values(written, of: kind, naming: documents.numberedCards, in: catalogue)
         let day = kind.documentDay(in: written)
         let earlier = law.nation.senders.earlierDay(day, of: first.entry.sender)
         var record = DescribedRecord(
@@ -299,7 +299,6 @@ package struct CentrePreparer: Sendable {
             values: shown.values, written: shown.values, discrepancies: shown.discrepancies, parties: [], keys: [],
             awaiting: [],
             latest: documents.map(\.stamp).max() ?? first.stamp, claims: [])
-        guard !law.nation.isFormer else { return record }
         if shown.values != written { record.numbers = written.all.filter { !shown.values[$0.field].contains($0) } }
         record.values = kind.compared(shown.values)
         return record
@@ -347,36 +346,6 @@ package struct CentrePreparer: Sendable {
         let view = state.view { plan.accumulates($0) }
         let values = Values(view.shownValues)
         return (values, view.opening != nil, view.isCancelled, view.discrepancies.map(\.field))
-    }
-
-    private func describe(_ party: PartyIdentity, of record: String) -> DescribedParty {
-        let stated = law.persons == .former ? nil : self.stated.subject(of: party, in: record, blind)
-        guard law.persons != .present else {
-            return DescribedParty(
-                slot: party.slot, identity: SubjectIdentity(party, names: []),
-                keys: SubjectKeys(number: nil, names: []), search: [], stated: stated)
-        }
-        let terms = party.searchTerms
-        var search = terms.map { blind.token($0.domain, $0.text) }
-        func tokens(_ domain: String) -> [Token] {
-            zip(terms, search).compactMap { $0.domain == domain ? $1 : nil }
-        }
-        let number = tokens(party.isEntity ? "bin" : "iin").first
-        let names = party.foldedNames(in: terms)
-        var nameKeys = tokens(party.isEntity ? "entity" : "name+birth")
-        if party.isEntity, let bin = party.bin {
-            // Thousands of organisations can have the same name, so one with a BIN is looked up by BIN and name
-            // together.
-            nameKeys = [blind.token("bin+entity", ([bin] + names).joined(separator: "|"))]
-            search += nameKeys
-        }
-        return DescribedParty(
-            slot: party.slot,
-            identity: SubjectIdentity(party, names: names),
-            keys: SubjectKeys(
-                number: number, names: nameKeys,
-                documents: party.isEntity ? [] : tokens("document")),
-            search: search, stated: stated)
     }
 
     private typealias KeyToken = (field: FieldNumber, domain: String, token: Token)

@@ -15,7 +15,7 @@ struct DownlinkPacking: CentreDuty {
     func packNext() throws {
         let full = apply.downlinks.full
         apply.downlinks.full = []
-        guard level >= .fourth else { return }
+        guard apply.raised >= .fourth else { return }
         for (territory, span) in full where span > 1 { try pack(span - 1, of: territory) }
     }
 

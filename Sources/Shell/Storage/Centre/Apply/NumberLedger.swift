@@ -127,9 +127,7 @@ struct NumberLedger: CentreDuty {
         guard let first = given.first else { return nil }
         let free = try given.first { try !isConfirmed($0) }
         try endReservation(of: entry.at, free)
-        if level >= .fourth {
-            for number in given where number != free { try keepFormer(number, of: entry.at, anchor) }
-        }
+        for number in given where number != free { try keepFormer(number, of: entry.at, anchor) }
         if let free { return free }
         if let territory = apply.authors[entry.at.author]?.territory, apply.hasDownlink(territory) {
             let text =
@@ -146,7 +144,7 @@ struct NumberLedger: CentreDuty {
     private func givenNumbers(of entry: PreparedEntry) throws -> [Serial] {
         guard try entry.origin != nil || hasReservedNumbers() else { return [] }
         var numbers = [try reservedNumber(of: entry.at)]
-        if level >= .fourth, let origin = entry.origin {
+        if let origin = entry.origin {
             for place in entry.formerPlaces.reversed() {
                 numbers += [place.confirmed, try reservedNumber(ofMoved: place.at)]
             }

@@ -201,12 +201,7 @@ struct Asking: Sendable {
 
 struct DescribedParty: Sendable {
     var slot: UInt16
-    /// Names that the former rules compare. Empty once the persons of level 4 are in force.
-    var identity: SubjectIdentity
-    var keys: SubjectKeys<Token>
-    /// Tokens of all search terms that lead to the subject by the former rules.
-    var search: [Token]
-    /// Statement of the card about who the party is. Nil below level 4, and for destroyed data.
+    /// Statement of the card about who the party is. Nil for destroyed data.
     var stated: StatedSubject?
 }
 

@@ -107,7 +107,7 @@ struct CentreIndexRebuild {
         return missing + reach.subjects - min(reach.subjects, indexedSubjects(by: reach.rules))
     }
 
-    /// Returns the last subject of level 4 that the index has. While these are derived, this is unknown, because
+    /// Returns the last subject that the index has. While these are derived, this is unknown, because
     /// subjects keep their numbers from before.
     private func indexedSubjects(by rules: PersonRules) -> EntryIndex {
         rules == .deriving ? 0 : store.index.indexedUpTo(.subjects)
@@ -204,7 +204,7 @@ struct CentreIndexRebuild {
         return rows
     }
 
-    /// Indexes the subjects of level 4 that the index lacks.
+    /// Indexes the subjects that the index lacks.
     private func indexSubjects(by rules: PersonRules, _ report: inout IndexingReport) throws(StorageError) {
         guard rules != .former else { return }
         let table = (rules == .deriving ? TableSet.next : .present).name("subject")
@@ -364,15 +364,8 @@ struct IndexReading {
         record.documents.removeAll { places[$0.at.packed] ?? 0 > own }
         let preparer = preparer ?? store.preparer(salts: AuthorSalts())
         guard let described = preparer.describe(record.documents, accounted: record.day) else { return [] }
-        var terms = described.keys.map { NodeIndex.Term(token: $0, value: UInt64(record.anchor)) }
-        // The subjects of level 4 are indexed once, not with each card.
-        if described.parties.allSatisfy(\.search.isEmpty) { return terms }
-        let subjects = try subjects(of: record.anchor, after: own)
-        for party in described.parties {
-            guard let subject = subjects[party.slot] else { continue }
-            terms += party.search.map { NodeIndex.Term(token: $0, value: subject) }
-        }
-        return terms
+        // Subjects are indexed once, not with each card.
+        return described.keys.map { NodeIndex.Term(token: $0, value: UInt64(record.anchor)) }
     }
 
     /// Returns the place of each entry in its record's order of arrival. The opening has place 0.

@@ -3,10 +3,9 @@ import Records
 import Synchronization
 import Vault
 
-/// Adds search terms for records that an older program indexed: names by the newest folding rule, and doubtful values.
+/// Adds search terms for records that an older program indexed: their doubtful values.
 ///
-/// The work runs in small slices beside everything else, so no start waits for it. Until it is complete, searches use
-/// the terms of both folding rules.
+/// The work runs in small slices beside everything else, so no start waits for it.
 package struct CentreRefolding {
     let store: CentreStore
 
@@ -50,19 +49,6 @@ package struct CentreRefolding {
                 let described = store.describe(record)
             else { continue }
             terms += described.doubts(by: store.blind).map { NodeIndex.Term(token: $0, value: UInt64(anchor)) }
-            // From level 4 on, other keys find persons.
-            let renamed =
-                store.law.persons == .present
-                ? [] : described.kind.parties(in: described.values).filter { !$0.otherTerms.isEmpty }
-            if renamed.isEmpty { continue }
-            let subjects = try connection.statement("SELECT slot, subject FROM party WHERE record = ?")
-            subjects.bind(anchor)
-            while try subjects.next() {
-                for term in renamed.first(where: { $0.slot == UInt16(subjects.integer(0)) })?.otherTerms ?? [] {
-                    let token = store.blind.token(term.domain, term.text)
-                    terms.append(NodeIndex.Term(token: token, value: UInt64(subjects.integer(1))))
-                }
-            }
         }
         return (anchors.last, terms)
     }

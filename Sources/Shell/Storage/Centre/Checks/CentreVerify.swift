@@ -1,7 +1,6 @@
 package import Consensus
 import Records
 package import Vault
-import Wire
 
 /// Checks the whole store: the archive against its digests, and derived rows against the archive.
 package struct CentreCheck {
@@ -86,19 +85,15 @@ package struct CentreCheck {
     /// from the bytes of the entries. Memory never holds more than one scope. The events of all records are compared as
     /// a sum of digests, which needs no order; then the account entries are compared scope by scope.
     ///
-    /// - Parameters:
-    ///   - isStopped: true for a store that no node has open. One of a release before 3.0.0 has accounts by other
-    ///     rules. The first start of this release derives them again.
-    ///   - goesOn: called every few thousand rows; false ends the check as `cut`. The snapshot keeps the write-ahead
-    ///     log from being emptied, so a running node limits the duration here.
+    /// - Parameter goesOn: called every few thousand rows; false ends the check as `cut`. The snapshot keeps the
+    ///   write-ahead log from being emptied, so a running node limits the duration here.
     package func accounts(
-        isStopped: Bool = false, goesOn: @escaping (Progress) -> Bool = { _ in true }
+        goesOn: @escaping (Progress) -> Bool = { _ in true }
     ) throws(StorageError) -> Verification {
         try store.file.read { connection in
             let check = try AccountsCheck(store: store, connection: connection, goesOn: goesOn)
             do {
-                let isFormer = try isStopped && CentreStore.level(connection, highest: Level(number: .max)) < .oldest
-                if try isFormer || check.isDeriving() {
+                if try check.isDeriving() {
                     check.verification.obstacle = .deriving
                 } else {
                     try check.run()

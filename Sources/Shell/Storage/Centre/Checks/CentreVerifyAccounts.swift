@@ -13,7 +13,6 @@ final class AccountsCheck {
     let connection: Connection
     let goesOn: (CentreCheck.Progress) -> Bool
     let persons: PersonNumbers
-    private let rules: PersonRules
     let preparer: CentrePreparer
     let salts: AuthorSalts
     var verification = CentreCheck.Verification(compared: 0, differences: [])
@@ -29,9 +28,7 @@ final class AccountsCheck {
         self.store = store
         self.connection = connection
         self.goesOn = goesOn
-        rules = try PersonRules(readingFrom: connection)
-        persons = PersonNumbers(
-            connection, bonds: rules == .present ? nil : try SubjectBonds(readingFrom: connection))
+        persons = PersonNumbers(connection)
         preparer = store.preparer(salts: AuthorSalts())
         salts = try AuthorSalts.all(connection)
         kinds = store.rules.kinds
@@ -39,7 +36,7 @@ final class AccountsCheck {
 
     /// Returns true if accounts wait to be derived again, as after a raise of the level.
     func isDeriving() throws -> Bool {
-        if rules == .deriving { return true }
+        if try !PersonRules.areInForce(connection) { return true }
         let waiting = try connection.statement("SELECT 1 FROM due WHERE day = ? AND code IN (?, ?, ?) LIMIT 1")
         waiting.bind(
             Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
@@ -49,15 +46,14 @@ final class AccountsCheck {
     }
 
     func run() throws {
-        let subjects = rules == .present ? try count("subject") : 0
-        progress.total = UInt64(try count("record") + count("account_event") + subjects)
+        progress.total = UInt64(try count("record") + count("account_event") + count("subject"))
         var derived = EventSum()
         try eachRecord { record in
             for event in try self.events(of: record) { derived.add(event, record: record.anchor) }
         }
         let stored = try compareEntries()
         if derived != stored { try nameFirstEvent() }
-        if rules == .present { try comparePersons() }
+        try comparePersons()
     }
 
     private func count(_ table: String) throws -> Int64 {
@@ -138,7 +134,6 @@ final class AccountsCheck {
         let claims = preparer.claims(of: record, line.parties.map(\.slot), former)
         let subjects = Dictionary(uniqueKeysWithValues: line.parties.map { ($0.slot, $0.subject) })
         let slots = try AccountRows(connection).slots(of: line.anchor, subjects, persons)
-        let numberKey = rules == .present ? store.blind : nil
         return try accountEvents(
             of: claims, basis: line.number, stamp: record.latest, isCancelled: record.isCancelled,
             slot: { slots[$0] }, partiesOf: { try parties(ofRecord: $0, since: line.number) },
@@ -159,7 +154,7 @@ final class AccountsCheck {
             }
         ).map { event in
             var event = event
-            event.scope = event.scope.sealed(by: numberKey)
+            event.scope = event.scope.sealed(by: store.blind)
             return event
         }
     }
@@ -209,12 +204,6 @@ final class AccountsCheck {
     private func parties(ofRecord name: String, since number: Serial) throws -> [SlotHistory] {
         let identity = RecordID(name: name)
         guard let known = try store.index.known([identity])[identity] else { return [] }
-        if preparer.law.nation.isFormer {
-            let status = try connection.statement("SELECT 1 FROM record WHERE at = ? AND state = ?")
-            status.bind(known.opening.packed, RecordStatus.accounted.rawValue)
-            defer { status.reset() }
-            guard try status.next() else { return [] }
-        }
         let anchor = known.opening.packed
         let subjects = try CentreReading(store: store, connection: connection).subjects(of: anchor)
         return try AccountRows(connection).slots(of: anchor, subjects, persons, since: number)

@@ -12,7 +12,7 @@ extension CentreStore {
     package func count(
         _ plans: [CountPlan]
     ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
-        try file.read { connection in
+        try file.readDerived { connection in
             let index = try Self.applied(connection)
             let law = self.law
             let kept = counted.answers(to: plans, at: index, by: law)
@@ -37,8 +37,6 @@ struct CountRun {
     private let connection: Connection
     private var numbers = CountNumbers()
     private var partners: CountPartners
-    /// False below level 4, where figures count subjects.
-    private let countsPersons: Bool
 
     /// Limit of numbers in `GroupedMembers` for one reading: 128 MiB. Larger counts need several readings.
     private static let memberLimit = 32 << 20
@@ -48,7 +46,6 @@ struct CountRun {
         self.tables = tables
         self.connection = connection
         partners = CountPartners(Self.questions(of: plans))
-        countsPersons = try PersonRules(readingFrom: connection) == .present
     }
 
     mutating func answers() throws -> [[CountRow]] {
@@ -223,8 +220,7 @@ struct CountRun {
         case .sender: "sender"
         case .name: "name"
         case .subject(let slot) where !table.slots.contains(slot): "NULL"
-        case .subject(let slot) where countsPersons: "(SELECT person FROM subject WHERE number = subject_\(slot))"
-        case .subject(let slot): "subject_\(slot)"
+        case .subject(let slot): "(SELECT person FROM subject WHERE number = subject_\(slot))"
         case .column(let column): "\"f_\(column.name)\""
         }
     }

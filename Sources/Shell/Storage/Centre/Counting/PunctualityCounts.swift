@@ -23,7 +23,7 @@ package struct PunctualityCounts {
     ///
     /// - Parameter territory: territory that opened the records; nil for all.
     package func list(in period: ReportPeriod, of territory: String?) throws(StorageError) -> [Line] {
-        try file.read { connection in
+        try file.readDerived { connection in
             var lines: [[String]: Line] = [:]
             for table in tables {
                 let rows = try connection.statement(
@@ -48,7 +48,7 @@ package struct PunctualityCounts {
 
     /// Returns the anchors of a sender's accounted cards in a period, ascending.
     package func records(of sender: String, in period: ReportPeriod) throws(StorageError) -> [Int64] {
-        try file.read { connection in
+        try file.readDerived { connection in
             var anchors: [Int64] = []
             for table in tables {
                 let rows = try connection.statement(

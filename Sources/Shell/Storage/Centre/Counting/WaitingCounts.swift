@@ -105,9 +105,7 @@ package struct WaitingCounts {
     /// Counts questions whether two persons are one.
     package func persons() throws(StorageError) -> Count {
         try store.file.read { connection in
-            let isPresent = try PersonRules(readingFrom: connection) == .present
-            let rows = isPresent ? "question" : "conflict WHERE \(SubjectConflicts.isWaiting)"
-            let select = try connection.statement("SELECT first, second, day FROM \(rows) ORDER BY day")
+            let select = try connection.statement("SELECT first, second, day FROM question ORDER BY day")
             defer { select.reset() }
             var count = Count(number: 0)
             while count.number < limit, try select.next() {

@@ -61,19 +61,21 @@ struct DeferredTasks: CentreDuty {
 
     /// Does the next tasks. Returns the tests that must be judged now.
     func run() throws -> [Judging.Key] {
+        // The tasks of an earlier level are replaced or continued after the raise.
+        guard apply.raised >= .fourth else { return [] }
         var tests: Set<Judging.Key> = []
         for (day, key) in try rows.due(from: DeferredWork.day, to: DeferredWork.day, limit: DeferredWork.taskLimit) {
             // The row is deleted first, because the work can store more tasks of its kind.
             try rows.delete(key, on: day)
             switch DeferredWork(rawValue: key.code) {
             case .accounts: try apply.accounts.deriveAgain(key.anchor)
-            case .moved: try apply.personLinker?.grouping.deriveAccounts(of: key.anchor)
+            case .moved: try apply.personLinker.grouping.deriveAccounts(of: key.anchor)
             case .persons: try apply.personDerivation.derive(from: key.anchor)
             case .answers: try apply.personDerivation.takeAnswers(after: key.anchor, key.path)
             case .divided: try apply.personDerivation.noteDivided(after: key.anchor)
             case .acts: try BlockWork(apply: apply).noteFormerActs(after: key.anchor)
             case .arrived: try BlockWork(apply: apply).noteArrived()
-            case .records: tests.formUnion(try apply.derivation.derive(from: key.anchor, key.path))
+            case .records: try apply.derivation.derive(from: key.anchor, key.path)
             case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
             case .replaced: try apply.derivation.deleteReplaced()
             case .holders:
@@ -111,7 +113,7 @@ extension CentreStore {
                     isOfPersons = work == .persons
                 }
             }
-            guard single > 0 || next != nil else { return nil }
+            guard single > 0 || next != nil else { return try PersonRules.areInForce(connection) ? nil : 0 }
             let entries = try connection.statement(
                 """
                 SELECT SUM(last), SUM(CASE WHEN number < ?1 THEN last WHEN number = ?1 THEN ?2 ELSE 0 END)

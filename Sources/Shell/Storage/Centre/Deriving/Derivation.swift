@@ -5,9 +5,8 @@ import Wire
 
 /// Derives everything again that follows from the stored cards, after a new level or an edition has changed the rules.
 ///
-/// From level 4 on, the new rows go into a second set of tables, while the first one answers. Cards that arrive
-/// meanwhile are written into both. The entry that ends the derivation replaces the first set, and later ones judge
-/// all cards again. In a group of level 3, the new rows replace the others one by one, as release 3.0.0 does it.
+/// The new rows go into a second set of tables, while the first one answers. Cards that arrive meanwhile are written
+/// into both. The entry that ends the derivation replaces the first set, and later ones judge all cards again.
 ///
 /// The work is done with the leader's empty proposals (`DeferredTasks`), so all voters store equal rows.
 struct Derivation: CentreDuty {
@@ -17,7 +16,7 @@ struct Derivation: CentreDuty {
     static let recordLimit = 100
     /// Replaced rows that one step deletes.
     private static let replacedLimit = 10_000
-    /// Path of the tasks that follow a raise of the level.
+    /// Path of the tasks that follow a raise from below level 4.
     static let ofLevel = "level"
 
     private var tasks: DeferredTasks { apply.deferredTasks }
@@ -26,15 +25,8 @@ struct Derivation: CentreDuty {
     func begin(_ path: String = "") throws {
         let isOfLevel = try [DeferredWork.records, .findings].map(tasks.forget).contains { $0.contains(Self.ofLevel) }
         let path = isOfLevel ? Self.ofLevel : path
-        guard level >= .fourth else { return try tasks.put(off: .records, on: 0, path) }
         try ChangedAccounts(connection: connection).deleteAll()
-        let isEmpty = try records(from: 0).isEmpty
-        if law.persons == .former {
-            // A new cluster has nothing to derive.
-            if isEmpty { apply.change(persons: .present) } else { try apply.personDerivation.begin() }
-        } else if !isEmpty, try !apply.personDerivation.isRunning() {
-            try beginAccounts(path)
-        }
+        if try !records(from: 0).isEmpty, try !apply.personDerivation.isRunning() { try beginAccounts(path) }
     }
 
     /// Begins to derive accounts and facts into the next set of tables. The persons of all records are known.
@@ -42,34 +34,28 @@ struct Derivation: CentreDuty {
         try NextTables(connection: connection).make(
             for: ["account_event", "account"] + law.tables.values.map(\.name).sorted(),
             keeping: law.persons == .deriving ? PersonDerivation.tables : [])
-        statements.sets = [.present, .next]
+        statements.sets = try apply.writtenSets()
         try tasks.put(off: .records, on: 0, path)
     }
 
-    /// Derives the next records. Returns the tests that must be judged now.
-    func derive(from first: Int64, _ path: String) throws -> [Judging.Key] {
+    /// Derives the next records.
+    func derive(from first: Int64, _ path: String) throws {
         let records = try records(from: first)
-        let isBeside = statements.sets.contains(.next)
-        if isBeside { statements.sets = [.next] }
+        statements.sets = [.next]
         for record in records { try derive(record.anchor) }
-        if isBeside { statements.sets = [.present, .next] }
-        if level >= .fourth {
-            apply.indexing.upTo[.derived] = EntryIndex(try apply.counters.next(CentreCounters.derived))
-        }
+        statements.sets = try apply.writtenSets()
+        apply.indexing.upTo[.derived] = EntryIndex(try apply.counters.next(CentreCounters.derived))
         if records.count == Self.recordLimit, let last = records.last {
             try tasks.put(off: .records, on: last.anchor + 1, path)
-        } else if isBeside {
+        } else {
             try replaceTables()
             try tasks.put(off: .findings, on: 0, path)
         }
-        return isBeside ? [] : try tests(of: records, path)
     }
 
     /// Derives facts, accounts and the proceeding of a record again.
     private func derive(_ anchor: Int64) throws {
-        guard let (stored, record) = try apply.accounts.deriveAgain(anchor, isRaised: true), level >= .fourth else {
-            return
-        }
+        guard let (stored, record) = try apply.accounts.deriveAgain(anchor, isRaised: true) else { return }
         try findSubjectsAgain(of: record, anchor)
         if let table = law.tables[record.kind.code] {
             try FactRows(apply: apply).write(
@@ -86,12 +72,12 @@ struct Derivation: CentreDuty {
 
     /// Finds the subjects of a record again, because an edition can change the fields that tell who somebody is.
     private func findSubjectsAgain(of record: DescribedRecord, _ anchor: Int64) throws {
-        guard let linker = apply.personLinker else { return }
+        let linker = apply.personLinker
         let former = try apply.slots(of: anchor, in: linker.set)
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
         guard try linker.link(record, previous: record, by: cause) != former else { return }
         let written = statements.sets
-        if law.persons == .present { statements.sets = try TableSet.all(in: connection) }
+        statements.sets = try apply.writtenSets()
         defer { statements.sets = written }
         try apply.accounts.deriveAgain(anchor)
     }
@@ -128,16 +114,9 @@ struct Derivation: CentreDuty {
 
     private func tests(of records: [(anchor: Int64, kind: String)], _ path: String) throws -> [Judging.Key] {
         guard let first = records.first, let last = records.last else { return [] }
-        if law.persons == .present {
-            try PersonQuestions(apply: apply, set: .present).compareFindings(from: first.anchor, to: last.anchor)
-        } else {
-            try apply.conflicts.withdrawEnded(from: first.anchor, to: last.anchor)
-        }
+        try PersonQuestions(apply: apply, set: .present).compareFindings(from: first.anchor, to: last.anchor)
         if path == Self.ofLevel { try apply.placing.reportMixed(from: first.anchor, to: last.anchor) }
-        // Release 3.0.0 judges only these tests again.
-        let judged = law.catalogue.editions.flatMap(\.nationalTests)
-            .filter { level >= .fourth || Edition.laterTests.contains($0.code) }
-        let tests = Dictionary(grouping: judged, by: \.kind)
+        let tests = Dictionary(grouping: law.catalogue.editions.flatMap(\.nationalTests), by: \.kind)
         return records.flatMap { record in
             (tests[record.kind] ?? []).map { Judging.Key(anchor: record.anchor, code: $0.code, path: $0.path) }
         }

@@ -86,8 +86,7 @@ extension CentreJudge {
     private func mayHaveFindings(
         _ kinds: Set<String>, about subject: SubjectNumber, except new: Int64?
     ) throws -> Bool {
-        // Groups below level 4 look for all findings.
-        guard law.persons == .present, let cards = try apply.linkedCards?.cards(about: subject) else { return true }
+        guard let cards = try apply.linkedCards?.cards(about: subject) else { return true }
         return cards.count >= CentreLimits.nationRecords
             || cards.contains { $0.anchor != new && kinds.contains($0.kind) }
     }

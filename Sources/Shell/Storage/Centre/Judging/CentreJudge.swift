@@ -85,11 +85,13 @@ struct CentreJudge: CentreDuty {
             apply.judging.came[anchor] = Judging.Came(
                 record: own, edition: record.judgingEdition, at: at, asking: record.asking)
         }
-        var found = plan.presence.isEmpty ? [] : try presence(of: own, record, subjects: subjects)
+        let isTested = law.persons == .present
+        var found = plan.presence.isEmpty || !isTested ? [] : try presence(of: own, record, subjects: subjects)
         if let previous { found += brokenByMerging(record, previous) }
         found += brokenByUnknownEdition(record)
         for one in open where isJudgedAtOnce(one.finding, of: record) {
-            let stands = found.contains { $0.isSame(as: one.finding) }
+            let waits = !isTested && test(of: one.finding, record.kind.code, record.judgingEdition) != nil
+            let stands = waits || found.contains { $0.isSame(as: one.finding) }
             if !stands { try withdraw(one, of: anchor, isTold: true) }
         }
         var raised: [Law.Finding] = []
@@ -183,6 +185,11 @@ struct CentreJudge: CentreDuty {
             from: DeferredWork.day.adding(days: 1), to: today.adding(days: -1), limit: Judging.dueLimit)
         // Deferred work comes first, because it derives accounts that the tests below read.
         let deferred = isIdle ? try apply.deferredTasks.run() : []
+        // Tests need persons and accounts. All records are judged when these are derived.
+        guard law.persons == .present else {
+            (apply.judging.came, apply.judging.again) = ([:], [])
+            return
+        }
         try apply.likenessReview.compareTouched()
         for (anchor, came) in apply.judging.came.sorted(by: { $0.key < $1.key }) {
             for test in came.edition.nationPlan(of: came.record.kind).absence {
@@ -214,13 +221,8 @@ struct CentreJudge: CentreDuty {
         guard let standing = try apply.standing(anchor), standing.isAccounted,
             let record = try noted.view.whole(anchor)
         else { return noted }
-        let at = LogAddress(packed: anchor)
-        var edition = record.judgingEdition
-        if law.nation.isFormer {
-            guard case .document(let opening) = try apply.reading.entry(at).body else { return noted }
-            edition = law.catalogue.edition(on: opening.edition)
-        }
-        noted.came = Judging.Came(record: NationRecord(record), edition: edition, at: at)
+        noted.came = Judging.Came(
+            record: NationRecord(record), edition: record.judgingEdition, at: LogAddress(packed: anchor))
         return noted
     }
 

@@ -45,11 +45,10 @@ struct CentreLaw: Sendable {
         var path: String
     }
 
-    /// Number that changes with the editions, their texts, the rules about persons and the earlier registers. Batches
-    /// prepared under another number are prepared again.
+    /// Number that changes with the editions, their texts and the earlier registers. Batches prepared under
+    /// another number are prepared again.
     var editions: Int {
-        let texts = 2 * catalogue.editions.count + (nation.isFormer ? 0 : 1)
-        return (nation.senders.earlierRegisters << 32) + texts * 3 + Int(persons.rawValue)
+        nation.senders.earlierRegisters << 32 + catalogue.editions.count << 8 + Int(nation.level.number)
     }
 
     init(_ nation: NationLaw, persons: PersonRules) {
@@ -127,7 +126,6 @@ struct CentreLaw: Sendable {
     /// Returns the edition whose rules judge a card: that of the card's own day, or the edition by which its territory
     /// checked the card, if that is later.
     func edition(judging kind: CardKind, on day: Day, after known: Edition) -> Edition {
-        guard !nation.isFormer else { return known }
         let edition = catalogue.edition(on: day)
         return edition.from > known.from && edition.kind(kind.code) != nil ? edition : known
     }
@@ -142,7 +140,7 @@ struct CentreLaw: Sendable {
 
     /// Puts the texts of a new level in force.
     mutating func raise(to level: Level) {
-        guard nation.isFormer else { return }
+        guard level > nation.level else { return }
         nation.raise(to: level)
         self = CentreLaw(nation, persons: persons)
     }

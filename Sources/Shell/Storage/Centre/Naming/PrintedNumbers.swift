@@ -93,7 +93,7 @@ extension RecordNames {
 extension RecordPlacing {
     /// Notes that a card names a record by a number that no record has yet.
     func noteNumbers(in record: DescribedRecord) throws {
-        guard level >= .fourth, record.named.contains(where: PrintedNumbers.isNumber),
+        guard record.named.contains(where: PrintedNumbers.isNumber),
             try apply.counters.value(CentreCounters.awaitedNumbers) == 0
         else { return }
         apply.counters.set(CentreCounters.awaitedNumbers, 1)
@@ -101,7 +101,7 @@ extension RecordPlacing {
 
     /// Derives the cards again that named this document by its number and arrived before it.
     func followNumbers(of document: DocumentEntry, by author: CentreAuthor, confirmed: Serial) throws {
-        guard level >= .fourth, document.act.opens, try apply.counters.value(CentreCounters.awaitedNumbers) > 0,
+        guard document.act.opens, try apply.counters.value(CentreCounters.awaitedNumbers) > 0,
             let line = try CentreStore.line(of: author.number, connection)
         else { return }
         let provisional = ProvisionalNumber(

@@ -106,13 +106,7 @@ struct RecordJoining: CentreDuty {
         for open in try apply.judge.openFindings(of: anchor) {
             try apply.judge.withdraw(open, of: anchor, isTold: true)
         }
-        if law.persons != .present {
-            for subject in Set(subjects.present.values).sorted() {
-                let delete = try statements[.deleteLink]
-                try delete.run(Int64(subject.number), anchor)
-            }
-        }
-        try apply.personLinker?.unlink(anchor)
+        try apply.personLinker.unlink(anchor)
         try moveNumbers(of: record, to: kept)
         for statement in Self.moving + Self.deleting {
             let change = try connection.statement(statement)

@@ -57,12 +57,12 @@ extension RecordPlacing {
             record, anchor: anchor, number: stored.number, subjects: subjects,
             formerScopes: previous.claims.map(\.scope))
         try apply.accounts.deriveCaused(
-            by: record, anchor: anchor, previous: previous, subjects: subjects.all)
+            by: record, anchor: anchor, previous: previous, subjects: Set(subjects.values))
         try apply.sharing.shareReferences(record, anchor: anchor, previous: previous)
         store.recent.withLock { $0.drop(anchor) }
         try apply.judge.noteTests(
-            affectedBy: record, anchor: anchor, subjects: subjects.present, previous: previous)
-        try apply.judge.judgeAgain(record, anchor: anchor, subjects: subjects.present)
+            affectedBy: record, anchor: anchor, subjects: subjects, previous: previous)
+        try apply.judge.judgeAgain(record, anchor: anchor, subjects: subjects)
         try apply.proceedings.update(after: record, previous: previous, anchor: anchor)
     }
 

@@ -32,7 +32,7 @@ struct RecordPlacing: CentreDuty {
         let id = names.id(named, in: author.number == .centre ? chosen(by: document) : author.territory)
         guard let known = try apply.known(id) else { return Place(id: id, known: nil) }
         let anchor = known.opening.packed
-        guard level >= .fourth, id == named, try !isHeld(anchor, by: author.territory) else {
+        guard id == named, try !isHeld(anchor, by: author.territory) else {
             return Place(id: id, known: known)
         }
         guard document.entry.act.opens else {
@@ -64,7 +64,7 @@ struct RecordPlacing: CentreDuty {
     /// away from another record that has this id.
     func identity(of document: PreparedDocument, in anchor: Int64, by author: CentreAuthor) throws -> RecordID {
         let id = names.id(document.identity, in: author.territory)
-        guard level >= .fourth, id == document.identity, let known = try apply.known(id),
+        guard id == document.identity, let known = try apply.known(id),
             known.opening.packed != anchor
         else { return id }
         try share(document.identity, in: author.territory, openedBy: author.territory)

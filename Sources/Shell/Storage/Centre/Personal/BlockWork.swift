@@ -226,7 +226,7 @@ struct BlockWork: CentreDuty {
 
     private func canBeLate(_ record: DescribedRecord, _ id: RecordID) -> Bool {
         let register = law.nation.personal
-        return law.persons != .former && !register.matters.isEmpty && register.matters(of: id).isEmpty
+        return !register.matters.isEmpty && register.matters(of: id).isEmpty
             && !isAboutOwnData(record.kind.code)
     }
 
@@ -268,7 +268,7 @@ struct BlockWork: CentreDuty {
     func noteCorrected(
         _ record: DescribedRecord, anchor: Int64, id: RecordID, former: Set<SubjectNumber>, place: Int
     ) throws {
-        guard law.persons != .former, !law.nation.personal.matters.isEmpty else { return }
+        guard !law.nation.personal.matters.isEmpty else { return }
         if try hasUnreadActs() {
             if canBeLate(record, id) { try postpone(anchor, before: place) }
             return

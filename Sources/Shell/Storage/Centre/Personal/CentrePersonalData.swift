@@ -88,11 +88,10 @@ package struct CentrePersonalData {
                 JOIN record ON record.at = other.record
                 WHERE own.type = ? AND own.scope = ? AND own.record = ? AND own.subject = ?
                 """)
-            let numberKey = try store.numberKey(connection)
             var bound: [Int64: Serial] = [:]
             for line in lines {
                 let record = try reading.record(line.anchor).flatMap(store.describe)
-                let scopes = Set(record?.claims.map { $0.scope.sealed(by: numberKey) } ?? [])
+                let scopes = Set(record?.claims.map { $0.scope.sealed(by: store.blind) } ?? [])
                 for (scope, subject) in scopes.flatMap({ scope in line.subjects.map { (scope, $0) } }) {
                     select.bind(scope.type, scope.key, line.anchor, Int64(try persons.person(of: subject).number))
                     while try select.next() {
@@ -116,11 +115,10 @@ package struct CentrePersonalData {
     ) throws -> [Int64: Serial] {
         let reading = CentreReading(store: store, connection: connection)
         let select = try connection.statement("SELECT year, serial FROM account_event WHERE type = ? AND scope = ?")
-        let numberKey = try store.numberKey(connection)
         /// Returns the numbers of the cards on which the entries of a record rest.
         func bases(of record: CentreReading.Record) throws -> Set<Serial> {
             var bases: Set<Serial> = []
-            for scope in Set(store.describe(record)?.claims.map { $0.scope.sealed(by: numberKey) } ?? []) {
+            for scope in Set(store.describe(record)?.claims.map { $0.scope.sealed(by: store.blind) } ?? []) {
                 select.bind(scope.type, scope.key)
                 while try select.next() {
                     bases.insert(Serial(year: UInt16(select.integer(0)), serial: UInt32(select.integer(1))))

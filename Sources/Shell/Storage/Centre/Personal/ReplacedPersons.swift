@@ -40,7 +40,6 @@ extension CentrePersonalData {
         try store.file.read { connection in
             let persons = try store.persons(connection)
             if try persons.person(of: former) == persons.person(of: present) { return false }
-            guard try PersonRules(readingFrom: connection) == .present else { return true }
             let rows = store.subjectRows(connection)
             guard let one = try rows.known(former), let other = try rows.known(present) else { return true }
             // Papers and previous names of the former person can have stayed on the card.

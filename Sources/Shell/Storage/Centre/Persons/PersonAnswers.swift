@@ -26,7 +26,7 @@ struct PersonAnswers: CentreDuty {
     /// The greatest number of subjects of one person for which an answer is stored.
     private static let storedMembers = 64
 
-    private var persons: PersonNumbers { PersonNumbers(connection, bonds: nil, in: set) }
+    private var persons: PersonNumbers { PersonNumbers(connection, in: set) }
 
     /// Carries out an act. Returns the reason if it is refused, or else nil.
     func take(_ act: SubjectAct, at: LogAddress) throws -> OwnOutcome? {

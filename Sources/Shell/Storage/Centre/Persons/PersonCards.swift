@@ -54,10 +54,9 @@ extension CentreSubjects {
     /// Number of records whose blocks are opened to find different descriptions of one person.
     private static let comparedCards = 32
 
-    /// Returns the facts that two persons share, and those in which they differ; nil below level 4.
+    /// Returns the facts that two persons share, and those in which they differ.
     package func comparison(of pair: SubjectBonds.Bond) throws(StorageError) -> PersonComparison? {
         try store.file.read { connection in
-            guard try PersonRules(readingFrom: connection) == .present else { return nil }
             let persons = try store.persons(connection)
             var finder = PersonFinder(store.subjectRows(connection))
             let sides = try [pair.first, pair.second].map { subject in

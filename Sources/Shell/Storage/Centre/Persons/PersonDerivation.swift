@@ -1,13 +1,15 @@
 package import Accounts
 import Law
 import Records
+import Vault
 import Wire
 
-/// Derives the persons of level 4 from all stored cards, after the raise of a group that worked at level 3.
+/// Derives the persons from all cards of a store that a release below 4 wrote.
 ///
-/// The tables `subject`, `party`, `link` and `former` get a next set, while the present one answers. First the subjects
-/// of all cards are found, then the answers of officials are taken over, and then the accounts are derived
-/// (`Derivation`), whose last step replaces both sets.
+/// The tables `subject`, `party`, `link` and `former` get a next set. The present one is only read, for the numbers
+/// that people know. First the subjects of all cards are found, then the answers of officials are taken over, and then
+/// the accounts are derived (`Derivation`), whose last step replaces both sets. Cards are accepted meanwhile, but
+/// nothing that rests on persons is judged or answered.
 struct PersonDerivation: CentreDuty {
     let apply: CentreApply
 
@@ -27,11 +29,36 @@ struct PersonDerivation: CentreDuty {
         return try select.next()
     }
 
+    /// Begins before the first entry that this program applies to a store. A new store has nothing to derive.
     func begin() throws {
-        try NextTables(connection: connection).make(for: Self.tables)
-        apply.change(persons: .deriving)
-        apply.counters.set(CentreCounters.unreadActs, 1)
-        try tasks.put(off: .persons, on: 0)
+        if try apply.derivation.records(from: 0).isEmpty {
+            apply.change(persons: .present)
+        } else {
+            try NextTables(connection: connection).make(for: Self.tables)
+            apply.change(persons: .deriving)
+            apply.counters.set(CentreCounters.unreadActs, 1)
+            try tasks.put(off: .persons, on: 0)
+        }
+        statements.sets = try apply.writtenSets()
+    }
+
+    /// Returns the subjects of a record whose entry arrives during the derivation.
+    func link(
+        _ record: DescribedRecord, previous: DescribedRecord?, by cause: PersonLinker.Cause
+    ) throws -> [UInt16: SubjectNumber] {
+        // A corrected card can be about somebody else, who must inherit neither number nor answers of officials.
+        let delete = try statements[.deleteParty]
+        for party in previous?.parties ?? [] {
+            let now = record.parties.first { $0.slot == party.slot }
+            if now == nil || now?.stated?.core != party.stated?.core { try delete.run(cause.anchor, Int64(party.slot)) }
+        }
+        guard apply.raised >= .fourth else {
+            // Another voter can have applied this entry with the earlier release, and shown new numbers for its
+            // persons. They must not come to mean others.
+            for _ in record.parties { _ = try apply.counters.next(CentreCounters.subject) }
+            return try apply.subjects(of: cause.anchor)
+        }
+        return try linker.link(record, previous: previous, by: cause, former: try apply.slots(of: cause.anchor))
     }
 
     /// Finds the subjects of the next records.
@@ -93,7 +120,11 @@ struct PersonDerivation: CentreDuty {
                 SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
             rows.append(.init(pair: pair, isSame: select.integer(3) != 0, at: select.integer(2), isNamed: true))
         }
-        for row in rows { try take(row) }
+        let bonds = try SubjectBonds(readingFrom: connection)
+        // Two subjects can also be joined by decisions about others.
+        for row in rows where row.isSame || bonds.root(of: row.pair.first) != bonds.root(of: row.pair.second) {
+            try take(row)
+        }
         if rows.count == Self.rowLimit, let last = rows.last {
             try tasks.put(off: .answers, on: Int64(last.pair.first.number), String(last.pair.second.number))
         } else {
@@ -102,10 +133,6 @@ struct PersonDerivation: CentreDuty {
     }
 
     private func take(_ row: PersonAnswers.Row) throws {
-        // Two subjects can also be joined by decisions about others.
-        guard row.isSame || apply.bonds.root(of: row.pair.first) != apply.bonds.root(of: row.pair.second) else {
-            return
-        }
         let answers = PersonAnswers(apply: apply, set: .next)
         guard let first = try answers.present(row.pair.first), let second = try answers.present(row.pair.second),
             first != second
@@ -116,11 +143,29 @@ struct PersonDerivation: CentreDuty {
         try answers.settle([pair])
     }
 
+    /// Notes an answer that the earlier release committed and this node had not applied. Returns false if the node does
+    /// not know both subjects.
+    func note(_ pair: SubjectBonds.Bond, isSame: Bool, at: LogAddress) throws -> Bool {
+        let (first, second) = (Int64(pair.first.number), Int64(pair.second.number))
+        let known = try connection.statement("SELECT COUNT(*) FROM subject WHERE number IN (?, ?)")
+        known.bind(first, second)
+        defer { known.reset() }
+        guard try known.next(), known.integer(0) == 2 else { return false }
+        if isSame {
+            let insert = try connection.statement("INSERT OR IGNORE INTO bond(first, second, at) VALUES(?, ?, ?)")
+            try insert.run(first, second, at.packed)
+        } else {
+            let delete = try connection.statement("DELETE FROM bond WHERE first = ? AND second = ?")
+            try delete.run(first, second)
+        }
+        let decide = try connection.statement("UPDATE conflict SET decided = ? WHERE first = ? AND second = ?")
+        try decide.run(at.packed, first, second)
+        return true
+    }
+
     /// Makes the next set the one that answers. The other tables follow in the same step.
     func end() throws {
         apply.change(persons: .present)
-        apply.bonds = SubjectBonds()
-        apply.numbered = [:]
         for table in ["bond", "conflict"] { try connection.execute("DELETE FROM \(table)") }
         apply.indexing.upTo[.subjects] = EntryIndex(try apply.counters.value(CentreCounters.subject))
         apply.counters.set(CentreCounters.personsSince, Int64(apply.leaderMilliseconds))
@@ -158,6 +203,17 @@ struct PersonDerivation: CentreDuty {
             try whole.run(number)
         }
         if numbers.count == Self.rowLimit, let last = numbers.last { try tasks.put(off: .divided, on: last) }
+    }
+}
+
+extension SubjectBonds {
+    fileprivate init(readingFrom connection: Connection) throws {
+        var bonds: [Bond] = []
+        let select = try connection.statement("SELECT first, second FROM bond")
+        while try select.next() {
+            bonds.append(Bond(SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1)))))
+        }
+        self.init(bonds)
     }
 }
 

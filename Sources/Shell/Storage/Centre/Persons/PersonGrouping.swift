@@ -72,12 +72,10 @@ struct PersonGrouping: CentreDuty {
         }
         guard !moved.isEmpty else { return }
         let written = statements.sets
-        // While the persons are derived, the present answers rest on the former ones.
-        let existing = try TableSet.all(in: connection)
-        statements.sets = law.persons == .deriving ? existing.filter { $0 == .next } : existing
+        statements.sets = try apply.writtenSets()
         defer { statements.sets = written }
         guard !statements.sets.isEmpty else { return }
-        let persons = PersonNumbers(connection, bonds: nil, in: set)
+        let persons = PersonNumbers(connection, in: set)
         let concerned = try persons.members(of: left.union(moved)).sorted()
         var anchors: Set<Int64> = []
         for subject in concerned {

@@ -3,8 +3,8 @@ import Law
 import Records
 import Vault
 
-/// Finds or creates the subjects that records describe, from level 4 on. All cards that say the same about who somebody
-/// is have one subject.
+/// Finds or creates the subjects that records describe. All cards that say the same about who somebody is have
+/// one subject.
 struct PersonLinker: CentreDuty {
     let apply: CentreApply
     /// Set of the tables with the subjects.
@@ -26,7 +26,7 @@ struct PersonLinker: CentreDuty {
     ///
     /// - Parameters:
     ///   - previous: the record before the entry; nil for a new one.
-    ///   - former: subjects by the former rules. The first subject with the same cards keeps the number.
+    ///   - former: subjects from before level 4. The first subject with the same cards keeps the number.
     @discardableResult
     func link(
         _ record: DescribedRecord, previous: DescribedRecord?, by cause: Cause,
@@ -278,8 +278,7 @@ extension CentreApply {
         }
         let former = try slots(of: anchor)
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
-        let subjects = RecordSubjects(
-            present: try PersonLinker(apply: self, set: .present).link(record, previous: record, by: cause))
+        let subjects = try personLinker.link(record, previous: record, by: cause)
         if let table = law.tables[record.kind.code] {
             try FactRows(apply: self).write(
                 record, anchor: anchor, to: table, territory: countedRegion(of: record, openedBy: stored.territory),
@@ -289,7 +288,7 @@ extension CentreApply {
             record, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: record.claims.map(\.scope))
         if record.isOpened { try accounts.deriveAwaiting(record, anchor: anchor) }
         try accounts.deriveCaused(
-            by: record, anchor: anchor, previous: record, subjects: Set(former.values).union(subjects.present.values))
-        try judge.judgeAgain(record, anchor: anchor, subjects: subjects.present)
+            by: record, anchor: anchor, previous: record, subjects: Set(former.values).union(subjects.values))
+        try judge.judgeAgain(record, anchor: anchor, subjects: subjects)
     }
 }

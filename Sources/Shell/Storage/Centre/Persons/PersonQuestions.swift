@@ -210,7 +210,7 @@ struct PersonQuestions: CentreDuty {
 
     /// Returns the path of the field with the number of a person.
     private func path(in anchor: Int64, of pair: SubjectBonds.Bond) throws -> String {
-        let persons = apply.persons(in: set)
+        let persons = apply.persons()
         guard let kind = try apply.standing(anchor).flatMap({ law.catalogue.newest.kind($0.kind) }) else { return "" }
         let slot = try apply.parties(of: anchor, in: set).first { party in
             let person = try persons.person(of: party.subject)
@@ -221,7 +221,7 @@ struct PersonQuestions: CentreDuty {
 
     /// Returns the number of a card about the other person, for the sender who must compare the two.
     private func other(than row: Row) throws -> String {
-        let persons = apply.persons(in: set)
+        let persons = apply.persons()
         let own = try apply.parties(of: row.record, in: set).map { try persons.person(of: $0.subject) }
         let other = own.contains(row.pair.first) ? row.pair.second : row.pair.first
         let record = try apply.records(of: other, limit: 2, in: set).first { $0 != row.record }

@@ -1,12 +1,11 @@
 import Accounts
 import Records
-import Synchronization
 
-/// Rules by which the centre tells who is who. The counter `persons` has the ones in force.
+/// How far a store is in knowing who is who. The counter `persons` has the state.
 enum PersonRules: Int64, Sendable {
-    /// `linkSubject` finds the subject of a card, and officials join subjects. Groups below level 4.
+    /// Nothing was applied since the store was created, or since a release below 4 wrote it.
     case former
-    /// The former answers, while the persons of level 4 are derived from all cards.
+    /// The persons of all cards are being derived (`PersonDerivation`). Nothing that rests on persons is answered.
     case deriving
     /// Cards that say the same have one subject, and `Persons` tells which subjects are one person.
     case present
@@ -17,35 +16,42 @@ enum PersonRules: Int64, Sendable {
         defer { select.reset() }
         self = try select.next() ? PersonRules(rawValue: select.integer(0)) ?? .former : .former
     }
+
+    /// True if the tables that answer have the persons of all records.
+    static func areInForce(_ connection: Connection) throws -> Bool {
+        if try PersonRules(readingFrom: connection) == .present { return true }
+        let select = try connection.statement("SELECT 1 FROM record LIMIT 1")
+        defer { select.reset() }
+        return try !select.next()
+    }
+}
+
+extension DatabaseFile {
+    /// Reads persons, accounts or facts. Throws while the tables have those of a release below 4.
+    func readDerived<Result>(_ body: (Connection) throws -> Result) throws(StorageError) -> Result {
+        try read { connection in
+            guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+            return try body(connection)
+        }
+    }
 }
 
 /// Tells which subjects are one person. The least number of them is the number of the person.
-///
-/// By the former rules, officials join subjects. From then on, table `subject` has the person of each subject.
 struct PersonNumbers {
     let connection: Connection
     /// Set of the tables with the subjects.
     let set: TableSet
-    /// Nil where table `subject` has the persons.
-    private let bonds: SubjectBonds?
     /// Nil if no transaction remembers them.
     private let known: KnownPersons?
 
-    init(
-        _ connection: Connection, bonds: SubjectBonds?, in set: TableSet = .present, known: KnownPersons? = nil
-    ) {
+    init(_ connection: Connection, in set: TableSet = .present, known: KnownPersons? = nil) {
         self.connection = connection
-        self.bonds = bonds
         self.set = set
         self.known = known
     }
 
-    /// True for the persons of level 4.
-    var areOfCards: Bool { bonds == nil }
-
     func person(of subject: SubjectNumber) throws -> SubjectNumber {
-        if let bonds { return bonds.root(of: subject) }
-        return try known == nil ? stored(subject) : members(of: subject)[0]
+        try known == nil ? stored(subject) : members(of: subject)[0]
     }
 
     private func stored(_ subject: SubjectNumber) throws -> SubjectNumber {
@@ -67,7 +73,6 @@ struct PersonNumbers {
 
     /// Returns all subjects of the person to whom this one belongs, ascending.
     func members(of subject: SubjectNumber) throws -> [SubjectNumber] {
-        if let bonds { return bonds.members(of: subject) }
         if let members = known?.members[subject] { return members }
         let table = set.name("subject")
         // The second condition must be that of the index.
@@ -96,7 +101,6 @@ struct PersonNumbers {
 
     /// Returns the pairs that officials have named as one person and that belong to this subject's person, ascending.
     func bonds(of subject: SubjectNumber) throws -> [SubjectBonds.Bond] {
-        if let bonds { return bonds.bonds(of: subject) }
         let select = try connection.statement(
             "SELECT second FROM answer WHERE first = ? AND same = 1 AND is_named = 1 ORDER BY second")
         let members = try members(of: subject)
@@ -195,49 +199,29 @@ final class KnownPersons {
 extension CentreStore {
     /// Tells who is one person in the state that a connection reads.
     func persons(_ connection: Connection) throws -> PersonNumbers {
-        let isPresent = try PersonRules(readingFrom: connection) == .present
-        return PersonNumbers(connection, bonds: isPresent ? nil : bonds.withLock { $0 })
+        guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+        return PersonNumbers(connection)
     }
 }
 
 extension CentreApply {
-    /// Linker of the persons of level 4; nil below it.
-    var personLinker: PersonLinker? {
-        law.persons == .former ? nil : PersonLinker(apply: self, set: law.persons == .deriving ? .next : .present)
-    }
+    var personLinker: PersonLinker { PersonLinker(apply: self, set: personTables) }
 
-    /// Tells who is one person, for rows of this set of tables.
-    func persons(in set: TableSet = .present) -> PersonNumbers {
-        switch (law.persons, set) {
-        case (.former, _), (.deriving, .present): PersonNumbers(connection, bonds: bonds)
-        case (.deriving, .next): PersonNumbers(connection, bonds: nil, in: .next)
-        case (.present, _): PersonNumbers(connection, bonds: nil, known: knownPersons)
-        }
+    /// Set of the tables with the persons.
+    private var personTables: TableSet { law.persons == .present ? .present : .next }
+
+    /// Tells who is one person. Both sets of accounts rest on the same persons.
+    func persons() -> PersonNumbers {
+        PersonNumbers(connection, in: personTables, known: law.persons == .present ? knownPersons : nil)
     }
 
     /// Returns the subjects whose records rules compare with those of these subjects.
     func compared(_ subjects: Set<SubjectNumber>) throws -> [SubjectNumber] {
-        try (law.persons == .present ? persons().members(of: subjects) : subjects).sorted()
-    }
-}
-
-/// Subjects of a record by slot. While the persons are derived, the next set of tables has subjects of its own.
-struct RecordSubjects {
-    var present: [UInt16: SubjectNumber]
-    var next: [UInt16: SubjectNumber]?
-
-    subscript(tables: TableSet) -> [UInt16: SubjectNumber] { tables == .next ? next ?? present : present }
-
-    var all: Set<SubjectNumber> {
-        let present = Set(present.values)
-        return next.map { present.union($0.values) } ?? present
+        try persons().members(of: subjects).sorted()
     }
 }
 
 extension CentreApply {
-    /// Returns the stored subjects of a record.
-    func subjects(of anchor: Int64) throws -> RecordSubjects {
-        RecordSubjects(
-            present: try slots(of: anchor), next: law.persons == .deriving ? try slots(of: anchor, in: .next) : nil)
-    }
+    /// Returns the stored subjects of a record by slot.
+    func subjects(of anchor: Int64) throws -> [UInt16: SubjectNumber] { try slots(of: anchor, in: personTables) }
 }

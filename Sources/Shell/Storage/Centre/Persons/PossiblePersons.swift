@@ -26,10 +26,9 @@ extension CentreSubjects {
     /// Subjects of one person whose facts are compared with those of others.
     static let comparedMembers = 64
 
-    /// Returns persons who are perhaps the same as this one. Empty below level 4.
+    /// Returns persons who are perhaps the same as this one.
     package func perhaps(_ person: SubjectNumber) throws(StorageError) -> PossiblePersons {
         try store.file.read { connection in
-            guard try PersonRules(readingFrom: connection) == .present else { return PossiblePersons() }
             let members = try store.persons(connection).members(of: person)
             let rows = store.subjectRows(connection)
             var finder = PersonFinder(rows)

@@ -27,7 +27,7 @@ struct SubjectRows: SubjectSource {
     }
 
     func person(of subject: SubjectNumber) throws -> [SubjectNumber] {
-        try PersonNumbers(connection, bonds: nil, in: set).members(of: subject)
+        try PersonNumbers(connection, in: set).members(of: subject)
     }
 
     // MARK: One subject

@@ -63,7 +63,7 @@ package struct CentreAccounts {
         type: String? = nil, state: String? = nil, limit: Int
     ) throws(StorageError) -> [StoredAccount] {
         let termed = Set(law.nation.catalogue.newest.accountTypes.filter { $0.termState == state }.map(\.code)).sorted()
-        return try file.read { connection in
+        return try file.readDerived { connection in
             let day = try CentreStore.day(connection)
             let list = termed.map { "'\($0)'" }.joined(separator: ",")
             // With a condition for any type, SQLite would read the entries of all types before this one.
@@ -82,7 +82,7 @@ package struct CentreAccounts {
     /// Returns the codes of the open findings that answers show beside an account entry.
     package func remarks(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
         guard !account.isEnded(on: day), !law.shownBeside.isEmpty else { return [] }
-        return try file.read { connection in
+        return try file.readDerived { connection in
             let rows = try connection.statement(
                 """
                 SELECT DISTINCT code FROM confirmed JOIN finding ON finding.record = confirmed.record
@@ -109,7 +109,7 @@ package struct CentreAccounts {
     /// - Parameter number: number with the type in front, such as `3/2026/00000123`.
     package func entry(type: String, number: String) throws(StorageError) -> AccountEntry? {
         guard var wanted = AccountNumber(number), wanted.type == type else { return nil }
-        return try file.read { connection in
+        return try file.readDerived { connection in
             if let entry = try entry(wanted, connection) { return entry }
             // The number contains that of a record. After a data loss the record can have another one, and an official
             // can have joined it to another record.
@@ -152,7 +152,7 @@ package struct CentreAccounts {
 
     /// Returns the account entries of one scope with their histories.
     package func entries(in scope: AccountScope) throws(StorageError) -> [AccountEntry] {
-        try file.read { try entries(in: scope, $0) }
+        try file.readDerived { try entries(in: scope, $0) }
     }
 
     func entries(in scope: AccountScope, _ connection: Connection) throws -> [AccountEntry] {
@@ -164,7 +164,7 @@ package struct CentreAccounts {
 
     /// Counts the account entries that are open on the day of the log, by type.
     package func openCounts() throws(StorageError) -> [String: UInt64] {
-        try file.read { connection in
+        try file.readDerived { connection in
             let day = try CentreStore.day(connection)
             let rows = try connection.statement(
                 """

@@ -8,8 +8,7 @@ import Vault
 package enum SubjectQuery: Hashable, Sendable {
     case iin(String)
     case bin(String)
-    /// Current or previous name. Different spellings of a name match. Below level 4, the patronymic and the number of
-    /// an identity document must be empty, and the surname and the first name must not.
+    /// Current or previous name. Different spellings of a name match.
     case name(surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "")
 
     var isNumber: Bool { if case .name = self { false } else { true } }
@@ -40,7 +39,7 @@ package struct StoredSubject: Sendable {
     package var accounts: [StoredAccount]
     /// True if a search by name and birth date found the subject by the name alone, because no card states a date.
     package var hasUnknownBirth = false
-    /// Facts of the query that the subject has, too, and those in which it differs. Empty below level 4.
+    /// Facts of the query that the subject has, too, and those in which it differs.
     package var facts = PersonComparison()
 
     package struct RecordLine: Hashable, Sendable {
@@ -63,120 +62,9 @@ package struct CentreSubjects {
         try search(query, limit: limit).subjects
     }
 
-    /// Returns subjects that match the query; at most `limit`. From level 4 on, the likeliest come first.
-    ///
-    /// Below level 4 they are ascending. If there are more, subjects with the name in the spelling of the query come
-    /// before others. A query with a birth date also finds subjects whose records state none. They come last.
+    /// Returns subjects that match the query; at most `limit`. The likeliest come first.
     package func search(_ query: SubjectQuery, limit: Int = 100) throws(StorageError) -> FoundSubjects {
-        let ranked: FoundSubjects? = try store.file.read { connection in
-            try PersonRules(readingFrom: connection) == .present ? searchPersons(query, limit: limit, connection) : nil
-        }
-        if let ranked { return ranked }
-        let terms: [SearchTerm] =
-            switch query {
-            case .iin(let text): [SearchTerm(domain: "iin", text: text)]
-            case .bin(let text): [SearchTerm(domain: "bin", text: text)]
-            case .name(let surname, let name, let birth, _, _):
-                SearchTerm.finding(surname: surname, name: name, birth: birth)
-            }
-        let tokens = terms.map { store.blind.token($0.domain, $0.text) }
-        let found = try store.index.values(of: tokens, limit: limit + 1)
-        // The first term of a name is its spelling in the query.
-        let exact = Set(found.first ?? [])
-        let all = exact.sorted() + Set(found.joined()).subtracting(exact).sorted()
-        let numbers = all.prefix(limit).sorted()
-        let subjects = try store.file.read { connection in
-            let persons = try store.persons(connection)
-            // A subject keeps its search terms when its last record was destroyed.
-            return try persons.persons(of: numbers.map { SubjectNumber($0) }).map { try subject($0, persons) }
-                .filter { try !$0.records.isEmpty && isNamed($0, by: tokens, found, query.isNumber, connection) }
-        }
-        let others = try undated(query, except: subjects, limit: limit - subjects.count)
-        return FoundSubjects(subjects: subjects + others.subjects, isCut: all.count > limit || others.isCut)
-    }
-
-    /// Number of subjects with the name whose records are opened to find those without a birth date.
-    private static let openedNamesakes = 1000
-
-    /// Returns subjects that have the name of the query and may have its birth date, although no card states both
-    /// together. Empty if the query has no birth date.
-    private func undated(
-        _ query: SubjectQuery, except known: [StoredSubject], limit: Int
-    ) throws(StorageError) -> FoundSubjects {
-        guard case .name(let surname, let name, let birth?, _, _) = query else { return FoundSubjects(subjects: []) }
-        let tokens = SearchTerm.finding(surname: surname, name: name, birth: nil)
-            .map { store.blind.token($0.domain, $0.text) }
-        let found = try store.index.values(of: tokens, limit: Self.openedNamesakes + 1)
-        let numbers = Set(found.joined()).subtracting(known.flatMap(\.members).map(\.number)).sorted()
-        return try store.file.read { connection in
-            let persons = try store.persons(connection)
-            let roots = try persons.persons(of: numbers.prefix(Self.openedNamesakes).map { SubjectNumber($0) })
-            var subjects: [StoredSubject] = []
-            for root in roots {
-                let known = try firstBirth(of: persons.members(of: root), connection)
-                guard known == nil || known == birth else { continue }
-                var subject = try subject(root, persons)
-                subject.hasUnknownBirth = known == nil
-                // Blocked data without a visible name must not count as those of the person who is searched.
-                let isVisible = subject.identities.contains { !$0.allNames.isEmpty }
-                guard try isVisible && isNamed(subject, by: tokens, found, false, connection) else { continue }
-                if subjects.count >= limit { return FoundSubjects(subjects: subjects, isCut: true) }
-                subjects.append(subject)
-            }
-            return FoundSubjects(subjects: subjects, isCut: numbers.count > Self.openedNamesakes)
-        }
-    }
-
-    /// Returns the first birth date in the records of these subjects. An IIN proves no birth date. Blocked data count,
-    /// because they must not make somebody else's search uncertain.
-    private func firstBirth(of members: [SubjectNumber], _ connection: Connection) throws -> Day? {
-        let select = try connection.statement("SELECT record FROM link WHERE subject = ? ORDER BY record LIMIT ?")
-        for member in members {
-            select.bind(Int64(member.number), Int64(Self.openedRecords))
-            var anchors: [Int64] = []
-            while try select.next() { anchors.append(select.integer(0)) }
-            for anchor in anchors {
-                let parties = try parties(of: anchor, subjects: [member], connection, showsBlocked: true)
-                if let known = parties.lazy.compactMap(\.birthDay).first { return known }
-            }
-        }
-        return nil
-    }
-
-    /// Returns true if a record still gives the subject one of the terms. The index also keeps the terms of destroyed
-    /// data, because linking needs them. A search must not tell that somebody once had such a name or number.
-    ///
-    /// - Parameter isNumber: true for an IIN or BIN. A number that was corrected belongs to somebody else. A former
-    ///   name still counts (Law 510 Art. 13(4)).
-    private func isNamed(
-        _ subject: StoredSubject, by tokens: [Token], _ found: [[UInt64]], _ isNumber: Bool, _ connection: Connection
-    ) throws -> Bool {
-        if isNumber { return try isNamed(subject, by: tokens, connection) }
-        guard store.hasClosures.withLock({ $0 }) else { return true }
-        let members = Set(subject.members.map(\.number))
-        let kept = try connection.statement("SELECT 1 FROM kept_term WHERE high = ? AND low = ? AND value = ?")
-        for (token, values) in zip(tokens, found) {
-            for value in values where members.contains(value) {
-                kept.bind(Int64(bitPattern: token.high), Int64(bitPattern: token.low), Int64(value))
-                let isKept = try kept.next()
-                kept.reset()
-                if !isKept { return true }
-            }
-        }
-        return try isNamed(subject, by: tokens, connection)
-    }
-
-    /// Returns true if a record states one of the terms today.
-    private func isNamed(_ subject: StoredSubject, by tokens: [Token], _ connection: Connection) throws -> Bool {
-        try subject.records.contains { line in
-            guard let record = try CentreReading(store: store, connection: connection).record(line.anchor),
-                let described = store.describe(record)
-            else { return false }
-            let slots = try slots(of: subject.members, in: line.anchor, connection)
-            return described.parties.contains { party in
-                slots.contains(party.slot) && tokens.contains { party.search.contains($0) }
-            }
-        }
+        try store.file.read { try searchPersons(query, limit: limit, $0) }
     }
 
     /// - Parameter showsBlocked: true to read the names of blocked data, too. They must not be shown.
@@ -185,9 +73,7 @@ package struct CentreSubjects {
     ) throws(StorageError) -> StoredSubject {
         try store.file.read { connection in
             let persons = try store.persons(connection)
-            let number =
-                try PersonRules(readingFrom: connection) == .present
-                ? PersonNumbers.present(number, connection) ?? number : number
+            let number = try PersonNumbers.present(number, connection) ?? number
             return try subject(number, persons, showsBlocked: showsBlocked)
         }
     }

@@ -8,20 +8,15 @@ package struct FoundSubjects: Sendable {
     package var subjects: [StoredSubject]
     /// True if more subjects match than the answer has, or if there were too many to compare all.
     package var isCut = false
-    /// Persons who fit as well and are left out; 0 below level 4.
+    /// Persons who fit as well and are left out.
     package var leftOut = 0
 }
 
-/// Searches for persons from level 4 on. Any two facts find, and so does a number or a paper alone. Then what the cards
+/// Searches for persons. Any two facts find, and so does a number or a paper alone. Then what the cards
 /// say is compared with the question (`SoughtPerson`). Only blocks of persons who are shown are opened.
 extension CentreSubjects {
     /// Subjects that one question compares, so that thousands of namesakes delay nobody.
     private static let comparedSubjects = 1_000
-
-    /// True from level 4 on, after all cards were read again. Before, only number, surname and first name find.
-    package func findsAnyFacts() throws(StorageError) -> Bool {
-        try store.file.read { try PersonRules(readingFrom: $0) == .present }
-    }
 
     /// Returns the persons who fit best, the likeliest first.
     ///

@@ -16,11 +16,9 @@ extension CentrePreparer {
         return rules.claims(of: own, former: former)
     }
 
-    /// Returns the earlier versions of a record, oldest first. Below level 4, nothing depends on them.
+    /// Returns the earlier versions of a record, oldest first.
     func formerVersions(of record: DescribedRecord, _ documents: [CentreDocument]) -> [FormerVersion] {
-        guard documents.count > 1, !law.nation.isFormer, let plan = plans[ObjectIdentifier(record.kind)] else {
-            return []
-        }
+        guard documents.count > 1, let plan = plans[ObjectIdentifier(record.kind)] else { return [] }
         let author = documents[0].at.author
         let stamps = documents.map(\.stamp).sorted()
         let history = history(of: documents, plan, accounted: record.accounted, last: record.written)
@@ -43,12 +41,9 @@ extension CentrePreparer {
         func fits(_ values: Values) -> Bool {
             if record.kind.code == named.kind { return named.condition.holds(over: values, in: context) }
             // A card of another kind states none of the fields that the condition reads.
-            return law.nation.isFormer || named.condition.holds(over: Values([]), in: context)
+            return named.condition.holds(over: Values([]), in: context)
         }
-        if fits(record.values) {
-            if !record.isCancelled { return .holds }
-            return law.nation.isFormer ? .fails : .held(until: record.latest)
-        }
+        if fits(record.values) { return record.isCancelled ? .held(until: record.latest) : .holds }
         guard let held = formerVersions(of: record, stored.documents).last(where: { fits($0.values) }) else {
             return .fails
         }

@@ -41,7 +41,7 @@ struct AccountRows {
         isNew: Bool = false
     ) throws -> [UInt16: SlotHistory] {
         var slots = try subjects.mapValues { SlotHistory(subject: try persons.person(of: $0)) }
-        guard persons.areOfCards, !isNew else { return slots }
+        guard !isNew else { return slots }
         let select = try connection.statement(
             """
             SELECT slot, stamp, person, (

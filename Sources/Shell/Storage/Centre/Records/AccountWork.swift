@@ -16,7 +16,7 @@ struct AccountWork: CentreDuty {
     ///   - formerScopes: scopes of the events that the record had before.
     ///   - last: last subject before a new record. No other card and no finding is about a later one yet.
     func update(
-        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: RecordSubjects,
+        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber],
         formerScopes: [AccountScope], after last: SubjectNumber = SubjectNumber(.max)
     ) throws {
         let isNew = last < SubjectNumber(.max)
@@ -81,31 +81,28 @@ struct AccountWork: CentreDuty {
     ///
     /// - Parameter isNew: true for a record that has just arrived.
     private func replaceEvents(
-        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: RecordSubjects,
+        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber],
         formerScopes: [AccountScope], isNew: Bool = false
     ) throws -> (scopes: Set<AccountScope>, subjects: Set<SubjectNumber>, events: [AccountEvent]) {
         if record.claims.isEmpty && formerScopes.isEmpty { return ([], [], []) }
         let formerScopes = Set(formerScopes)
-        var all: [AccountEvent] = []
+        let all = try events(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
         for set in statements.sets {
-            let events = try events(
-                of: record, anchor: anchor, number: number, subjects: subjects[set], in: set, isNew: isNew)
-            all += events
             for scope in formerScopes {
                 let delete = try statements[.deleteEvents, in: set]
-                try delete.run(scope.type, apply.sealed(scope, in: set).key, anchor)
+                try delete.run(scope.type, apply.sealed(scope).key, anchor)
             }
             let insert = try statements[.insertEvent, in: set]
-            for var event in events {
-                event.scope = apply.sealed(event.scope, in: set)
+            for var event in all {
+                event.scope = apply.sealed(event.scope)
                 try AccountRows(connection).insert(event, record: anchor, insert)
             }
         }
-        var concerned = Set(subjects.present.values)
+        var concerned = Set(subjects.values)
         for case .subject(let subject) in all.map(\.concerns) { concerned.insert(subject) }
         let scopes = formerScopes.union(all.map(\.scope))
         let namesNobody = all.contains { $0.concerns == .everyone }
-        if level >= .fourth, namesNobody || !formerScopes.isEmpty { concerned.formUnion(try persons(on: scopes)) }
+        if namesNobody || !formerScopes.isEmpty { concerned.formUnion(try persons(on: scopes)) }
         return (scopes, try apply.persons().members(of: concerned), all)
     }
 
@@ -122,18 +119,17 @@ struct AccountWork: CentreDuty {
     }
 
     private func events(
-        of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], in set: TableSet,
-        isNew: Bool
+        of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws -> [AccountEvent] {
         guard record.isOpened, !record.claims.isEmpty else { return [] }
-        let persons = apply.persons(in: set)
+        let persons = apply.persons()
         let rows = AccountRows(connection)
         let slots = try rows.slots(of: anchor, subjects, persons, isNew: isNew)
         return try accountEvents(
             of: record.claims, basis: number, stamp: record.latest, isCancelled: record.isCancelled,
             slot: { slots[$0] },
             partiesOf: { name in
-                guard let (other, subjects) = try self.record(named: name, in: persons.set) else { return [] }
+                guard let (other, subjects) = try self.record(named: name) else { return [] }
                 return try rows.slots(of: other, subjects, persons, since: number)
                     .sorted { $0.key < $1.key }.map(\.value)
             },
@@ -196,9 +192,7 @@ struct AccountWork: CentreDuty {
                 var subjects = subjects
                 if let reference = alike.reference, rule.kind == record.kind.code {
                     for name in named(reference.field) {
-                        for set in Set(statements.sets.map { apply.persons(in: $0).set }) {
-                            subjects.formUnion(try self.record(named: name, in: set)?.subjects.values.map(\.self) ?? [])
-                        }
+                        subjects.formUnion(try self.record(named: name)?.subjects.values.map(\.self) ?? [])
                     }
                 }
                 earlier.formUnion(try records(of: alike.kind, about: subjects, in: alike.slot))
@@ -215,8 +209,8 @@ struct AccountWork: CentreDuty {
         about subjects: Set<SubjectNumber>, than card: DescribedRecord, anchor: Int64, isNew: Bool
     ) throws -> Set<Int64> {
         if subjects.isEmpty { return [] }
-        // Groups below level 4 derive all of them again. So does every group while new rules are applied to old cards.
-        let isCompared = isNew && !law.nation.isFormer && statements.sets == [.present]
+        // While new rules are applied to old cards, all of them are derived again.
+        let isCompared = isNew && statements.sets == [.present]
         let names = apply.preparer.names
         let view = CentreNation(apply: apply)
         var found: Set<Int64> = []
@@ -238,23 +232,14 @@ struct AccountWork: CentreDuty {
 
     private func records(of kind: String, about subjects: Set<SubjectNumber>, in slot: UInt16) throws -> [Int64] {
         if subjects.isEmpty { return [] }
-        let reading = apply.reading
-        return try statements.sets.map(apply.persons).flatMap { persons in
-            try reading.records(of: kind, about: persons.members(of: subjects).sorted(), in: slot, persons.set)
-        }
+        let persons = apply.persons()
+        return try apply.reading.records(of: kind, about: persons.members(of: subjects).sorted(), in: slot, persons.set)
     }
 
-    /// Returns the subjects of the record with this name by slot; nil if the record has not arrived. Without its
-    /// decision, nobody owes a fine: below level 4, a cancelled record has no subjects. From then on, the entries that
-    /// rest on it are cancelled.
-    ///
-    /// - Parameter set: that of the persons. Only a raise to level 4 gives them a next one.
-    private func record(
-        named name: String, in set: TableSet
-    ) throws -> (anchor: Int64, subjects: [UInt16: SubjectNumber])? {
+    /// Returns the subjects of the record with this name by slot; nil if the record has not arrived.
+    private func record(named name: String) throws -> (anchor: Int64, subjects: [UInt16: SubjectNumber])? {
         guard let anchor = try apply.known(RecordID(name: name))?.opening.packed else { return nil }
-        if law.nation.isFormer, try apply.standing(anchor)?.isAccounted != true { return nil }
-        return (anchor, try apply.slots(of: anchor, in: set))
+        return (anchor, try apply.subjects(of: anchor))
     }
 
     /// Derives the account entries of a scope from its events, in all sets that are written.
@@ -264,8 +249,9 @@ struct AccountWork: CentreDuty {
     func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
         for set in statements.sets { try derive(scope, in: set, newEvents) }
         if statements.sets.contains(.next) {
-            try ChangedAccounts(connection: connection)
-                .note(apply.sealed(scope, in: .next), former: apply.sealed(scope, in: .present))
+            // Rows from before level 4 have the numbers in clear.
+            let sealed = apply.sealed(scope)
+            try ChangedAccounts(connection: connection).note(sealed, former: law.persons == .present ? sealed : scope)
         }
         if statements.sets.contains(.present), law.catalogue.newest.likeness.accounts.contains(scope.type) {
             apply.likeness.touched.insert(scope)
@@ -273,7 +259,7 @@ struct AccountWork: CentreDuty {
     }
 
     private func derive(_ scope: AccountScope, in set: TableSet, _ newEvents: Int) throws {
-        let scope = apply.sealed(scope, in: set)
+        let scope = apply.sealed(scope)
         let events = try AccountRows(connection).events(of: scope, try statements[.selectEvents, in: set])
         if newEvents == 0 || events.count != newEvents {
             let delete = try statements[.deleteAccounts, in: set]

@@ -13,7 +13,7 @@ struct FactRows: CentreDuty {
     ///   - isNew: true if the record has no row yet.
     func write(
         _ record: DescribedRecord, anchor: Int64, to table: FactTable, territory: String,
-        subjects: RecordSubjects, isNew: Bool
+        subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws {
         let isCounted = record.isCounted && record.isOpened && !record.isCancelled
         if !isCounted && isNew { return }
@@ -25,7 +25,7 @@ struct FactRows: CentreDuty {
             let statement = try statements.facts(table, in: set)
             if !isNew { try statement.deletion.run(anchor) }
             guard isCounted else { continue }
-            try insert(record, anchor, table, territory, subjects[set], in: set, by: statement.insertion)
+            try insert(record, anchor, table, territory, subjects, in: set, by: statement.insertion)
         }
     }
 
@@ -59,7 +59,6 @@ struct FactRows: CentreDuty {
         _ record: DescribedRecord, _ anchor: Int64, _ table: FactTable, _ territory: String,
         _ subjects: [UInt16: SubjectNumber], in set: TableSet, by row: Statement
     ) throws {
-        let hidesNumbers = apply.hidesNumbers(in: set)
         // A card states few of its facts. The others stay NULL.
         row.clear()
         row.bind(anchor, Int64(record.counted.number), territory, record.sender, record.name, record.isLate)
@@ -80,7 +79,7 @@ struct FactRows: CentreDuty {
                     apply.changedFacts.append(integer, of: table.kind, in: column.name)
                 }
             case .text(let text):
-                row.bind(at: parameter, hidesNumbers && table.haveNumbers[position] ? apply.numberToken(text) : text)
+                row.bind(at: parameter, table.haveNumbers[position] ? apply.numberToken(text) : text)
             }
         }
         try row.run()

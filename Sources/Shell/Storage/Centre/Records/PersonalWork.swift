@@ -63,7 +63,7 @@ struct PersonalWork: CentreDuty {
         try keepContent(of: stored, closed)
         try keepFacts(of: before, after, anchor)
         after.facts = before.facts
-        let former = try apply.subjects(of: anchor).all
+        let former = Set(try apply.subjects(of: anchor).values)
         // Persons of an earlier destruction keep their numbers. Otherwise more persons would be counted.
         try rename(after.closedSlots.subtracting(before.closedSlots), of: anchor, matter: erasure.matter, &renamed)
         let subjects = try apply.subjects(of: anchor)
@@ -80,11 +80,11 @@ struct PersonalWork: CentreDuty {
         try apply.accounts.update(
             after, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: formerScopes)
         for scope in formerScopes {
-            try ChangedAccounts(connection: connection).delete(apply.sealed(scope, in: .next))
+            try ChangedAccounts(connection: connection).delete(apply.sealed(scope))
         }
         if after.isOpened { try apply.accounts.deriveAwaiting(after, anchor: anchor) }
         try apply.accounts.deriveCaused(
-            by: after, anchor: anchor, previous: before, subjects: former.union(subjects.all))
+            by: after, anchor: anchor, previous: before, subjects: former.union(Set(subjects.values)))
         store.recent.withLock { $0.drop(anchor) }
     }
 
@@ -142,11 +142,11 @@ struct PersonalWork: CentreDuty {
     private struct Renamed {
         /// New number of each subject. A person gets one for all records of the matter. Otherwise more persons would be
         /// counted.
-        var nameless: [SubjectNumber: SubjectNumber] = [:]
-        /// The same for the persons of level 4.
         var persons: [SubjectNumber: SubjectNumber] = [:]
         /// Subjects that the records described before they were corrected.
         var earlier: Set<SubjectNumber> = []
+        /// Numbers that a release below 4 gave the persons, as long as its tables exist. The journal names them.
+        var beforeLevelFour: Set<SubjectNumber> = []
     }
 
     /// Gives the closed persons of a record new subject numbers, and deletes what leads from the former ones here.
@@ -154,17 +154,17 @@ struct PersonalWork: CentreDuty {
         _ slots: Set<UInt16>, of anchor: Int64, matter: UInt32, _ renamed: inout Renamed
     ) throws {
         guard !slots.isEmpty else { return }
-        let earlier = try forgetFormer(slots, of: anchor)
-        renamed.earlier.formUnion(earlier)
-        try apply.personLinker?.close(slots, of: anchor, matter: matter, &renamed.persons)
-        if law.persons != .present { try renameSubjects(slots, of: anchor, earlier, &renamed) }
+        renamed.earlier.formUnion(try forgetFormer(slots, of: anchor))
+        try apply.personLinker.close(slots, of: anchor, matter: matter, &renamed.persons)
+        guard law.persons == .deriving else { return }
+        renamed.beforeLevelFour.formUnion(try apply.slots(of: anchor).filter { slots.contains($0.key) }.values)
     }
 
     /// Deletes what leads to closed persons from the subjects that the record described before it was corrected.
     /// Returns these subjects.
     private func forgetFormer(_ slots: Set<UInt16>, of anchor: Int64) throws -> Set<SubjectNumber> {
         var earlier: Set<SubjectNumber> = []
-        for table in Set([TableSet.present, apply.personLinker?.set ?? .present]).map({ $0.name("former") }).sorted() {
+        for table in Set([TableSet.present, apply.personLinker.set]).map({ $0.name("former") }).sorted() {
             let select = try connection.statement("SELECT subject FROM \(table) WHERE record = ? AND slot = ?")
             let forget = try connection.statement("DELETE FROM \(table) WHERE record = ? AND slot = ?")
             for slot in slots.sorted() {
@@ -174,51 +174,6 @@ struct PersonalWork: CentreDuty {
             }
         }
         return earlier
-    }
-
-    /// Does the same by the rules from before level 4.
-    private func renameSubjects(
-        _ slots: Set<UInt16>, of anchor: Int64, _ earlier: Set<SubjectNumber>, _ renamed: inout Renamed
-    ) throws {
-        var subjects = try apply.slots(of: anchor)
-        var gone = earlier
-        for slot in slots.sorted() {
-            guard let former = subjects[slot] else { continue }
-            gone.insert(former)
-            let subject = try renamed.nameless[former] ?? newSubject(for: former, in: renamed)
-            renamed.nameless[former] = subject
-            subjects[slot] = subject
-            let party = try statements[.insertParty]
-            try party.run(anchor, Int64(slot), Int64(subject.number))
-            try link(.insertLink, subject, anchor)
-            if !subjects.values.contains(former) { try link(.deleteLink, former, anchor) }
-        }
-        // Conflicts about others whom the record still describes wait for their decision.
-        let conflicts = try connection.statement(
-            "DELETE FROM conflict WHERE record = ?1 AND (first = ?2 OR second = ?2)")
-        for subject in gone.subtracting(subjects.values).sorted() {
-            try conflicts.run(anchor, Int64(subject.number))
-        }
-    }
-
-    private func link(_ sql: CentreSQL, _ subject: SubjectNumber, _ anchor: Int64) throws {
-        let link = try statements[sql]
-        try link.run(Int64(subject.number), anchor)
-    }
-
-    /// Makes a new number for a person. Officials may have linked two former numbers. The new ones are then linked,
-    /// too, because a later decision about the person must still end the accounts of an earlier one.
-    private func newSubject(for former: SubjectNumber, in renamed: Renamed) throws -> SubjectNumber {
-        let subject = SubjectNumber(UInt64(try apply.counters.next(CentreCounters.subject)))
-        let insert = try statements[.insertSubject]
-        try insert.run(Int64(subject.number), 0)
-        let root = apply.bonds.root(of: former)
-        if let other = renamed.nameless.filter({ apply.bonds.root(of: $0.key) == root }).values.min() {
-            let bond = SubjectBonds.Bond(other, subject)
-            apply.bonds.insert(bond)
-            try apply.store(bond, at: 0)
-        }
-        return subject
     }
 
     // MARK: Keys
@@ -246,7 +201,7 @@ struct PersonalWork: CentreDuty {
             .filter { try apply.records(of: $0, limit: 1).isEmpty }
         let select = try connection.statement("SELECT at FROM journal_subject WHERE subject = ?")
         var looks: Set<Int64> = []
-        for subject in earlier.union(renamed.nameless.keys).union(renamed.persons.keys) {
+        for subject in earlier.union(renamed.beforeLevelFour).union(renamed.persons.keys) {
             select.bind(Int64(subject.number))
             while try select.next() { looks.insert(select.integer(0)) }
         }

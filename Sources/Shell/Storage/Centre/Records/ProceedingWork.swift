@@ -114,7 +114,7 @@ struct ProceedingWork: CentreDuty {
         try apply.accounts.update(
             record, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: formerScopes)
         store.recent.withLock { $0.drop(anchor) }
-        try apply.judge.judgeAgain(record, anchor: anchor, subjects: subjects.present)
+        try apply.judge.judgeAgain(record, anchor: anchor, subjects: subjects)
     }
 
     // MARK: Findings

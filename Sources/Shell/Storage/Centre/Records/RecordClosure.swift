@@ -181,10 +181,7 @@ extension DescribedRecord {
     private mutating func addClosedParty(_ slot: UInt16) {
         guard closedSlots.insert(slot).inserted else { return }
         parties.removeAll { $0.slot == slot }
-        parties.append(
-            DescribedParty(
-                slot: slot, identity: SubjectIdentity(number: nil, names: [], birth: nil, isEntity: false),
-                keys: SubjectKeys(number: nil, names: []), search: []))
+        parties.append(DescribedParty(slot: slot))
     }
 
     /// Restores the facts that followed from destroyed data.

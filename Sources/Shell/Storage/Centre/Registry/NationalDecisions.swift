@@ -25,10 +25,8 @@ struct NationalDecisions: CentreDuty {
         if case .editionEnacted(let text) = decision.matter {
             try makeTables()
             try apply.proceedings.moveTerms(from: text.from)
-            // Records of these days were derived by the edition before. Below level 4 they stay as they are.
-            if level >= .fourth, text.from <= today || statements.sets.contains(.next) {
-                try apply.derivation.begin()
-            }
+            // Records of these days were derived by the edition before.
+            if text.from <= today || statements.sets.contains(.next) { try apply.derivation.begin() }
         }
         let insert = try connection.statement("INSERT INTO decision(at) VALUES(?)")
         try insert.run(at.packed)

@@ -62,7 +62,7 @@ struct RegistryActs: CentreDuty {
     /// Ends the other tokens of a territory that a node has joined. Operators can issue several before the first node
     /// joins, and an unused token would let another machine replace this node.
     private func endTokens(of territory: String) throws {
-        if level >= .fourth { try rows.endTokens(of: territory) }
+        try rows.endTokens(of: territory)
     }
 
     /// Creates an author with the next number and with the next seat of its territory.

@@ -2,8 +2,7 @@
 enum CentreSQL: Int, CaseIterable {
     case insertArchive, insertSalt, insertSuspect, insertChain, updateAuthor, insertLeaf, insertTile
     case insertRecord, updateRecord, insertAmendment, insertConfirmed, insertProvisional
-    case insertSubject, numberSubject, selectNumbered
-    case insertParty, deleteParty, insertFormer, selectParties, insertConflict, insertLink, deleteLink, selectLinks
+    case insertParty, deleteParty, insertFormer, selectParties, deleteLink, selectLinks
     case selectLinkedKinds
     case insertPerson, insertSaid, insertDatedLink
     case raiseFinding, withdrawFinding, selectOpenFindings
@@ -36,16 +35,10 @@ enum CentreSQL: Int, CaseIterable {
         case .insertConfirmed: "INSERT INTO confirmed(number, record) VALUES(?, ?)"
         case .insertProvisional:
             "INSERT INTO provisional(author, kind, year, serial, record) VALUES(?, ?, ?, ?, ?)"
-        case .insertSubject: "INSERT INTO subject(number, numbered) VALUES(?, ?)"
-        case .numberSubject: "UPDATE subject SET numbered = 1 WHERE number = ?"
-        case .selectNumbered: "SELECT numbered FROM subject WHERE number = ?"
         case .insertParty: "INSERT OR REPLACE INTO \(set.name("party"))(record, slot, subject) VALUES(?, ?, ?)"
         case .deleteParty: "DELETE FROM \(set.name("party")) WHERE record = ? AND slot = ?"
         case .insertFormer: "INSERT INTO \(set.name("former"))(record, slot, place, subject) VALUES(?, ?, ?, ?)"
-        case .insertConflict:
-            "INSERT OR IGNORE INTO conflict(first, second, code, record, day) VALUES(?, ?, ?, ?, ?)"
         case .selectParties: "SELECT slot, subject FROM \(set.name("party")) WHERE record = ? ORDER BY slot"
-        case .insertLink: "INSERT OR IGNORE INTO link(subject, record) VALUES(?, ?)"
         case .deleteLink: "DELETE FROM \(set.name("link")) WHERE subject = ? AND record = ?"
         case .selectLinks: "SELECT record FROM \(set.name("link")) WHERE subject = ? ORDER BY record LIMIT ?"
         case .selectLinkedKinds:
@@ -130,14 +123,13 @@ enum CentreSQL: Int, CaseIterable {
 final class CentreStatements {
     let connection: Connection
     /// Sets into which accounts and facts are written now.
-    var sets: [TableSet]
+    var sets: [TableSet] = []
     private var taken: [Statement?] = Array(
         repeating: nil, count: CentreSQL.allCases.count * TableSet.allCases.count)
     private var facts: [String: (insertion: Statement, deletion: Statement)] = [:]
 
-    init(_ connection: Connection) throws {
+    init(_ connection: Connection) {
         self.connection = connection
-        sets = try TableSet.all(in: connection)
     }
 
     subscript(_ sql: CentreSQL, in set: TableSet = .present) -> Statement {
