@@ -2,7 +2,10 @@ import CLZ4
 
 /// The last 64 KiB of a connection's data, and room for more. Blocks up to that size are stored one after another, so
 /// LZ4 finds earlier data without a copy. When the room is full, the last 64 KiB move to the front.
-private struct History: ~Copyable {
+///
+/// It is a class because of a fault of Swift 6.3 without whole modules: the release of a private noncopyable struct
+/// with a `deinit` never ends if another file owns it.
+private final class History {
     static let window = 64 << 10
     static let capacity = 4 * window
 
@@ -18,7 +21,7 @@ private struct History: ~Copyable {
     }
 
     /// Returns the place for the next `count` bytes, at most `window`.
-    mutating func room(for count: Int) -> UnsafeMutablePointer<CChar> {
+    func room(for count: Int) -> UnsafeMutablePointer<CChar> {
         if end + count > Self.capacity {
             bytes.update(from: bytes + (end - Self.window), count: Self.window)
             end = Self.window
@@ -28,7 +31,7 @@ private struct History: ~Copyable {
 
     /// Replaces the history by the end of a block that is stored elsewhere. The block is at least as long as the
     /// window.
-    mutating func replace(with block: UnsafeRawBufferPointer) {
+    func replace(with block: UnsafeRawBufferPointer) {
         let tail = block.suffix(Self.window)
         UnsafeMutableRawBufferPointer(start: bytes, count: tail.count)
             .copyMemory(from: UnsafeRawBufferPointer(rebasing: tail))
@@ -97,7 +100,7 @@ private enum Encoder {
 /// Compresses the frames that one end sends. Each frame can refer to earlier frames.
 struct LinkedCompressor: ~Copyable {
     private let encoder: Encoder
-    private var history = History()
+    private let history = History()
 
     init(_ density: Density) {
         encoder = Encoder(density)
@@ -136,7 +139,7 @@ struct LinkedCompressor: ~Copyable {
 
 /// Expands the received frames. They must come in the order of compression, including the uncompressed ones.
 struct LinkedExpander: ~Copyable {
-    private var history = History()
+    private let history = History()
 
     /// - Parameter rawLength: length of the result. The caller must check it against the limit, because memory is
     ///   allocated for it.
