@@ -68,7 +68,7 @@ final class CentreFixture {
 
     /// - Parameters:
     ///   - blind: key of this node's index.
-    ///   - level: level to which the first entry raises the group; nil for a store without entries, as for `replay`.
+    ///   - level: level to which the first leader raises the group; nil for a store without entries, as for `replay`.
     init(blind: UInt8 = 3, at level: Level? = .newest) throws {
         blindByte = blind
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("esep-centre-\(UUID().uuidString)")
@@ -76,7 +76,9 @@ final class CentreFixture {
         catalogue = try Catalogue.embedded()
         (store, log, index) = try Self.open(folder, catalogue, blind)
         preparer = try store.preparer()
-        if let level { try raise(to: level) }
+        guard let level else { return }
+        try own(.control(.started(nonceSalt: 1, software: "test")))
+        try raise(to: level)
     }
 
     deinit {
@@ -379,6 +381,13 @@ func person(iin: String? = nil, _ surname: String, _ name: String, birth: String
     if let iin { fields.append(("person.iin", .text(iin))) }
     if let birth, let day = Day(text: birth) { fields.append(("person.birth_date", .day(day))) }
     return fields
+}
+
+/// Returns the fields of a person with a patronymic. Without one, namesakes with two numbers are no question.
+func personWithFather(
+    iin: String? = nil, _ surname: String, _ name: String, birth: String? = "1985-07-07"
+) -> [(String, Value)] {
+    person(iin: iin, surname, name, birth: birth) + [("person.patronymic", .text("Маратовна"))]
 }
 
 extension TestTerritory {

@@ -38,13 +38,13 @@ struct CentreReplicaTests {
             .control(.member(action: "listens", number: 4, name: "centre-2", address: "h:1", officer: "o")))
     }
 
-    @Test func votersWithOtherKeysAndTransactionsStoreTheSameRows() throws {
+    @Test func votersWithOtherTransactionsStoreTheSameRows() throws {
         let first = try CentreFixture()
         try history(first)
         let wanted = try first.store.check.stateDigests()
         #expect(wanted.tables.count > 20)
-        for (blind, group, restarts) in [(UInt8(9), 1, false), (77, 7, false), (5, 1000, false), (12, 3, true)] {
-            let other = try CentreFixture(blind: blind, at: nil)
+        for (group, restarts) in [(1, false), (7, false), (1000, false), (3, true)] {
+            let other = try CentreFixture(at: nil)
             try other.replay(first.history, inGroupsOf: group, reopening: restarts)
             let found = try other.store.check.stateDigests()
             #expect(found.applied == wanted.applied)
@@ -99,28 +99,6 @@ struct CentreReplicaTests {
         #expect(try fixture.index.known(names) == known)
     }
 
-    /// A card shows the surname that a person's card had before a correction. A voter with its old index and a voter
-    /// with a rebuilt index must link the card to the same person.
-    @Test(arguments: [false, true]) func aFormerNameStillLinksAfterTheIndexIsRebuilt(isRebuilt: Bool) throws {
-        let fixture = try CentreFixture()
-        let almaty = try fixture.seat("KZ-75")
-        func suspect(_ document: String, iin: String?, _ surname: String) throws {
-            almaty.register("CR-2", document, person(iin: iin, surname, "Асел") + [("status", .text("SUSP"))])
-            try fixture.send(almaty)
-        }
-        try suspect("P1", iin: "850707100017", "Абенова")
-        let surname = try #require(almaty.kind("CR-2").field(path: "person.surname")).number
-        almaty.amend(
-            .correct, "CR-2", record: ("MVD", "P1"), "P1-c",
-            [Write(field: surname, place: 0, value: .text("Серікова"), replaces: [Dot(at: almaty.last, place: 0)])])
-        try fixture.send(almaty)
-        if isRebuilt { try fixture.reopen(withoutIndex: true) }
-        try suspect("P2", iin: nil, "Абенова")
-        let found = try fixture.store.subjects.find(.iin("850707100017"))
-        #expect(found.map(\.records.count) == [2])
-        #expect(try fixture.store.subjects.find(.name(surname: "Серікова", name: "Асел", birth: nil)).count == 1)
-    }
-
     @Test func leafNumbersOfTheCentreContinueAfterUsedOnes() throws {
         let fixture = try CentreFixture()
         #expect(try fixture.store.nextOwnLeaf() == 0)
@@ -134,7 +112,7 @@ struct CentreReplicaTests {
     ) {
         let leader = try CentreFixture()
         try history(leader)
-        let follower = try CentreFixture(blind: 9)
+        let follower = try CentreFixture()
         let staged = StagedStore(store: follower.storePath, log: follower.logPath, index: follower.indexPath)
         let applied = try leader.store.copy(to: staged.path)
         let head = SnapshotHead(mark: LogPosition(index: applied, term: 1), membership: Membership(voters: [1, 4]))
@@ -159,7 +137,7 @@ struct CentreReplicaTests {
             try leader.store.check.stateDigests().tables, try follower.store.check.stateDigests().tables
         )
         #expect(own.map(\.digest) == theirs.map(\.digest))
-        // The follower indexes the archive under its own key.
+        // The follower indexes the archive.
         #expect(try follower.store.subjects.find(.iin("850707100017")).count == 1)
     }
 

@@ -38,11 +38,12 @@ struct CorrectedSubjectTests {
         try fixture.send(almaty)
     }
 
-    /// Cases in which somebody is a suspect under this IIN.
+    /// Returns the cards by which somebody is a suspect under this IIN.
     private func cases(_ iin: String) throws -> [String] {
         let found = try fixture.store.subjects.find(.iin(iin))
         #expect(found.count == 1)
-        return found.flatMap(\.accounts).filter { $0.scope.type == "1" }.map(\.scope.key).sorted()
+        let entries = found.flatMap(\.accounts).filter { $0.scope.type == "1" && !$0.isEnded }
+        return entries.map { "P\($0.number.serial.serial)" }.sorted()
     }
 
     @Test(arguments: ["Абенова", "Омарова"]) func aCardCorrectedToAnotherPersonLeavesTheFirst(surname: String) throws {
@@ -56,12 +57,12 @@ struct CorrectedSubjectTests {
         try register("CR-2", "P2", card("75-2", known), correctedTo: other)
         for isRebuilt in [false, true] {
             if isRebuilt { try fixture.reopen(withoutIndex: true) }
-            #expect(try cases(first) == ["#751"])
-            #expect(try cases(second) == ["#752"])
+            #expect(try cases(first) == ["P1"])
+            #expect(try cases(second) == ["P2"])
         }
         try register("CR-2", "P3", card("75-3", other))
-        #expect(try cases(first) == ["#751"])
-        #expect(try cases(second) == ["#752", "#753"])
+        #expect(try cases(first) == ["P1"])
+        #expect(try cases(second) == ["P2", "P3"])
         #expect(try fixture.store.check.accounts().holds)
     }
 
@@ -74,21 +75,21 @@ struct CorrectedSubjectTests {
         func findings(_ code: String) throws -> [Bool] {
             try fixture.store.findings.list(.init(code: code, limit: 10)).map { $0.withdrawn == nil }
         }
-        let known = person(iin: first, "Абенова", "Асел")
+        let known = personWithFather(iin: first, "Абенова", "Асел")
         try register("CR-2", "P1", card("75-1", known))
         // The card of another person has the number of the first.
         try register(
-            "CR-2", "P2", card("75-2", person(iin: first, "Ким", "Олег", birth: "1952-03-14")),
-            correctedTo: person(iin: second, "Ким", "Олег", birth: "1952-03-14"))
+            "CR-2", "P2", card("75-2", personWithFather(iin: first, "Ким", "Олег", birth: "1952-03-14")),
+            correctedTo: personWithFather(iin: second, "Ким", "Олег", birth: "1952-03-14"))
         #expect(try findings("V109") == [false])
         // The number of the first person has a typing error.
-        let mistyped = person(iin: "850707100071", "Абенова", "Асел")
+        let mistyped = personWithFather(iin: "850707100071", "Абенова", "Асел")
         try register("CR-2", "P3", card("75-3", mistyped), correctedTo: known)
         #expect(try findings("V110") == [false])
         #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
-        #expect(try cases(first) == ["#751", "#753"])
+        #expect(try cases(first) == ["P1", "P3"])
         // Another field resolves nothing.
-        let namesake = person(iin: "850707400010", "Абенова", "Асел")
+        let namesake = personWithFather(iin: "850707400010", "Абенова", "Асел")
         try register("CR-2", "P4", card("75-4", namesake), correctedTo: [("case_no", .text("75-5"))])
         #expect(try findings("V110").count { $0 } == 1)
         #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.code) == ["V110"])
@@ -107,8 +108,8 @@ struct CorrectedSubjectTests {
     }
 
     @Test func aDoubtReturnsWhenTheSameCardGetsTheWrongNumberAgain() throws {
-        let known = person(iin: "850707100017", "Абенова", "Асел")
-        let mistyped = person(iin: "850707100071", "Абенова", "Асел")
+        let known = personWithFather(iin: "850707100017", "Абенова", "Асел")
+        let mistyped = personWithFather(iin: "850707100071", "Абенова", "Асел")
         try register("CR-2", "P1", known)
         try register("CR-2", "P2", mistyped, correctedTo: known)
         #expect(try cardsInDoubt().isEmpty)
@@ -146,7 +147,7 @@ struct CorrectedSubjectTests {
         }
         almaty.amend(.correct, "CR-2", record: ("MVD", "P2"), "P2-c", writes.sorted { $0.field < $1.field })
         try fixture.send(almaty)
-        #expect(try cases("850707100017") == ["#751"])
+        #expect(try cases("850707100017") == ["P1"])
         #expect(try fixture.store.subjects.find(.name(surname: "Омаров", name: "Ерлан", birth: nil)).count == 1)
     }
 
@@ -174,8 +175,9 @@ struct CorrectedSubjectTests {
         try register("CR-2", "P1", person(iin: iin, "Абенова", "Асел"))
         #expect(try fixture.store.subjects.find(.iin(iin)).map(\.records.count) == [count + 1])
         try register("CR-2", "P2", person(iin: iin, "Ким", "Олег", birth: "1990-01-01"))
-        #expect(try fixture.store.subjects.find(.iin(iin)).map(\.records.count) == [count + 1, 1])
-        #expect(try fixture.store.findings.list(.init(code: "V109", limit: 10)).count == 1)
+        // The cards with only the number now fit both, and belong to neither.
+        #expect(try fixture.store.subjects.find(.iin(iin)).map(\.records.count).sorted() == [1, 1, count])
+        #expect(try !fixture.store.findings.list(.init(code: "V109", isOpen: true, limit: 10)).isEmpty)
     }
 
     /// Officials and searches know the subject by its number, so a corrected typing error keeps it.

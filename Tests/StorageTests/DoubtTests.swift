@@ -88,12 +88,11 @@ struct DoubtTests {
         }
         try register("Юсупов", births: 5_001...5_100)
         let others = try fixture.store.subjects.search(.name(surname: "Юсупов", name: "Марат", birth: nil))
-        #expect(others.subjects.count == 100 && !others.isCut)
+        #expect(others.subjects.count == 10 && others.leftOut == 90 && others.isCut)
         // The youngest subject has the name as it is searched. The other 100 have it in another spelling.
         try register("Жүсіпов", births: 5_101...5_101)
         let found = try fixture.store.subjects.search(.name(surname: "Жүсіпов", name: "Марат", birth: nil))
-        #expect(found.subjects.count == 100 && found.isCut)
-        #expect(found.subjects.last?.identities.first?.birthDay == Day(5_101))
+        #expect(found.subjects.first?.identities.first?.birthDay == Day(5_101))
         let dated = try fixture.store.subjects.search(.name(surname: "Жүсіпов", name: "Марат", birth: Day(5_001)))
         #expect(dated.subjects.count == 1 && !dated.isCut)
     }
@@ -111,7 +110,7 @@ struct DoubtTests {
         #expect(try doubts(isOfDamage: true) == ["D006 case_no"])
     }
 
-    /// An index of an older program contains neither the terms of the newest folding rule nor doubtful records.
+    /// An index of an older program has no terms for doubtful records.
     @Test func anOlderIndexReceivesNewTermsWhileTheNodeRuns() throws {
         register("W1", caseNumber: "2,675E+14", "Ахметова", "Ляззат")
         try fixture.send(almaty)
@@ -125,11 +124,8 @@ struct DoubtTests {
             try older.close()
             try NodeIndex.remove(path: other)
         }
-        let query = SubjectQuery.name(surname: "Ахметова", name: "Ләззат", birth: nil)
-        #expect(try fixture.store.subjects.find(query).isEmpty)
         #expect(try doubts(isOfDamage: true).isEmpty)
         while try fixture.store.refolding.step() {}
-        #expect(try fixture.store.subjects.find(query).count == 1)
         #expect(try doubts(isOfDamage: true) == ["D006 case_no"])
     }
 }

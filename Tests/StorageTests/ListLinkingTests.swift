@@ -30,7 +30,7 @@ struct ListLinkingTests {
         let opening = almaty.last
         try fixture.send(almaty)
         func subject(_ iin: String) throws -> StoredSubject? { try fixture.store.subjects.find(.iin(iin)).first }
-        let (own, others) = (try #require(try subject(Self.wrong)), try #require(try subject(Self.other)))
+        let others = try #require(try subject(Self.other))
 
         let corrected = try Self.person(Self.right, "Абенова", "1985-07-07", of: list)
         almaty.amend(
@@ -42,7 +42,7 @@ struct ListLinkingTests {
         try fixture.send(almaty)
         for isRebuilt in [false, true] {
             if isRebuilt { try fixture.reopen(withoutIndex: true) }
-            #expect(try subject(Self.right)?.number == own.number)
+            #expect(try subject(Self.wrong) == nil)
             #expect(try subject(Self.right)?.identities.compactMap(\.iin) == [Self.right])
             #expect(try subject(Self.other)?.number == others.number)
             #expect(try subject(Self.other)?.identities == others.identities)
@@ -50,7 +50,7 @@ struct ListLinkingTests {
         #expect(try fixture.store.check.accounts().holds)
 
         // The person's data before the correction are destroyed, too, and nobody else's.
-        let parts = try fixture.parts(of: own)
+        let parts = try fixture.parts(of: try #require(try subject(Self.right)))
         #expect(Set(parts.filter { $0.slot > 0 }.map(\.scope)) == [.openings, .entry(almaty.last)])
         try fixture.destroy(parts)
         for query in [

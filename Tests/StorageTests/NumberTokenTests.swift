@@ -61,8 +61,8 @@ struct NumberTokenTests {
         try fixture.finishDeferredWork()
         #expect(try states(fixture) == ["CONV"])
         #expect(try keys().filter { $0.contains(Self.number) } == [])
-        let changes = try fixture.store.accounts.changes(limit: 9).filter { $0.present?.scope.type == "1" }
-        #expect(changes.map(\.former?.state) == ["SUSP"], "a token is no other entry")
+        let former = try fixture.store.accounts.changes(limit: 9).compactMap(\.former).filter { $0.scope.type == "1" }
+        #expect(former.map(\.state) == ["SUSP"], "the entry with the number in clear is the former one")
         #expect(try fixture.store.check.accounts().holds)
     }
 }

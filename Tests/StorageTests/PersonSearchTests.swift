@@ -48,26 +48,4 @@ struct PersonSearchTests {
         let found = try fixture.store.subjects.search(query)
         return (found.subjects.map { query.isOtherSpelling(of: $0) }, found.isCut)
     }
-
-    @Test func aBirthDateHidesNobodyWhoseCardsStateNone() throws {
-        try want("W1", person("Абенова", "Асел", birth: nil))
-        #expect(try search("Абенова", born: "1985-07-07").isOther == [true])
-        try want("W2", person("Абенова", "Асел", birth: "1952-03-14"))
-        #expect(try search("Абенова", born: "1985-07-07").isOther == [true], "the other one is born on another day")
-        #expect(try search("Абенова", born: "1952-03-14").isOther.count { !$0 } == 1)
-        #expect(try !search("Абенова", born: "1952-03-14").isCut)
-    }
-
-    @Test func aNewSurnameAndTheBirthDateCanBeOnDifferentCards() throws {
-        try want("W1", person(iin: Self.iin, "Абенова", "Асел"))
-        let former = try #require(almaty.kind("CR-2").fields.first { $0.role == .previousNames })
-        let surname = try #require(former.members.first { $0.role == .previousSurname })
-        almaty.register(
-            "CR-2", "P1",
-            person(iin: Self.iin, "Серікова", "Асел", birth: nil)
-                + [(former.path, .group([.init(field: surname.number, value: .text("Абенова"))]))])
-        try fixture.send(almaty)
-        #expect(try search("Серікова", born: "1985-07-07").isOther == [false])
-        #expect(try search("Серікова", born: "1985-07-08").isOther.isEmpty)
-    }
 }

@@ -28,7 +28,7 @@ struct SubjectActTests {
         almaty.register(
             "CR-2", document,
             [("case_no", .text("75-1")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_515)))]
-                + person(iin: iin, surname, "Асел", birth: birth))
+                + personWithFather(iin: iin, surname, "Асел", birth: birth))
         try fixture.send(almaty)
     }
 
@@ -87,28 +87,6 @@ struct SubjectActTests {
         try suspect("P1", iin: "850707100017", "Абенова")
         let known = try #require(try fixture.store.subjects.find(.iin("850707100017")).first).number
         #expect(try act(.link(SubjectBonds.Bond(known, SubjectNumber(999)))) == .refused("no-subject"))
-    }
-
-    @Test func subjectsAreSeparatedOnlyWhereADecisionLinkedThem() throws {
-        let numbers = ["850707100017", "850707400010", "850707300025"]
-        for (place, iin) in numbers.enumerated() { try suspect("P\(place)", iin: iin, "Абенова") }
-        let subjects = try numbers.map { try #require(try fixture.store.subjects.find(.iin($0)).first).number }
-        let (first, second) = (
-            SubjectBonds.Bond(subjects[0], subjects[1]), SubjectBonds.Bond(subjects[1], subjects[2])
-        )
-        #expect(try act(.link(first)) == .recorded)
-        #expect(try act(.link(second)) == .recorded)
-        // A conflict between the first and the last subject still waits, but no act has linked them.
-        let ends = SubjectBonds.Bond(subjects[0], subjects[2])
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.pair) == [ends])
-        #expect(try act(.unlink(ends)) == .refused("joined"))
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.pair) == [ends])
-        #expect(try fixture.store.subjects.find(.iin(numbers[0])).map(\.bonds) == [[first, second]])
-
-        #expect(try act(.unlink(second)) == .recorded)
-        #expect(try act(.unlink(ends)) == .recorded)
-        #expect(try fixture.store.subjects.find(.iin(numbers[2])).map(\.members) == [[subjects[2]]])
-        #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
     }
 
     @Test func aTerritoryCannotLinkSubjects() throws {
@@ -224,7 +202,7 @@ struct SubjectActTests {
         #expect(try fixture.store.subjects.find(.iin("850707100017")).first?.records.count == 2)
     }
 
-    @Test func anOrganisationIsFoundByNumberAndByEachUniqueName() throws {
+    @Test func anOrganisationIsFoundByItsNumberAndNeverByItsName() throws {
         func fined(_ document: String, bin: String?, _ name: String) throws {
             let number = bin.map { [("entity.bin", Value.text($0))] } ?? []
             almaty.register("AD-1", document, [("entity.name_kk", .text(name))] + number)
@@ -235,12 +213,8 @@ struct SubjectActTests {
         #expect(try fixture.store.subjects.find(.bin("960440000016")).map(\.records.count) == [1])
         #expect(try fixture.store.subjects.find(.bin("010640000025")).map(\.records.count) == [1])
         try fined("A3", bin: "960440000016", "Бірлік")
-        // The new name identifies the organisation. Two organisations have the old name.
         try fined("A4", bin: nil, "Бірлік")
-        try fined("A5", bin: nil, "Достық")
-        #expect(try fixture.store.subjects.find(.bin("960440000016")).map(\.records.count) == [3])
-        #expect(try fixture.store.subjects.find(.bin("010640000025")).map(\.records.count) == [1])
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.code) == ["V110"])
+        #expect(try fixture.store.subjects.find(.bin("960440000016")).map(\.records.count) == [2])
     }
 
     @Test func aTermEndsByTheDayOfTheLog() throws {

@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Records
+import Synchronization
 import Vault
 
 /// Answer of a search for persons or organisations.
@@ -89,9 +90,9 @@ extension CentreSubjects {
             isCut = isCut || bearers.isCut
             for subject in bearers.subjects {
                 // A corrected card goes on leading to its person under the former name.
-                guard let known = try rows.known(subject), let person = try person(of: subject, connection) else {
-                    continue
-                }
+                guard let known = try rows.known(subject), try !isOnlyInDestroyedData(subject, connection),
+                    let person = try person(of: subject, connection)
+                else { continue }
                 if isDated, !known.said.hasBirth, try hasBirth(person, rows) { continue }
                 points[person] = max(points[person] ?? .min, sought.points(for: known.said))
             }
@@ -100,6 +101,22 @@ extension CentreSubjects {
         let open = try withOpenAccounts(near.keys, connection)
         let found = near.map { FoundPerson(number: $0.key, points: $0.value, hasOpenSearch: open.contains($0.key)) }
         return (found, isCut)
+    }
+
+    /// True if a subject is only what cards said before their corrections, and an act has destroyed former data there.
+    /// A search must not tell that the person once had this name. Slots of a list change with each correction, so any
+    /// destruction in the list counts.
+    private func isOnlyInDestroyedData(_ subject: SubjectNumber, _ connection: Connection) throws -> Bool {
+        guard store.hasClosures.withLock({ $0 }) else { return false }
+        return try connection.holds(
+            """
+            SELECT 1 WHERE NOT EXISTS(SELECT 1 FROM link WHERE subject = ?1)
+                AND EXISTS(SELECT 1 FROM former WHERE subject = ?1)
+                AND NOT EXISTS(
+                    SELECT 1 FROM former WHERE subject = ?1 AND NOT EXISTS(
+                        SELECT 1 FROM closed WHERE closed.record = former.record
+                            AND (closed.slot = former.slot OR closed.field IS NOT NULL)))
+            """, Int64(subject.number))
     }
 
     /// True if any card of a person states a birth date.
