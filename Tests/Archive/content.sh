@@ -16,9 +16,9 @@ join() { # TERRITORY NODE [OPTION…]
     start_node "$2"
 }
 
-register() { # NODE TERRITORY COUNT SEED
+register() { # NODE TERRITORY COUNT SEED [KIND]
     local file="$work/$1.$4.ndjson"
-    "$esep" generate --territory "$2" --count "$3" --seed "$4" --from "$first" --to "$last" >"$file"
+    "$esep" generate --kind "${5:-all}" --territory "$2" --count "$3" --seed "$4" --from "$first" --to "$last" >"$file"
     at "$1" register --kind auto --file "$file" --receipts "$file.receipts" --json >"$file.outcome"
     [ "$(jq .accepted "$file.outcome")" = "$3" ] || { cat "$file.outcome" >&2; exit 1; }
 }
@@ -58,6 +58,22 @@ lose_the_quorum_once() {
     start_node centre-1
     all_have_reported() { status centre-1 | jq -e 'all(.territories[]; .seating.state != "awaited")' >/dev/null; }
     until_true 60 "all territories to report" all_have_reported
+}
+
+# A member of the centre is stolen. All other nodes get certificates of a new authority.
+replace_the_authority() {
+    local token
+    say "a new authority"
+    token=$(at centre-1 cluster token --role centre)
+    "$esep" node join --token "$token" --data "$work/centre-3" --name centre-3 --listen "127.0.0.1:$(free_port)" >&2
+    start_node centre-3
+    at centre-1 centre member add centre-3 >&2
+    stop_node centre-3 KILL
+    at centre-1 centre member rekey centre-3 >&2
+    have_renewed() {
+        at centre-1 journal show --action certificate.renewed --json 2>/dev/null | jq -e 'length >= 2' >/dev/null
+    }
+    until_true 120 "the new certificates of the territories" have_renewed
 }
 
 # The territory gets another node, which fetches the earlier records.
@@ -147,10 +163,15 @@ appoint_officers() {
     officer b.deputy registrar --territory KZ-75 --deputy-for a.serikova --to 2040-12-31
     officer former registrar --territory KZ-10
     at centre-1 officer disable former "${act[@]}" >&2
-    officer first.dpo dpo
-    officer second.dpo dpo
-    officer first.operator operator
-    officer second.operator operator
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 7300 -subj /CN=auditor \
+        -keyout "$work/auditor.key" -out "$work/auditor.pem" 2>/dev/null
+    officer auditor auditor --cert "$work/auditor.pem"
+    officer first.dpo dpo --iin - <<<"$(iin_of 11)"
+    officer second.dpo dpo --iin - <<<"$(iin_of 12)"
+    officer first.operator operator --iin - <<<"$(iin_of 13)"
+    officer second.operator operator --iin - <<<"$(iin_of 14)"
+    by first.operator bundle rekey --close >&2 || [ $? = 3 ]
+    by first.operator approve withdraw 1 >&2
     by first.operator cluster config --officers required "${act[@]}" >&2 || [ $? = 3 ]
 }
 
@@ -172,8 +193,7 @@ register_senders() {
 
 # Registers the catalogue's example of a card, and prints its number. The place is that of a generated card.
 example() { # NODE KIND
-    local place today
-    today=$(date -u -d '+5 hours' +%Y-%m-%d)
+    local place
     place=$(head -n 1 "$work/$1.1.ndjson" | jq -c '{region, settlement}')
     at "$1" catalogue show "$2" --example |
         jq -c --arg day "$today" --arg id "x-$2" --argjson place "$place" \
@@ -214,7 +234,7 @@ close_personal_data() {
     destroyed=$(number_of kz-75-1 1 ".person.iin == \"$(iin_of 2)\"" 1)
     rewritten=$(number_of kz-75-1 1 ".person.iin == \"$(iin_of 3)\"" 1)
     at centre-1 person find --iin "$(iin_of 2)" "${why[@]}" >&2
-    at centre-1 person find --iin 850707100017 "${why[@]}" >&2 # finds nobody
+    at centre-1 person find --iin 900101300017 "${why[@]}" >&2 # finds nobody
     at centre-1 personal block --iin "$(iin_of 1)" --ground 94-V/24/1/4 "${act[@]}" >&2
     at centre-1 personal block --iin "$(iin_of 2)" --ground 94-V/24/1/4 "${act[@]}" >&2
     by first.dpo record correct "$rewritten" --set person.surname=Серікова --reason CLAIM --erase-old 94-V/25/2/8 \
@@ -226,6 +246,21 @@ close_personal_data() {
     is_destroyed() { at centre-1 personal status "$1" --json | jq -e .destroyed_everywhere >/dev/null; }
     until_true 60 "the keys to be deleted everywhere" is_destroyed 2
     until_true 60 "the keys to be deleted everywhere" is_destroyed 3
+}
+
+lift_a_block() {
+    local matter
+    say "a block that was lifted"
+    matter=$(at centre-1 personal block --iin "$(iin_of 8)" --ground 94-V/24/1/4 "${act[@]}" --json | jq -r .matter)
+    at centre-1 personal unblock "$matter" "${act[@]}" >&2
+}
+
+send_notices() {
+    local message
+    say "notices that were taken and confirmed"
+    at centre-1 outbox take "$work/letters" >&2
+    message=$(at centre-1 outbox list --json | jq -r '[.messages[] | select(.state == "taken").id][0]')
+    at centre-1 outbox confirm "$message" --proof "receipt 4-77" >&2
 }
 
 change_settings() {

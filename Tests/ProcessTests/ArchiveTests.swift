@@ -48,6 +48,17 @@ extension ProcessTests {
             #expect(forms.count >= 26 && forms.allSatisfy { $0["lacks"].text == nil })
         }
 
+        /// Codes, rules and cards that the nation had enacted still decide which cards a territory accepts.
+        private static func changesOfTheNationHold(_ cluster: StoredCluster) throws {
+            let folder = cluster.folder.path("law")
+            guard FileManager.default.fileExists(atPath: folder) else { return }
+            let desk = try Desk(cluster.territories[0])
+            for card in try TestFile.lines(folder + "/accepted.ndjson") { _ = try desk.register(card) }
+            #expect(try desk.refusal(TestFile.bytes(folder + "/refused-V299.ndjson")) == ["V299"])
+            let reasons = try desk.seat.done(["catalogue", "codes", "correction_reason"]).output
+            #expect(reasons.contains("letter of a body") && reasons.contains("slip of the pen"), "\(reasons)")
+        }
+
         private static func open(_ cluster: StoredCluster) throws {
             let (centre, territories) = (cluster.centre, cluster.territories)
             // The rules by which the first release derived accounts are gone. Everything else is compared.
@@ -109,6 +120,7 @@ extension ProcessTests {
                 }
             }
             try Self.allFormsCanBeCounted(centre)
+            try Self.changesOfTheNationHold(cluster)
             for seat in territories + [centre] { #expect(seat.stop() == 0) }
             for seat in [centre] + territories {
                 _ = try seat.done(["node", "verify"])
@@ -134,8 +146,9 @@ extension ProcessTests {
             #expect(centre.stop() == 0)
             centre.extra = []
             try centre.start()
-            try untilTrue("the centre works at a higher level") {
-                try centre.json(["node", "status"])["level"].integer ?? 0 > level
+            try untilTrue("the centre works at its highest level") {
+                let status = try centre.json(["node", "status"])
+                return status["level"].integer == status["highest_level"].integer
             }
             try waitForReport()
             try cluster.answersAreTheSame(at: centre)
