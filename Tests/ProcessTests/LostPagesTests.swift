@@ -5,8 +5,11 @@ import Testing
 /// Failed writes whose pages the system still keeps in memory. A read then returns data that are not on the disk.
 extension ProcessTests {
     @Suite(.serialized) struct LostPages {
-        @Test(.enabled(if: FailingDisk.isPossible, "only root can mount a file system from a file"))
-        func afterAFailedSyncTheNextStartCountsOnNothingThatTheDiskDoesNotHold() throws {
+        /// - Parameter areLostPagesUnreadable: true to refuse reads of the lost pages, as Linux 7.3 does.
+        @Test(
+            .enabled(if: FailingDisk.isPossible, "only root can mount a file system from a file"),
+            arguments: [false, true])
+        func afterAFailedSyncTheNextStartCountsOnNothingThatTheDiskDoesNotHold(areLostPagesUnreadable: Bool) throws {
             let disk = try FailingDisk()
             let cluster = try TestCluster()
             // The log of the process is outside the directory, on a disk that does not fail.
@@ -25,6 +28,7 @@ extension ProcessTests {
                 if number < numbers.count { #expect(numbers[number] == text) } else { numbers.append(text) }
             }
             for number in 0..<10 { try submit(number) }
+            let storedBytes = try TestFile.bytes(directory + "/store.sqlite-wal").count
             try disk.fail()
             for number in 10..<documents.count {
                 do { try submit(number) } catch { break }
@@ -35,11 +39,19 @@ extension ProcessTests {
             #expect(acknowledged < documents.count - 20)
 
             disk.mend()
-            try seat.start()
+            let shim = try SyncShim()
+            if areLostPagesUnreadable { shim.failReads(from: storedBytes) }
+            seat.environment = shim.environment
+            let wasAdvised = try Self.start(seat) {
+                try disk.mountAgain()
+                shim.failReads(from: nil)
+            }
+            #expect(wasAdvised || !areLostPagesUnreadable)
             try untilTrue("kz-75-1 takes documents again") { (try? submit(10)) != nil }
             for number in 0..<acknowledged + 20 { try submit(number) }
             seat.kill()
-            try disk.losePower()
+            // As after a power loss, only what reached the disk is left.
+            try disk.mountAgain()
             try seat.start()
             for number in numbers.indices {
                 let again = try Disk.submit(seat, documents[number]).json
@@ -49,6 +61,46 @@ extension ProcessTests {
             try seat.waitForEmptyBacklog()
             #expect(try Set(cluster.centre.confirmed().map(\.provisional)) == Set(numbers))
             seat.stop()
+        }
+
+        /// An unreadable end of the Raft log must not be cut off like a torn one.
+        @Test func aCentreThatCannotReadItsLogGivesTheSameAdviceAndLosesNothing() throws {
+            let cluster = try TestCluster()
+            let centre = cluster.centre
+            _ = try centre.done(["sender", "register", "COURT-10", "--name", "Court"] + Acts.grounds)
+            centre.kill()
+            let names = try FileManager.default.contentsOfDirectory(atPath: centre.directory + "/raft")
+            let segment = try #require(names.filter { $0.hasSuffix(".log") }.max())
+            let stored = try TestFile.bytes(centre.directory + "/raft/" + segment)
+            let shim = try SyncShim(watching: "/raft/" + segment)
+            shim.failReads(from: stored.count / 2)
+            centre.environment = shim.environment
+            let wasAdvised = try Self.start(centre) {
+                let left = try TestFile.bytes(centre.directory + "/raft/" + segment)
+                #expect(left == stored)
+                shim.failReads(from: nil)
+            }
+            #expect(wasAdvised)
+            try untilTrue("the centre has its decision") {
+                try centre.json(["sender", "list"]).list.map { $0["code"].text } == ["COURT-10"]
+            }
+        }
+
+        /// Starts a node. If the node refuses and advises a new mount, follows the advice and starts it again.
+        ///
+        /// - Returns: true if the node gave this advice.
+        private static func start(_ seat: Seat, mountingAgain: () throws -> Void) throws -> Bool {
+            do {
+                try seat.start()
+                return false
+            } catch let refusal as NodeProcess.NotReady {
+                try #require(refusal.status == 1, "\(refusal)")
+                try #require(refusal.log.contains("mount the file system again, or restart the machine"), "\(refusal)")
+                #expect(refusal.log.contains("Nothing that the node has acknowledged is in these pages"), "\(refusal)")
+            }
+            try mountingAgain()
+            try seat.start()
+            return true
         }
     }
 }
@@ -105,8 +157,8 @@ final class FailingDisk {
 
     func mend() { unlink(below + "/filler") }
 
-    /// Discards the pages that the system has in memory, as a power loss does.
-    func losePower() throws {
+    /// Unmounts and mounts the file system, which discards the pages that the system has in memory.
+    func mountAgain() throws {
         guard try Self.run("umount \(path)"), try attach() else {
             throw Child.Failure(description: "the disk does not come back")
         }

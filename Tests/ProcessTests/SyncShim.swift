@@ -41,4 +41,6 @@ final class SyncShim {
     var syncsAfterFailure: UInt64 { words[3] }
     /// Number of bytes written to the watched file after the failure.
     var bytesAfterFailure: UInt64 { words[5] }
+    /// Fails each read of the watched file that reaches this offset. Nil lets all reads succeed again.
+    func failReads(from offset: Int?) { words[6] = offset.map { UInt64($0) + 1 } ?? 0 }
 }

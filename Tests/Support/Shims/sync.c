@@ -1,13 +1,14 @@
-// Library for LD_PRELOAD. Counts the syncs of a process, and makes a chosen one fail.
+// Library for LD_PRELOAD. Counts the syncs of a process, and makes a chosen one fail. Can also make reads fail.
 //
 // The watched file is the one whose path ends in ESEP_SHIM_WATCHES, by default the store's write-ahead log.
-// The test shares the file ESEP_SHIM with the process. The file has six 64-bit words:
+// The test shares the file ESEP_SHIM with the process. The file has seven 64-bit words:
 //   0  number of syncs, of any file
 //   1  number of syncs of the watched file
 //   2  number of the sync in (1) that fails with EIO, without reaching the kernel; 0 for none
 //   3  number of syncs of the watched file after the failed one, which reveals a program that retries
 //   4  1 after a sync has failed
 //   5  bytes written with pwrite to the watched file after the failed sync
+//   6  1 + the offset in the watched file from which pread fails with EIO; 0 for none
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -82,4 +83,22 @@ ssize_t pwrite64(int descriptor, const void *bytes, size_t length, off64_t offse
     ssize_t written = real(descriptor, bytes, length, offset);
     note_write(descriptor, written);
     return written;
+}
+
+static ssize_t read_at(const char *name, int descriptor, void *bytes, size_t length, off64_t offset) {
+    unsigned long lost = words ? atomic_load(&words[6]) : 0;
+    if (lost && (unsigned long)offset + length >= lost && is_watched(descriptor)) {
+        errno = EIO;
+        return -1;
+    }
+    ssize_t (*real)(int, void *, size_t, off64_t) = (ssize_t(*)(int, void *, size_t, off64_t))dlsym(RTLD_NEXT, name);
+    return real(descriptor, bytes, length, offset);
+}
+
+ssize_t pread(int descriptor, void *bytes, size_t length, off_t offset) {
+    return read_at("pread", descriptor, bytes, length, offset);
+}
+
+ssize_t pread64(int descriptor, void *bytes, size_t length, off64_t offset) {
+    return read_at("pread64", descriptor, bytes, length, offset);
 }

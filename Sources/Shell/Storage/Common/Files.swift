@@ -151,10 +151,12 @@ package enum SmallFile {
         try syncFolder(of: other)
     }
 
-    package static func failure(_ path: String) -> StorageError {
-        let code = errno
+    package static func failure(_ path: String) -> StorageError { failure(path, code: errno) }
+
+    /// - Parameter code: value of `errno`.
+    static func failure(_ path: String, code: Int32) -> StorageError {
         if code == ENOSPC || code == EDQUOT { return .full(file: path) }
-        return .failed(file: path, code: code, message: String(cString: strerror(code)))
+        return .failed(file: path, code: code, message: String(cString: strerror(code)), cause: .init(errno: code))
     }
 
     /// Syncs a file.

@@ -33,7 +33,7 @@ package final class HeldFile: Sendable {
             var file: UnsafeMutablePointer<sqlite3_file>?
             let code = sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &file)
             guard code == SQLITE_OK, let file, let length = size.first.flatMap({ UInt64($0) }) else {
-                throw StorageError.failed(file: path, code: code, message: "SQLite does not name its open file")
+                throw StorageError(sqlite: code, message: "SQLite does not name its open file", file: path)
             }
             self.path = path
             self.length = length

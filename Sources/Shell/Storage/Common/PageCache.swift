@@ -7,7 +7,8 @@ import Musl
 /// Page cache of the system. It differs from the disk after a write-back has failed.
 ///
 /// Linux then keeps the pages and marks them as clean. The next process reads content that the disk never stored, and
-/// its own sync reports success.
+/// its own sync reports success. Once these pages are dropped, some kernels read what the disk has. Others, such as
+/// 7.3, answer `EIO` until the file system is mounted again: the start then fails with `FailureCause.disk`.
 enum PageCache {
     /// Drops all files in this folder and its subfolders from the page cache, so that the next read comes from the
     /// disk.
@@ -39,6 +40,6 @@ enum PageCache {
         let isSynced = fdatasync(descriptor) == 0
         let code = posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED)
         guard isSynced else { throw .failedSync(file: path) }
-        guard code == 0 else { throw .failed(file: path, code: code, message: String(cString: strerror(code))) }
+        guard code == 0 else { throw SmallFile.failure(path, code: code) }
     }
 }

@@ -300,7 +300,7 @@ extension StorageError {
         case (_, SQLITE_BUSY), (_, SQLITE_LOCKED):
             self = .locked(file: file)
         default:
-            self = .failed(file: file, code: code, message: message)
+            self = .failed(file: file, code: code, message: message, cause: FailureCause(sqlite: code))
         }
     }
 }

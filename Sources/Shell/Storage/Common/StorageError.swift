@@ -35,8 +35,9 @@ package enum StorageError: Error, Hashable, Sendable {
     case notErased(file: String)
     /// The sum of a field's values exceeds the limit of a figure. Nothing was counted.
     case sumTooLarge(kind: String, field: String)
-    /// Any other failure of the system or of SQLite. Nothing of the act was stored.
-    case failed(file: String, code: Int32, message: String)
+    /// Any other failure. Nothing of the act was stored. The system and SQLite give a code, and so a cause. Failures
+    /// that the program finds itself have no cause, because their message explains them.
+    case failed(file: String, code: Int32, message: String, cause: FailureCause? = nil)
 
     /// True if the act that failed may have been done all the same.
     package var isIndefinite: Bool {
@@ -127,8 +128,10 @@ extension StorageError: CustomStringConvertible {
             The values of `\(field)` in cards \(kind) add up to more than 17 digits, so nothing was counted. \
             At least one of them is wrong: correct its card, then run the form again.
             """
-        case .failed(let file, let code, let message):
-            "\(file): \(message) (code \(code)); nothing was stored."
+        case .failed(let file, let code, let message, let cause?):
+            "\(file): \(message) (code \(code)); nothing was stored. \(cause.remedy)"
+        case .failed(let file, _, let message, nil):
+            "\(file): \(message); nothing was stored."
         }
     }
 }
