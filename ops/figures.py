@@ -57,20 +57,18 @@ def register_cards(cluster, centre, codes, count, days):
     return accepted
 
 
-def file_forms(cluster, centre, codes, days):
+def file_forms(cluster, centre, days):
     """Files each form on its due day, as far as the centre takes it. Returns the keys of the forms."""
     due = json.loads(
         cluster.run(
             "report", "due", "--from", str(days[0]), "--to", str(days[1] + datetime.timedelta(days=60)), "--json",
             "--data", centre.directory))
     rows = [row for row in due if row["period"] in periods(*days) and row["form"] not in SUBMITTED and not row["lacks"]]
-    # The nodes are younger than the cards. So the note must name each territory that has no case in a form.
-    note = "earlier registers of " + ", ".join(codes)
     filed = set()
     for number, row in enumerate(rows):
         day = min(row["due"], str(TODAY))
         report = cluster.run(
-            "report", "place", row["form"], "--period", row["period"], "--note", note, "--act", f"{number + 1}-o",
+            "report", "place", row["form"], "--period", row["period"], "--act", f"{number + 1}-o",
             "--date", day, "--basis", "test", "--json", "--data", centre.directory, accepted=(0, 1))
         if report:
             filed.add(row["form"])
@@ -86,7 +84,7 @@ def measure(cluster, count):
     codes = [line.split()[0] for line in cluster.run("catalogue", "codes", "region").splitlines()[1:]]
     accepted = register_cards(cluster, centre, codes, count, days)
     print(f"{accepted} cards from {days[0]} to {days[1]}", flush=True)
-    forms = file_forms(cluster, centre, codes, days)
+    forms = file_forms(cluster, centre, days)
     print(f"filed: {', '.join(forms)}", flush=True)
     begun = time.monotonic()
     options = [word for form in forms for word in ("--form", form)] + ["--to", f"{cluster.folder}/site"]

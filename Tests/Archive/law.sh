@@ -247,9 +247,4 @@ file_forms() {
     at centre-1 collection confirm DRUGS --period "$quarter" --by GPO-LEAD --proof "letter 7" >&2
 }
 
-place() { # FORM PERIOD [NOTE]
-    local missing
-    # The cluster has nodes for two territories only. The note must name the others.
-    missing=$(at centre-1 report run "$1" --period "$2" --json | jq -r '[.missing[]?.code] | join(" ")')
-    at centre-1 report place "$1" --period "$2" --note "${3:-} $missing" "${act[@]}" >/dev/null
-}
+place() { at centre-1 report place "$1" --period "$2" --note "${3:-}" "${act[@]}" >/dev/null; } # FORM PERIOD [NOTE]

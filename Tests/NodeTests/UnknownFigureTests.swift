@@ -8,7 +8,7 @@ import Testing
 /// Figures that nobody knows are never zero, and no act makes them official in silence.
 @Suite(.serialized, .timeLimit(.minutes(5)))
 struct UnknownFigureTests {
-    @Test func aFormThatNobodySubmittedHasNoZerosAndIsPlacedOnlyWithANote() async throws {
+    @Test func aFormThatNobodySubmittedHasNoZerosAndListsWhatIsMissingWhenPlaced() async throws {
         let centre = try await BadPeerTests.Centre()
         let today = SystemClock.today
         let running = ReportPeriod(holding: today, length: .month)
@@ -35,12 +35,9 @@ struct UnknownFigureTests {
         #expect(report.unfinished.isEmpty)
         #expect(try await run(running).unfinished == [running.text])
 
-        let refusal = await #expect(throws: NodeError.self) { _ = try await place("without \(regions[0])") }
-        #expect(refusal?.sentence.contains(regions[1]) == true && refusal?.sentence.contains(regions[0]) == false)
-        let note = "without " + regions.joined(separator: ", ")
-        let named = await #expect(throws: NodeError.self) { _ = try await place(note + ", 850707100017") }
+        let named = await #expect(throws: NodeError.self) { _ = try await place("without 850707100017") }
         #expect(named?.field == "note", "the public site shows the note")
-        let placed = try await place(note)
+        let placed = try await place("")
         #expect(placed.placed.count == 1 && placed.missing == report.missing)
         let due = try ReportDueAnswer.list(
             await centre.node.ask(ServiceCall(.listDueReports, caller: supervisor)))

@@ -48,11 +48,7 @@ extension ProcessTests {
             let take = ["collection", "take", "DRUGS", folder, "--period", period]
             let early = try centre.run(take)
             #expect(early.status == 1 && early.errors.contains("is not filed"), "\(early)")
-            let place = ["report", "place", "1-N", "--period", period] + Acts.grounds
-            // No territory has a node, and the refusal prints the note that says so.
-            let refused = try centre.run(place)
-            let note = try #require(refused.errors.firstMatch(of: /"(without [^"]+)"/)).output.1
-            _ = try centre.done(place + ["--note", String(note)])
+            _ = try centre.done(["report", "place", "1-N", "--period", period] + Acts.grounds)
             // As on a full disk, the journal has noted the copies, and the workbook cannot be written.
             try TestFile.write([UInt8](), to: folder)
             let lost = try centre.run(take)

@@ -8,9 +8,9 @@ struct ReportPlace: NodeCommand {
         commandName: "place", abstract: "File a form for a finished period. At the centre.",
         discussion: """
             Counts the form and stores its figures as official, by an act. The command fails if figures break a rule \
-            of error severity, or if data of a territory are missing, unless --note names that territory: it may still \
-            have documents of the period to send, it has no node, or no body has submitted its figures. Closed bodies \
-            are left out of this check. To file a form again with other figures, explain the revision in --note.
+            of error severity, or if the node of a territory may still have documents of the period to send, unless \
+            --note names that territory. A territory without a node or without submitted figures needs no note: the \
+            form lists it as missing. To file a form again with other figures, explain the revision in --note.
 
               esep report place 1-M --period 2026-03 --act 41 --basis "Order 25" \\
                 --data centre

@@ -139,9 +139,7 @@ struct BesideFolder {
         lines.append("esep register --kind auto --file DOCUMENTS --data TERRITORY")
         lines.append("esep finding list --data CENTRE")
         lines.append("# \(late.rule): the form is filed, then more cards of its period arrive.")
-        let others = catalogue.newest.regions.map(\.code).filter { $0 != territory }.joined(separator: " ")
-        lines.append(
-            "esep report place \(late.form) --period \(late.period) --note \"without \(others)\" --act 2-g \(centre)")
+        lines.append("esep report place \(late.form) --period \(late.period) --act 2-g \(centre)")
         lines.append("esep register --kind auto --file \(Self.lateFile) --data TERRITORY")
         lines.append("esep report run \(late.form) --period \(late.period) --data CENTRE")
         for edition in beside.editions {

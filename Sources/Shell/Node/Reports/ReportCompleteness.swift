@@ -40,9 +40,7 @@ package struct ReportCompleteness: Hashable, Sendable {
 
     /// Returns the territories whose later entries prove nothing: those without a node, those that joined after the
     /// period and have no record of it, and those from which no body has submitted figures.
-    package static func withoutData(
-        in report: FinishedReport, frontiers: [CountPosition.Frontier]
-    ) -> [ReportCompleteness] {
+    private static func withoutData(in report: FinishedReport, frontiers: [CountPosition.Frontier]) -> [String] {
         let regions = report.edition.regions.filter { $0.from.map { $0 <= report.period.lastDay } ?? true }.map(\.code)
         let known = Set(frontiers.map(\.territory))
         let closed = Set(frontiers.filter(\.isClosed).map(\.territory))
@@ -51,10 +49,8 @@ package struct ReportCompleteness: Hashable, Sendable {
             frontier.beganMilliseconds.map { Day(milliseconds: $0) > report.period.lastDay } ?? false
         }
         let joined = Set(later.map(\.territory)).intersection(regions).subtracting(closed).subtracting(counted)
-        let withoutFigures = report.territoriesWithoutFigures().filter { !closed.contains($0) && !joined.contains($0) }
-        return regions.filter { !known.contains($0) }.map { ReportCompleteness(territory: $0, through: "no node") }
-            + joined.sorted().map { ReportCompleteness(territory: $0, through: "joined after the period") }
-            + withoutFigures.map { ReportCompleteness(territory: $0, through: "no submitted figures") }
+        let withoutFigures = report.territoriesWithoutFigures().filter { !closed.contains($0) }
+        return regions.filter { !known.contains($0) } + joined.sorted() + withoutFigures
     }
 
     /// Returns the territories that joined after the act that placed a report, and have no record of its period. Nobody
@@ -76,7 +72,7 @@ package struct ReportCompleteness: Hashable, Sendable {
         let late = behind(report.period, frontiers: frontiers, contacts: [:]).filter { territory in
             note.map { territory.isNamed(in: $0) } ?? true
         }
-        return Set((late + withoutData(in: report, frontiers: frontiers)).map(\.territory)).sorted()
+        return Set(late.map(\.territory) + withoutData(in: report, frontiers: frontiers)).sorted()
     }
 
     /// True if a note names the territory by its code.

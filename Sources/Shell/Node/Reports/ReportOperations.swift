@@ -80,7 +80,7 @@ struct ReportOperations {
         _ = try await acts.vouched(.cards)
         let (position, reports, duties) = try counted(countings, isSeries ? [] : SilentSender.plans(for: last))
         let newestReport = reports[series.periods.count - 1]
-        if question.whenComplete { try requireComplete(question, newestReport, at: position) }
+        if question.whenComplete { try requireComplete(question, last, at: position) }
         let language = question.language
         let found = isSeries ? checks(ofSeries: reports, language) : checks(of: reports[0], since: reports[1], language)
         let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
@@ -160,25 +160,20 @@ struct ReportOperations {
         }
     }
 
+    /// Throws while waiting can still bring documents of the period. Waiting does not help with a territory that has no
+    /// node or no figures, so the answer only lists it as missing.
     private func requireComplete(
-        _ question: ReportQuestion, _ report: FinishedReport, at position: CountPosition
+        _ question: ReportQuestion, _ period: ReportPeriod, at position: CountPosition
     ) throws(NodeError) {
-        let period = report.period
         if SystemClock.today <= period.lastDay {
             throw NodeError(
                 .refused, "Form \(question.form) for \(period.text) is not complete: the period has not ended.",
                 remedy: "Wait until the period has ended, or run the report without --complete.", field: "complete")
         }
-        var behind = ReportCompleteness.behind(
+        let behind = ReportCompleteness.behind(
             period,
             frontiers: position.frontiers.filter { question.territory == nil || $0.territory == question.territory },
             contacts: node.said.contacts)
-        if question.isToPlace {
-            let late = Set(behind.map(\.territory))
-            behind += ReportCompleteness.withoutData(in: report, frontiers: position.frontiers).filter {
-                !late.contains($0.territory)
-            }
-        }
         let unnamed = behind.filter { !$0.isNamed(in: question.note) }
         guard unnamed.isEmpty else {
             let codes = unnamed.map(\.territory).joined(separator: ", ")
@@ -210,7 +205,7 @@ struct ReportOperations {
                 .invalid, "The note has a person's number, and everybody can read it. The form was not placed.",
                 remedy: "Name nobody in the reason for a revision.", field: "note")
         }
-        let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
+        let question = ReportQuestion(form: key, period: text, whenComplete: true, note: note)
         let answer = try await runReport(question)
         // V906 reports figures that changed since the last placing. A new placing is the answer to that.
         if let broken = answer.checks.first(where: { $0.isError && $0.code != "V906" }) {

@@ -78,11 +78,13 @@ struct PlaceForm: Page {
         }
     }
 
-    /// Returns the note without which the form is refused: it names the missing territories. The note of a revision
-    /// must also say the reason, so nothing is proposed.
+    /// Returns a note that names the missing territories with a node. The form is refused while one of them is behind
+    /// and not named. The note of a revision must also say the reason, so nothing is proposed.
     private static func proposedNote(_ figures: FormFigures?, _ visit: Visit) -> String {
-        guard let figures, figures.report.placed.isEmpty, !figures.incomplete.isEmpty else { return "" }
-        let codes = figures.incomplete.sorted().joined(separator: ", ")
+        guard let figures, figures.report.placed.isEmpty else { return "" }
+        let behind = figures.incomplete.intersection(figures.report.freshness.map(\.territory))
+        guard !behind.isEmpty else { return "" }
+        let codes = behind.sorted().joined(separator: ", ")
         return visit(Labels(en: "without \(codes)", kk: "\(codes) деректерінсіз", ru: "без данных \(codes)"))
     }
 
