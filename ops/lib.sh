@@ -44,6 +44,28 @@ need_tools() { # COMMAND[=PACKAGE]…
     if [ ${#missing[@]} -gt 0 ]; then install_packages "${missing[@]}"; fi
 }
 
+# Runs a command. If TEST_CLOCK names a moment in the words of `date -d`, the clocks of the command and its children
+# show that moment at the start of the run, and go on from there. Clocks that measure durations stay unchanged.
+# Builds and installations stay outside, because they compare the clock with their files.
+with_test_clock() { # COMMAND…
+    if [ -z "${TEST_CLOCK:-}" ]; then
+        "$@"
+        return
+    fi
+    need_tools faketime
+    local library=$root/.build/test-clock/steady.so
+    if [ ! "$library" -nt Tests/Support/Shims/steady.c ]; then
+        mkdir -p "${library%/*}"
+        clang -shared -fPIC -o "$library" Tests/Support/Shims/steady.c -ldl || return
+    fi
+    LD_PRELOAD=$library faketime -m --exclude-monotonic -f "$TEST_CLOCK_OFFSET" "$@"
+}
+if [ -n "${TEST_CLOCK:-}" ] && [ -z "${TEST_CLOCK_OFFSET:-}" ]; then
+    TEST_CLOCK_OFFSET=$(date -d "$TEST_CLOCK" +%s)
+    TEST_CLOCK_OFFSET=$(printf '%+d' $((TEST_CLOCK_OFFSET - $(date +%s))))
+    export TEST_CLOCK_OFFSET
+fi
+
 # Installs packages of PyPI in a virtual environment of their own, whose folder is then $venv.
 need_python() { # NAME "MODULE, …" PACKAGE==VERSION…
     venv=$root/.build/$1

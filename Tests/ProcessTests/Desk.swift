@@ -35,6 +35,8 @@ struct Desk {
         members["doc_id"] = "t-\(UUID().uuidString.prefix(8))"
         members["doc_date"] = today
         members["event_date"] = today
+        // The examples end on fixed days, which pass.
+        if members["valid_to"] != nil { members["valid_to"] = Today.text(daysAgo: -365) }
         members.merge(changes) { $1 }
         return Array(try JSONSerialization.data(withJSONObject: members, options: [.withoutEscapingSlashes])) + [10]
     }

@@ -89,11 +89,11 @@ extension ProcessTests {
             let clients = cluster.folder.path("clients.pem")
             let clock = try ShimLibrary("clock")
             func make(_ certificate: String, daysOld: Int, daysLeft: Int) throws {
-                let made = try Tool([
-                    "LD_PRELOAD=\(clock.path)", "ESEP_CLOCK_AHEAD=-\(daysOld * 86_400)", "openssl", "req", "-x509",
-                    "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "\(daysOld + daysLeft)",
-                    "-subj", "/CN=localhost", "-keyout", key, "-out", certificate,
-                ])
+                let made = try Tool(
+                    [
+                        "openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                        "-days", "\(daysOld + daysLeft)", "-subj", "/CN=localhost", "-keyout", key, "-out", certificate,
+                    ], environment: ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "-\(daysOld * 86_400)"])
                 #expect(made.status == 0, "\(made)")
             }
             func warnings(of file: String) throws -> [String] {

@@ -70,7 +70,9 @@ class Window:
             preferences["profile.managed_default_content_settings.javascript"] = 2
         options.add_experimental_option("prefs", preferences)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
-        service = webdriver.ChromeService(os.environ.get("CHROMEDRIVER", "/usr/bin/chromedriver"))
+        # TEST_CLOCK moves the clocks of the nodes. The browser keeps the real one.
+        environment = {name: value for name, value in os.environ.items() if name != "LD_PRELOAD"}
+        service = webdriver.ChromeService(os.environ.get("CHROMEDRIVER", "/usr/bin/chromedriver"), env=environment)
         self.driver = webdriver.Chrome(options, service)
         self.driver.set_page_load_timeout(60)
         self.resize(1280)

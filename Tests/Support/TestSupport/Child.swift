@@ -61,7 +61,10 @@ package final class Child {
 
         var all = ProcessInfo.processInfo.environment
         all["SWIFT_BACKTRACE"] = "enable=no"
-        for (name, value) in environment { all[name] = value }
+        for (name, value) in environment {
+            // The run can have a library of its own, which sets the clock. A test's library comes before it.
+            all[name] = name == "LD_PRELOAD" ? [value, all[name]].compactMap { $0 }.joined(separator: ":") : value
+        }
         var words: [UnsafeMutablePointer<CChar>?] = ([program] + arguments).map { strdup($0) } + [nil]
         var settings: [UnsafeMutablePointer<CChar>?] = all.map { strdup("\($0.key)=\($0.value)") } + [nil]
         defer { for word in words + settings { free(word) } }
