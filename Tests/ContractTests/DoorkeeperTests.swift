@@ -63,7 +63,8 @@ import Testing
             #expect(try Self.get(port, "/v1/catalogue").hasPrefix("HTTP/1.1 200"))
             #expect(try Self.get(port, "/v1/openapi.json").hasPrefix("HTTP/1.1 200"))
             let open: Set<Contract.Operation> = [
-                .listCatalogue, .showKind, .showSchema, .showExample, .showContract, .showStatus, .showNode, .signIn,
+                .listCatalogue, .showKind, .showSchema, .showExample, .listCodes, .showContract, .showStatus, .showNode,
+                .signIn,
                 .signOut, .checkProceeding,
             ]
             for operation in Contract.Operation.all where !open.contains(operation) {

@@ -59,7 +59,8 @@ struct OpenAPITests {
     @Test func credentialsAndRolesAreThoseOfTheTableOfRights() throws {
         let document = try Self.document()
         let isOpen = Set([
-            Contract.Operation.signIn, .signOut, .listCatalogue, .showKind, .showSchema, .showExample, .showContract,
+            Contract.Operation.signIn, .signOut, .listCatalogue, .showKind, .showSchema, .showExample, .listCodes,
+            .showContract,
             .checkProceeding,
         ])
         for operation in Contract.Operation.all {

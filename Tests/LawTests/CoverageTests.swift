@@ -63,10 +63,10 @@ import Testing
             quiet: "PlacedReportsTests.aReportIsFiledAndRevised"),
     ]
 
-    /// The codes of the 106 numbered rules.
+    /// The codes of the 112 numbered rules.
     static let numbered: [String] =
         [
-            (0, 18), (100, 114), (200, 212), (300, 308), (400, 412), (500, 506), (600, 607), (700, 712), (800, 811),
+            (0, 19), (100, 114), (200, 217), (300, 308), (400, 412), (500, 506), (600, 607), (700, 712), (800, 811),
             (900, 906),
         ]
         .flatMap { family, last in (family + 1...last).map { "V" + String(1000 + $0).dropFirst() } }
@@ -136,7 +136,7 @@ import Testing
 
     @Test func everyNumberedRuleIsAppliedOrSaysWhyNot() throws {
         let edition = try Catalogue.embedded().newest
-        #expect(Self.numbered.count == 106)
+        #expect(Self.numbered.count == 112)
         let concerned = Set(
             edition.kinds.flatMap { $0.rules.map(\.code) } + edition.nationalTests.map(\.code)
                 + EngineRule.all.map(\.code))

@@ -53,6 +53,7 @@ struct EngineRule: Sendable {
         EngineRule(
             "V017", "attachments",
             ("attachments", .array([.object([("kind", .text("IDCOPY")), ("ref", .text("f-1"))])]))),
+        EngineRule("V019", "settlement", ("settlement", .number("1"))),
         EngineRule("V018") { kind, example in
             kind.fields.filter { field in
                 field.path.hasSuffix("_kk") && kind.field(path: field.path.dropLast(3) + "_ru") != nil

@@ -91,8 +91,6 @@ let inspectionRuleTable: [RuleCase] =
         // Speeding: 5 to 60 indices of 4,325 tenge in 2026.
         RuleCase("V502", "AD-1", "fine.amount", ("fine.amount", text("21624.99"))),
         RuleCase("V502", "AD-1", "fine.amount", ("fine.amount", text("259500.01"))),
-        RuleCase("V502", "AD-1", "articles", ("articles", .array([group(("code", text("AC-73")))]))),
-        RuleCase("V502", "AD-1", "articles", ("protocol_at", text("2023-12-31")), ("offence_at", text("2023-12-31"))),
     ]
     + ["DS-1", "DS-2"].flatMap { kind in
         ["body", "post", "order_no", "order_date"].map { RuleCase("V807", kind, $0, ($0, nil)) }

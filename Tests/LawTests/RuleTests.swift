@@ -109,17 +109,17 @@ import Testing
         #expect(desk.codes(naming(("iin", .text("850707100017")))) == [])
     }
 
-    /// V201: the article was in its list on the day of the document, but not on the day of the act.
+    /// V214: the article was in its list on the day of the document, but not on the day of the act.
     @Test func anArticleIsInForceOnTheDayOfTheAct() throws {
         var source = try #require(EditionSource.embedded().last)
         let lists = String(decoding: try #require(source.files["code_lists.json"]), as: UTF8.self)
         let example = try Desk().example("CR-1")
-        for (from, isRefused) in [("2026-03-02", false), ("2026-03-03", true)] {
+        for (from, isEarly) in [("2026-03-02", false), ("2026-03-03", true)] {
             source.files["code_lists.json"] = Array(
                 lists.replacing("{\"code\":\"CC-188\"", with: "{\"from\":\"\(from)\",\"code\":\"CC-188\"").utf8)
             var desk = Desk(catalogue: Catalogue(editions: [try source.load()]))
             let codes = desk.codes(example)
-            #expect(codes.contains("V201 articles") == isRefused, "\(codes)")
+            #expect(codes.contains("V214 articles") == isEarly, "\(codes)")
         }
     }
 

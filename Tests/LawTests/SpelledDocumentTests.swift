@@ -214,7 +214,7 @@ import Testing
 
     @Test func aWrongArticleIsReportedOnce() throws {
         var desk = try Desk()
-        let article = JSONValue.object([("code", .text("CC-1"))])
+        let article = JSONValue.object([("code", .text("CC-X"))])
         let codes = desk.codes(try desk.example("CR-1").setting("articles", .array([article])))
         #expect(codes.filter { $0.contains("articles") } == ["V010 articles.code"])
     }

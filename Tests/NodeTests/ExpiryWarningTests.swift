@@ -14,7 +14,8 @@ struct ExpiryWarningTests {
     init() throws { office = try OfficerDeskTests.Office() }
 
     private func warnings(after days: Int) -> [ExpiryWarning] {
-        ExpiryWarning.all(in: office.law.current, on: today.adding(days: days)).filter { $0.kind != .holidays }
+        ExpiryWarning.all(in: office.law.current, on: today.adding(days: days))
+            .filter { $0.kind != .holidays && $0.kind != .list }
     }
 
     @Test func aTokenIsListedWithItsOwnerBeforeItEndsAndWhileItsDocumentsStayAway() throws {
@@ -52,6 +53,15 @@ struct ExpiryWarningTests {
             // Supervisors enact editions, and do not see the list. Their desk has the day.
             let due = ExpiryWarning.dueDayOfHolidays(in: office.law.catalogue.newest, on: last.adding(days: days))
             #expect(due == (count == 1 ? last.adding(days: -60) : nil))
+        }
+    }
+
+    @Test func theEndOfTheIndexForFinesIsOneWarningFromAMonthBefore() throws {
+        let last = try #require(office.law.catalogue.newest.codeList("mci")?.lastDay)
+        for (days, count) in [(-31, 0), (-30, 1), (0, 1), (400, 1)] {
+            let warnings = ExpiryWarning.all(in: office.law.current, on: last.adding(days: days))
+            let lists = warnings.filter { $0.kind == .list }.map(\.sentence)
+            #expect(lists.count == count && lists.allSatisfy { $0.contains("mci is \(last.text)") }, "\(days)")
         }
     }
 

@@ -17,7 +17,11 @@ extension ProcessTests {
         @Test func namesAndNumbersDemoteReplaceAndTransferWithADryRunFirst() throws {
             let group = try CentreGroup.Group()
             let healthy = try group.leader().run(["cluster", "check", "--nagios"])
-            #expect(healthy.status == 0 && healthy.output.hasPrefix("CENTRE OK"), "\(healthy)")
+            // Holidays and rates of the program's edition end on fixed days.
+            let warnings = try group.leader().run(["cluster", "check", "--json"]).json["warnings"].list
+            #expect(warnings.allSatisfy { $0.text?.contains("`esep catalogue enact`") == true }, "\(healthy)")
+            let (status, word) = warnings.isEmpty ? (0, "CENTRE OK") : (1, "CENTRE WARNING")
+            #expect(healthy.status == status && healthy.output.hasPrefix(word), "\(healthy)")
 
             // A dry run of a transfer names the next leader and changes nothing.
             let leader = try group.leader()

@@ -104,6 +104,8 @@ struct FactBinder {
             return try attributeTest(path, list: list, name: name, words: words)
         case .inForce:
             throw refusal("facts do not have the days on which codes are valid")
+        case .cited:
+            throw refusal("facts do not keep an article together with its part")
         case .compare(let left, let comparison, let right):
             let ownScale = try scale(of: left)
             let otherScale = try scale(of: right)

@@ -10,18 +10,24 @@ struct CatalogueCodes: Command {
 
               esep catalogue codes
               esep catalogue codes correction_reason --language ru
+              esep catalogue codes article 188
+              esep catalogue codes adm_article speed limit
             """)
 
     @Argument(help: "The name of a list. Default: show all lists.") var list: String?
+    @Argument(help: "A number, or words of a name in any language. Articles are then shown with their parts.")
+    var find: [String] = []
     @OptionGroup var words: WordsOption
     @OptionGroup var connection: Connection
 
     func execute() async throws {
         let edition = try await EditionFolder.editions(connection).edition(on: today)
-        Console.say(try Self.text(of: list, in: edition, words.language))
+        Console.say(try Self.text(of: list, finding: find, in: edition, words.language))
     }
 
-    static func text(of name: String?, in edition: Edition, _ language: Language) throws -> String {
+    static func text(
+        of name: String?, finding words: [String] = [], in edition: Edition, _ language: Language
+    ) throws -> String {
         guard let name else {
             var table = language.table(.text("list"), .number("codes"), .text("name"))
             for list in edition.codeLists { table.add(list.name, "\(list.codes.count)", list.labels[language]) }
@@ -31,7 +37,35 @@ struct CatalogueCodes: Command {
             throw Failure("There is no list \(name).", remedy: "`esep catalogue codes` shows all lists.", exit: 64)
         }
         var table = language.table(.text("code"), .text("name"))
-        for code in list.codes where code.isValid(on: today) { table.add(code.code, code.labels[language]) }
+        guard !words.isEmpty else {
+            for code in list.codes where code.isValid(on: today) { table.add(code.code, code.labels[language]) }
+            return table.text
+        }
+        let text = words.joined(separator: " ")
+        let found = list.codes(matching: text, on: today)
+        guard !found.isEmpty else {
+            throw Failure(
+                "The list \(name) has no code with this number or these words.",
+                remedy: "Try fewer words. `esep catalogue codes \(name)` shows all codes.", exit: 1)
+        }
+        for code in found {
+            table.add(code.code, code.labels[language])
+            let own = details(code.attributes.filter { $0.name != "known_as" }, to: code.to)
+            if !own.isEmpty { table.add("", own) }
+            for part in code.parts ?? [] {
+                table.add("", "part \(part.number): " + details(part.attributes, to: part.to))
+                for point in part.points {
+                    table.add(
+                        "", "part \(part.number) point \(point.number): " + details(point.attributes, to: point.to))
+                }
+            }
+        }
         return table.text
+    }
+
+    /// Returns attributes and the last day by their names in the edition: `liable_from 14, severity GRAVE`.
+    private static func details(_ attributes: [Code.Attribute], to: Day?) -> String {
+        let texts = attributes.map { $0.name + " " + ($0.words.isEmpty ? "-" : $0.words.joined(separator: " ")) }
+        return (texts + (to.map { ["to " + $0.text] } ?? [])).joined(separator: ", ")
     }
 }

@@ -37,15 +37,43 @@ package enum CatalogueViews {
         return .members([
             "kind": .string(kind.code), "label": labels(kind.labels), "edition": .string(edition.from.text),
             "term_working_days": .integer(Int64(kind.termWorkingDays)),
-            "fields": .array(kind.fields.map { field($0, isDemanded: kind.demands($0)) }),
+            "fields": .array(kind.fields.map { field($0, isDemanded: kind.demands($0), in: edition) }),
             "rules": .array(
                 rules.map(rule)),
         ])
     }
 
-    private static func field(_ field: Field, isDemanded: Bool) -> JSONValue {
+    /// Returns codes with their days, attributes and parts.
+    package static func codes(_ codes: ArraySlice<Code>, of list: CodeList, in edition: Edition) -> JSONValue {
+        let values = codes.map { code -> JSONValue in
+            var members: [JSONValue.Member] = [.init("code", .string(code.code)), .init("label", labels(code.labels))]
+            if let from = code.from { members.append(.init("from", .string(from.text))) }
+            return .object(members + details(to: code.to, code.attributes, code.parts ?? [], named: "parts"))
+        }
+        return .members([
+            "list": .string(list.name), "label": labels(list.labels), "edition": .string(edition.from.text),
+            "open": .bool(list.isOpen), "codes": .array(values),
+        ])
+    }
+
+    private static func details(
+        to: Day?, _ attributes: [Code.Attribute], _ provisions: [Provision], named name: String
+    ) -> [JSONValue.Member] {
+        var members: [JSONValue.Member] = to.map { [.init("to", .string($0.text))] } ?? []
+        if !attributes.isEmpty {
+            members.append(.init("with", .object(attributes.map { .init($0.name, .texts($0.words)) })))
+        }
+        let inner = provisions.map { one -> JSONValue in
+            .object(
+                [.init("number", .string(one.number))]
+                    + details(to: one.to, one.attributes, one.points, named: "points"))
+        }
+        return inner.isEmpty ? members : members + [.init(name, .array(inner))]
+    }
+
+    private static func field(_ field: Field, isDemanded: Bool, in edition: Edition) -> JSONValue {
         var members: [JSONValue.Member] = [
-            .init("path", .string(field.path)), .init("type", .string(type(field.type))),
+            .init("path", .string(field.path)), .init("type", .string(type(field.type, in: edition))),
             .init("required", .string(isDemanded ? "yes" : requirement(field.requirement))),
             .init("label", labels(field.labels)),
             .init("unknown_allowed", .bool(field.unknownAllowed)), .init("set", .bool(field.isSet)),
@@ -54,15 +82,15 @@ package enum CatalogueViews {
         ]
         if let list = field.codeList { members.append(.init("list", .string(list))) }
         if !field.members.isEmpty {
-            let inner = field.members.map { self.field($0, isDemanded: $0.requirement == .required) }
+            let inner = field.members.map { self.field($0, isDemanded: $0.requirement == .required, in: edition) }
             members.append(.init("members", .array(inner)))
         }
         return .object(members)
     }
 
-    static func type(_ type: FieldType) -> String {
+    static func type(_ type: FieldType, in edition: Edition) -> String {
         switch type {
-        case .text(let limit): "text up to \(limit) bytes"
+        case .text(let limit): "text up to \(limit) \(edition.countsLetters ? "letters" : "bytes")"
         case .code(let list): "code of \(list)"
         case .integer(let least, let most): "integer \(least)…\(most)"
         case .decimal(let scale): "decimal, \(scale) digits"

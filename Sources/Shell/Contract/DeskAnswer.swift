@@ -26,6 +26,8 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         case lateForms = "late-forms"
         /// Years whose public holidays no edition has, although they begin soon or have begun.
         case missingHolidays = "missing-holidays"
+        /// Code lists that end soon or have ended, such as the monthly calculation index.
+        case endingLists = "ending-lists"
         /// Senders whose last certificate ends soon or has ended.
         case senderCertificates = "sender-certificates"
         /// Electronic collections for which a recipient waits.
@@ -48,7 +50,7 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
             case .lateBlocks: .changePersonal
             case .findings: .correctRecord
             case .lateForms: .listDueReports
-            case .missingHolidays: .enactEdition
+            case .missingHolidays, .endingLists: .enactEdition
             case .senderCertificates: .registerSender
             case .collections: .changeCollections
             case .territories, .members: .showStatus

@@ -6,6 +6,12 @@ package struct DocumentProblemAnswer: PlainAnswer, DescribedValue {
     package var field: String
     package var message: String
     package var remedy: String
+    /// True if the document was accepted with this problem. It is not sent: the answer around the problem shows it.
+    package var isAccepted = false
+
+    private enum CodingKeys: String, CodingKey {
+        case code, field, message, remedy
+    }
 
     package init(code: String, field: String, message: String, remedy: String) {
         self.code = code

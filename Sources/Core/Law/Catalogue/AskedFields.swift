@@ -9,6 +9,7 @@ extension Condition {
             [path.field]
         case .inForce(let path, _, let on): [path.field] + on.fields
         case .compare(let left, _, let right): left.fields + right.fields
+        case .cited(let test): test.fields
         }
     }
 }

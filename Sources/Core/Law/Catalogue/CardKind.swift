@@ -19,6 +19,8 @@ package final class CardKind: Sendable {
     package let factColumns: [FactColumn]
     /// Fields computed from other fields, in ascending order of numbers.
     let computedFields: [Field]
+    /// Fields that the program fills in where a card leaves them out, with their formulas.
+    let filledFields: [(field: Field, fact: CitedFact)]
     /// Fields with the day since which a condition holds (`Computation.since`).
     package let historyFields: [Field]
     /// Fields that show a value of the proceeding's last step (`Computation.step`).
@@ -54,6 +56,7 @@ package final class CardKind: Sendable {
         historyFields = fields.filter { if case .since? = $0.computed { true } else { false } }
         stepFields = fields.filter { if case .step? = $0.computed { true } else { false } }
         computedFields = fields.filter { $0.computed?.inputs.isEmpty == false }
+        filledFields = fields.compactMap { field in field.filling.map { (field, $0) } }
         self.code = code
         self.labels = labels
         self.fields = fields

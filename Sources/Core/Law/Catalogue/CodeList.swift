@@ -6,6 +6,8 @@ package struct Code: Hashable, Sendable {
     package var attributes: [Attribute]
     package var from: Day?
     package var to: Day?
+    /// The parts of an article: empty if it is not divided, nil if the list does not know them.
+    package var parts: [Provision]?
 
     package struct Attribute: Hashable, Sendable {
         package var name: String
@@ -29,12 +31,15 @@ package struct Code: Hashable, Sendable {
         attributes.first { $0.name == name }?.words ?? []
     }
 
+    /// The labels, and the other names that intake reads.
+    var names: [String] { [labels.en, labels.kk, labels.ru] + attribute("known_as") }
+
     package func isValid(on day: Day) -> Bool {
         (from.map { $0 <= day } ?? true) && (to.map { day <= $0 } ?? true)
     }
 }
 
-/// A closed list of codes. Each coded value of a card is looked up in one, so lists are shared and never copied.
+/// A list of codes. Each coded value of a card is looked up in one, so lists are shared and never copied.
 package final class CodeList: Sendable {
     package let name: String
     package let labels: Labels
@@ -45,15 +50,37 @@ package final class CodeList: Sendable {
     /// The beginning that all codes share before their numbers, such as `CC-` of `CC-188`; empty if they share none.
     /// People know such codes by their numbers.
     package let numberPrefix: String
+    /// True for the articles of a law, which change several times a year. Intake accepts an ended code and a number
+    /// that the list lacks, and rules report them.
+    package let isOpen: Bool
+    /// A hash of the end of each name, with the position of its code. Many titles begin with the same words.
+    private let endings: [(hash: UInt32, position: Int32)]
 
-    package init(name: String, labels: Labels, codes: [Code]) {
+    package init(name: String, labels: Labels, codes: [Code], isOpen: Bool = false) {
         self.name = name
         self.labels = labels
         self.codes = codes
         table = ByteTable(keys: codes.map(\.code))
         hasDays = codes.contains { $0.from != nil || $0.to != nil }
         numberPrefix = Self.numberPrefix(of: codes)
+        self.isOpen = isOpen
+        endings = codes.indices.flatMap { position in
+            codes[position].names.map { (Self.ending(of: $0), Int32(position)) }
+        }
     }
+
+    private static func ending(of name: String) -> UInt32 {
+        var hash: UInt32 = 0
+        var at = name.unicodeScalars.endIndex
+        for _ in 0..<6 where at > name.unicodeScalars.startIndex {
+            at = name.unicodeScalars.index(before: at)
+            hash = hash &* 31 &+ LookAlikes.plain(name.unicodeScalars[at])
+        }
+        return hash
+    }
+
+    /// The last day of a list whose codes all end, such as a yearly rate; nil for any other list.
+    package var lastDay: Day? { codes.allSatisfy { $0.to != nil } ? codes.compactMap(\.to).max() : nil }
 
     private static func numberPrefix(of codes: [Code]) -> String {
         guard let first = codes.first?.code, let dash = first.firstIndex(of: "-") else { return "" }
@@ -76,16 +103,86 @@ package final class CodeList: Sendable {
     /// Returns the position of the code that a text means: the code itself in any letter case and alphabet, its number
     /// (`188` for `CC-188`), its label in one of the three languages, or a short form of the label. Returns nil
     /// unless exactly one code matches.
+    ///
+    /// An open list also finds ended codes, and a title by two or more of its words. One word is not enough: `угон` is
+    /// only in the title about aircraft, and clerks mean cars.
     package func position(reading text: String, on day: Day) -> Int? {
-        guard text.utf8.count <= 300 else { return nil }
-        func only(_ isMeant: (Code) -> Bool) -> Int? {
-            let found = codes.indices.filter { codes[$0].isValid(on: day) && isMeant(codes[$0]) }
-            return found.count == 1 ? found[0] : nil
+        guard text.utf8.count <= Self.nameBytesMost else { return nil }
+        func only(_ candidates: some Sequence<Int>) -> Int? {
+            let all = Set(candidates)
+            let valid = all.filter { codes[$0].isValid(on: day) }
+            let found = valid.isEmpty && isOpen ? all : valid
+            return found.count == 1 ? found.first : nil
         }
         let numbered = numberPrefix + text
-        return only { LookAlikes.readSame($0.code, text) || LookAlikes.readSame($0.code, numbered) }
-            ?? only { code in Language.allCases.contains { LookAlikes.readSame(code.labels[$0], text) } }
-            ?? only { isShort(text, for: $0) }
+        if !numberPrefix.isEmpty, let found = table.position(of: numbered), isOpen || isValid(found, on: day) {
+            return found
+        }
+        let ending = Self.ending(of: text)
+        let named = endings.lazy.filter { $0.hash == ending }.map { Int($0.position) }
+            .filter { self.codes[$0].names.contains { LookAlikes.readSame($0, text) } }
+        let same = codes.indices.lazy.filter {
+            LookAlikes.readSame(self.codes[$0].code, text) || LookAlikes.readSame(self.codes[$0].code, numbered)
+        }
+        guard isOpen else {
+            return only(same) ?? only(named) ?? only(codes.indices.filter { isShort(text, for: codes[$0]) })
+        }
+        if let found = only(named) ?? only(same) { return found }
+        let search = WordSearch(text, isExact: true)
+        return search.wordCount < 2 || unlisted(text) != nil ? nil : only(positions(matching: search))
+    }
+
+    /// The longest title of an article has about 900 bytes.
+    private static let nameBytesMost = 2_000
+
+    /// Returns the code that a text means. In an open list, it can be a number that the list lacks.
+    package func code(reading text: String, on day: Day) -> String? {
+        (table.position(of: text) ?? position(reading: text, on: day)).map { codes[$0].code } ?? unlisted(text)
+    }
+
+    /// Returns the code for a text in the form of an article's number: `380-3` or `CC-380-3`.
+    private func unlisted(_ text: String) -> String? {
+        guard isOpen, !numberPrefix.isEmpty else { return nil }
+        let hasPrefix = LookAlikes.readSame(String(text.prefix(numberPrefix.count)), numberPrefix)
+        let number = text.dropFirst(hasPrefix ? numberPrefix.count : 0)
+        let pieces = number.utf8.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)
+        let isNumber = zip(pieces, [4, 2]).allSatisfy { piece, most in
+            (1...most).contains(piece.count) && piece.allSatisfy { $0 &- 48 <= 9 }
+        }
+        return isNumber && pieces.count <= 2 ? numberPrefix + number : nil
+    }
+
+    /// Returns the article that a text cites by its number or title, with the part and point that it names, too:
+    /// `188 ч.2`, `кража, часть 2`. Returns nil for a text with nothing but a number or title.
+    package func citation(reading text: String, on day: Day) -> (code: String, part: String, point: String)? {
+        guard !numberPrefix.isEmpty, text.utf8.count <= Self.nameBytesMost else { return nil }
+        if let written = WrittenArticle(text, prefix: numberPrefix) {
+            return code(reading: written.number, on: day).map { ($0, written.part, written.point) }
+        }
+        guard isOpen, text.utf8.contains(where: { $0 &- 48 <= 9 }) else { return nil }
+        for blank in text.indices.filter({ text[$0] == " " }).suffix(4) {
+            // The 0 takes the place of the title.
+            guard let written = WrittenArticle("0" + text[blank...], prefix: numberPrefix) else { continue }
+            let title = text[..<blank].dropLast(text[..<blank].last == "," ? 1 : 0)
+            return code(reading: String(title), on: day).map { ($0, written.part, written.point) }
+        }
+        return nil
+    }
+
+    /// Returns the codes that a person can mean by a number or by words of a name. The code that intake would take
+    /// comes first, and ended codes come last. Only an open list finds ended codes.
+    package func codes(matching text: String, on day: Day) -> [Code] {
+        guard text.utf8.count <= Self.nameBytesMost else { return [] }
+        let meant = (citation(reading: text, on: day)?.code ?? code(reading: text, on: day)).flatMap(table.position)
+        let others = positions(matching: WordSearch(text, isExact: false)).filter { $0 != meant }
+        let ended = isOpen ? others.filter { !isValid($0, on: day) } : []
+        return ((meant.map { [$0] } ?? []) + others.filter { isValid($0, on: day) } + ended).map { codes[$0] }
+    }
+
+    private func positions(matching search: WordSearch) -> [Int] {
+        codes.indices.filter {
+            search.matches(number: String(codes[$0].code.dropFirst(numberPrefix.count)), names: codes[$0].names)
+        }
     }
 
     /// Returns true if people write a text instead of the name of a code: `Ж`, `жен.` or `женщина` for a sex,

@@ -30,7 +30,7 @@ package indirect enum Operand: Hashable, Sendable {
     /// any code has no number.
     case attributes(FieldPath, list: String, name: String, Aggregation)
     /// A rate, such as the yearly `mci`: the number in an attribute of the code that is in force on the day of an
-    /// operand.
+    /// operand. From level 5 on, the last rate also counts after its end.
     case rate(list: String, name: String, on: Operand)
     case product(Operand, Operand)
     /// The day that is a number of working days after another day.
@@ -51,6 +51,7 @@ extension Condition {
         case .present(let path), .isUnknown(let path), .isOneOf(let path, _), .attribute(let path, _, _, _): path.field
         case .all(let parts): parts.compactMap(\.neededField).first
         case .compare(let left, _, let right): left.neededField ?? right.neededField
+        case .cited(let test): test.field
         case .always, .any, .not, .inForce: nil
         }
     }
@@ -58,7 +59,7 @@ extension Condition {
     /// Code lists whose rates the condition reads.
     var rateLists: [String] {
         switch self {
-        case .always, .present, .isUnknown, .isOneOf, .attribute: []
+        case .always, .present, .isUnknown, .isOneOf, .attribute, .cited: []
         case .inForce(_, _, let on): on.rateLists
         case .all(let parts), .any(let parts): parts.flatMap(\.rateLists)
         case .not(let part): part.rateLists
@@ -125,4 +126,5 @@ package indirect enum Condition: Hashable, Sendable {
     /// Every code of the field is valid in its list on the day of an operand. Also holds if the day is missing.
     case inForce(FieldPath, list: String, on: Operand)
     case compare(Operand, Comparison, Operand)
+    case cited(CitationTest)
 }

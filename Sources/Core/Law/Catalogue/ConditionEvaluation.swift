@@ -40,6 +40,7 @@ extension Condition {
                 let right = right.weight(over: values, in: context)
             else { return false }
             return comparison.holds(left, right)
+        case .cited(let test): return test.holds(over: values, in: context)
         }
     }
 }
@@ -123,10 +124,11 @@ extension Operand {
             guard let list = context.edition.codeList(list) else { return nil }
             return Self.aggregated(path.values(in: values), list, name, aggregation)
         case .rate(let list, let name, let on):
-            guard let list = context.edition.codeList(list), let day = on.day(over: values, in: context),
-                let code = list.codes.first(where: { $0.isValid(on: day) })
-            else { return nil }
-            return Self.number(code, name)
+            guard let list = context.edition.codeList(list), var day = on.day(over: values, in: context) else {
+                return nil
+            }
+            if context.edition.level >= 5, let last = list.lastDay { day = min(day, last) }
+            return list.codes.first { $0.isValid(on: day) }.flatMap { Self.number($0, name) }
         case .product(let left, let right):
             guard let left = left.weight(over: values, in: context), let right = right.weight(over: values, in: context)
             else { return nil }

@@ -96,6 +96,9 @@ package final class Edition: Sendable {
             level: level)
     }
 
+    /// True if the limits of texts count letters. Editions of earlier releases count bytes.
+    package var countsLetters: Bool { level >= 5 }
+
     package func kind(_ code: String) -> CardKind? {
         kindTable.position(of: code).map { kinds[$0] }
     }

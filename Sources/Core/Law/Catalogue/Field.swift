@@ -1,6 +1,6 @@
 /// The type of a field's value. `ValueReader` decides which JSON values it accepts for each type.
 package enum FieldType: Hashable, Sendable {
-    /// Free text of at most `limit` UTF-8 bytes.
+    /// Free text of at most `limit` Unicode scalars; below level 5, UTF-8 bytes.
     case text(limit: Int)
     /// A code of the named code list.
     case code(list: String)
@@ -80,6 +80,8 @@ package enum Computation: Hashable, Sendable {
     case monthsAfter(FieldNumber, months: FieldNumber)
     /// The words that the code list gives to the codes at the path under an attribute, without repetition.
     case attribute(of: FieldPath, list: String, name: String)
+    /// The words that the articles of the card give.
+    case cited(CitedFact)
     /// An amount in tenge: `amount` if the currency is tenge, otherwise `equivalent`.
     case tenge(amount: FieldNumber, currency: FieldNumber, equivalent: FieldNumber)
     /// The number of elements of a set.
@@ -125,6 +127,10 @@ package struct Field: Hashable, Sendable {
     package var placement: Placement
     package var role: FieldRole?
     package var computed: Computation?
+    /// The formula for a field that a new card leaves out.
+    package var filling: CitedFact?
+    /// For a settlement, the text field that takes a name which the list lacks.
+    package var textOfPlace: FieldNumber?
     /// The fields of an element if the type is `.group`.
     package var members: [Field]
 

@@ -94,6 +94,9 @@ private struct SchemaWriter {
         case .text(let limit):
             let least = field.requirement == .required ? #","minLength":1"# : ""
             body = #"{"type":"string","maxLength":\#(limit)\#(least)}"#
+        case .code(let list) where edition.codeList(list).map { $0.isOpen && !$0.numberPrefix.isEmpty } == true:
+            let pattern = "^" + (edition.codeList(list)?.numberPrefix ?? "") + "[0-9]"
+            body = #"{"type":"string","pattern":\#(JSONWriting.quoted(pattern))}"#
         case .code(let list):
             let codes = (edition.codeList(list)?.codes ?? []).map { JSONWriting.quoted($0.code) }
             body = #"{"enum":["# + codes.joined(separator: ",") + "]}"

@@ -48,6 +48,7 @@ package struct Checker {
         reader.region = clockRegion(line, plan, reader, context)
         var reading = DocumentReader(bytes: line, plan: plan, isCorrection: act == .correction, reader: reader)
         reading.members(of: 0, in: tape)
+        reading.keepUnlistedSettlements()
         reading.sortValues()
         totals?.add(reading.values, of: plan)
         let document = DocumentCheck(

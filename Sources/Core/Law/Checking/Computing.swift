@@ -27,6 +27,7 @@ extension Computation {
                 return false
             }
             return words
+        case .cited(let fact): return fact.words(from: values, in: edition).map(Value.text)
         case .tenge(let amount, let currency, let equivalent):
             guard let amount = values.first(amount) else { return [] }
             if values.text(currency) == "KZT" { return [amount] }
@@ -55,6 +56,7 @@ extension Computation {
         case .days(let from, let to), .workingDays(let from, let to): [from, to]
         case .monthsAfter(let start, let months): [start, months]
         case .attribute(let path, _, _): [path.field]
+        case .cited(let fact): [fact.field]
         case .tenge(let amount, let currency, let equivalent): [amount, currency, equivalent]
         case .count(let set), .answerDue(let set, _, _, _): [set]
         case .firstPresent(let choices): choices.map(\.field)

@@ -10,12 +10,14 @@ struct DocumentCheck {
     /// fields, rules of the catalogue, rules in code.
     func judge(_ reading: DocumentReader, canonical: [UInt8]) -> (values: Values, problems: [Problem]) {
         var problems = reading.found.map { edition.problem($0, on: documentDay) }
-        let values = computed(Values(reading.values))
+        let stated = computed(Values(reading.values))
+        let values = act == .new ? plan.kind.filled(stated, in: edition) : stated
         // Rules see the values that a correction sets, together with its envelope. Values that it does not touch were
         // checked with earlier documents.
         let touched = act == .correction ? Values(values.all + reading.changes.compactMap(\.written)) : values
         let conditions = ConditionContext(edition: edition, received: latest)
-        missing(values, reading, conditions, &problems)
+        // A value that the program fills in demands no other field of the sender.
+        missing(stated, reading, conditions, &problems)
         catalogued(touched, reading, conditions, &problems)
         envelope(touched, canonical, &problems)
         for person in plan.persons { self.person(person, touched, &problems) }
@@ -24,6 +26,7 @@ struct DocumentCheck {
         exactTexts(touched, &problems)
         texts(touched, &problems)
         place(touched, &problems)
+        unlistedSettlements(touched, &problems)
         return (values, problems)
     }
 

@@ -108,6 +108,9 @@ struct DocumentReader {
             return report("D002")
         }
         if let remove {
+            // An element that an earlier release accepted must stay removable.
+            reader.acceptsEarlyDays = true
+            defer { reader.acceptsEarlyDays = false }
             for value in elements(entry, remove, in: tape) { changes.append(.remove(entry.number, value)) }
         }
         if let add {
@@ -238,10 +241,9 @@ struct DocumentReader {
         }
         let codes = reader.edition.codeLists[Int(list)]
         guard !codes.numberPrefix.isEmpty, codes.position(of: Tape.slice(node, in: bytes)) == nil,
-            let written = WrittenArticle(Tape.string(node, in: bytes), prefix: codes.numberPrefix),
-            let code = codes.position(reading: written.number, on: reader.day)
+            let written = codes.citation(reading: Blanks.trimmed(Tape.string(node, in: bytes)), on: reader.day)
         else { return nil }
-        var members = [Value.Member(field: table.entries[position].number, value: .text(codes.codes[code].code))]
+        var members = [Value.Member(field: table.entries[position].number, value: .text(written.code))]
         let details: [(path: StaticString, text: String)] = [("part", written.part), ("point", written.point)]
         for (path, text) in details where !text.isEmpty {
             guard let place = table.names.position(of: path.description) else { return nil }

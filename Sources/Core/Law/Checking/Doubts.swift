@@ -18,6 +18,7 @@ extension Edition {
         }
         document.exactTexts(values, &found)
         document.place(values, &found)
+        document.unlistedSettlements(values, &found)
         let conditions = ConditionContext(edition: self, received: accounted)
         found += problems(by: plan.doubtRules, .ofIntake, over: values, on: document.documentDay, conditions)
         var doubts: [Problem] = []

@@ -64,6 +64,7 @@ final class KindPlan: Sendable {
     let doubtRules: [BoundRule]
     /// Amounts of money that senders write, including members of sets. Control totals add them up (V014).
     let amounts: [FieldPath]
+    let settlements: [(field: FieldNumber, path: String)]
 
     init(_ kind: CardKind, listPosition: (String) -> Int?) {
         self.kind = kind
@@ -119,6 +120,7 @@ final class KindPlan: Sendable {
         caseNumbers = writtenTexts.filter { $0.path.hasSuffix("case_no") }.map { ($0.field, $0.path) }
         envelopeRules = kind.rules.filter(\.isOfEnvelope)
         contentRules = kind.rules.filter { !$0.isOfEnvelope }
+        settlements = kind.fields.filter { $0.type == .settlement }.map { ($0.number, $0.path) }
         doubtRules = kind.rules.filter(\.isOfDoubt)
         amounts = kind.fields.flatMap { field in
             (Self.isAmount(field) ? [FieldPath(field: field.number)] : [])

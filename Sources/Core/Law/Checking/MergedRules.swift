@@ -69,6 +69,14 @@ extension CheckedDocument {
             edition.problems(ofMerged: Values(values), kind: kind, received: received, rules: .ofIntake)
                 .filter { $0.severity == .error && $0.code != "V009" }
         }
+        let broken = errors(applied(to: before))
+        // Most corrections break nothing, so the record before them needs no judgement.
+        let held = broken.isEmpty ? [] : errors(before)
+        return broken.filter { problem in !held.contains { $0.code == problem.code && $0.path == problem.path } }
+    }
+
+    /// Returns the values of a record after this correction.
+    func applied(to before: [FieldValue]) -> [FieldValue] {
         var after = before
         for change in changes {
             switch change {
@@ -80,9 +88,6 @@ extension CheckedDocument {
             case .remove(let field, let value): after.removeAll { $0.field == field && $0.value == value }
             }
         }
-        let broken = errors(after)
-        // Most corrections break nothing, so the record before them needs no judgement.
-        let held = broken.isEmpty ? [] : errors(before)
-        return broken.filter { problem in !held.contains { $0.code == problem.code && $0.path == problem.path } }
+        return after
     }
 }

@@ -53,6 +53,12 @@ struct ValueReader {
     var sender = ""
     /// The region whose clocks showed the times without an offset; nil if it is not known.
     var region: String?
+    /// True while values are read that a correction removes.
+    var acceptsEarlyDays = false
+
+    /// The lower bound of all days and times, from level 5 on. Programs send the year 1 or 1753 for a day that was
+    /// never set. Old archives have persons who were born in the 1800s.
+    static let firstDay = Day(year: 1800, month: 1, day: 1)
 
     /// Returns the value, or nil for null and for an empty text.
     func value(_ node: Tape.Node, _ entry: KindPlan.Entry) throws(ValueProblem) -> Value? {
@@ -110,11 +116,12 @@ struct ValueReader {
         case .code(let list, let isRegion): return try code(text, list: Int(list), isRegion: isRegion)
         case .decimal(let scale, let isAngle): return try decimal(text, scale: scale, isAngle: isAngle)
         case .day:
-            if let day = Day(bytes: text) { return .day(day) }
-            return .day(try spelled(text, Spelling.day))
+            if let day = Day(bytes: text) { return try bounded(.day(day)) }
+            return try bounded(.day(spelled(text, Spelling.day)))
         case .time:
-            if let time = Self.time(text) { return .time(time) }
-            return .time(try spelled(text) { text throws(Spelling.Doubt) in try Spelling.time(text, in: region) })
+            if let time = Self.time(text) { return try bounded(.time(time)) }
+            let time = try spelled(text) { text throws(Spelling.Doubt) in try Spelling.time(text, in: region) }
+            return try bounded(.time(time))
         case .iin: return try identification(text, isOfEntity: false)
         case .bin: return try identification(text, isOfEntity: true)
         case .reference: return try reference(text)
@@ -164,8 +171,22 @@ struct ValueReader {
         return .integer(integer)
     }
 
+    private func bounded(_ value: Value) throws(ValueProblem) -> Value {
+        let isEarly =
+            switch value {
+            case .day(let day): day < Self.firstDay
+            // The first day began at most 14 hours earlier than in UTC.
+            case .time(let milliseconds): milliseconds < (Int64(Self.firstDay.number) * 24 - 14) * 3_600_000
+            default: false
+            }
+        if isEarly, edition.level >= 5, !acceptsEarlyDays { throw ValueProblem(.outOfLimits) }
+        return value
+    }
+
     private func settlement(_ id: Int64) throws(ValueProblem) -> Value {
-        guard edition.hasSettlement(id) else { throw ValueProblem(.notInList) }
+        guard edition.hasSettlement(id) || id > 0 && id <= Int32.max && edition.acceptsUnlistedSettlements else {
+            throw ValueProblem(.notInList)
+        }
         return .integer(id)
     }
 
@@ -175,12 +196,12 @@ struct ValueReader {
         let rule: ValueProblem.Rule = isRegion ? .notInRegions : .notInList
         guard list >= 0 else { throw ValueProblem(rule) }
         let codes = edition.codeLists[list]
-        guard
-            let position = codes.position(of: text)
-                ?? codes.position(reading: String(decoding: text, as: UTF8.self), on: day),
-            codes.isValid(position, on: day)
-        else { throw ValueProblem(rule, damage(text, .number)) }
-        return .text(codes.codes[position].code)
+        if let position = codes.position(of: text) {
+            if codes.isOpen || codes.isValid(position, on: day) { return .text(codes.codes[position].code) }
+        } else if let code = codes.code(reading: String(decoding: text, as: UTF8.self), on: day) {
+            return .text(code)
+        }
+        throw ValueProblem(rule, damage(text, .number))
     }
 
     /// Reads an IIN or a BIN: twelve digits, possibly in groups.
@@ -204,7 +225,10 @@ struct ValueReader {
     private func free(
         _ text: UnsafeBufferPointer<UInt8>, limit: Int, _ manner: Damage.Manner
     ) throws(ValueProblem) -> Value? {
-        guard text.count <= limit else { throw ValueProblem(.outOfLimits) }
+        // Each letter has one byte that is no continuation byte.
+        guard text.count <= limit || edition.countsLetters && text.count(where: { $0 & 0xC0 != 0x80 }) <= limit else {
+            throw ValueProblem(.outOfLimits)
+        }
         let signs = TextSigns(of: text)
         if let damage = Damage.found(in: text, signs, manner) { throw ValueProblem(.damaged, .damage(damage)) }
         if Spelling.isNull(text) { return nil }

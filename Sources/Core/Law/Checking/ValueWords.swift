@@ -2,12 +2,15 @@
 struct RefusedValue {
     /// The beginning of the refused value, for the message.
     let seen: String
+    /// True if `seen` is the whole value.
+    let isWhole: Bool
     let form: KindPlan.Entry.Form
     let doubt: Spelling.Doubt?
 
     init(seen: String, form: KindPlan.Entry.Form, doubt: Spelling.Doubt?) {
         let shown = seen.unicodeScalars.prefix(60).map { Blanks.isBlank($0) ? " " : $0 }
-        self.seen = String(String.UnicodeScalarView(shown)) + (seen.unicodeScalars.count > 60 ? "…" : "")
+        isWhole = seen.unicodeScalars.count <= 60
+        self.seen = String(String.UnicodeScalarView(shown)) + (isWhole ? "" : "…")
         self.form = form
         self.doubt = doubt
     }
@@ -24,13 +27,33 @@ extension Edition {
         }
         guard let value = found.value else { return problem }
         let message = problem.message
-        let reason = value.doubt?.reason
+        let early = found.code == "D003" ? Self.earlyDayWords(value.form) : nil
+        let reason = value.doubt?.reason ?? early?.reason
         problem.message = Labels { language in
             let behind = reason.map { ", \($0[language])" } ?? ""
             return "\(message[language]): «\(value.seen)»\(behind)"
         }
-        problem.remedy = value.doubt?.remedy ?? wanted(value, on: day) ?? problem.remedy
+        guard found.code != Self.unlistedSettlementCode else { return problem }
+        problem.remedy = value.doubt?.remedy ?? early?.remedy ?? wanted(value, on: day) ?? problem.remedy
         return problem
+    }
+
+    /// Explains the only limit that a day or time has. Returns nil for any other form.
+    private static func earlyDayWords(_ form: KindPlan.Entry.Form) -> (reason: Labels, remedy: Labels)? {
+        switch form {
+        case .day, .time:
+            let year = ValueReader.firstDay.civil.year
+            return (
+                Labels(
+                    en: "a day before the year \(year)", kk: "\(year) жылдан бұрынғы күн",
+                    ru: "дата раньше \(year) года"),
+                Labels(
+                    en: "write the real day, or leave the field out: programs send such a day for an empty field",
+                    kk: "нақты күнді жазыңыз не өрісті бос қалдырыңыз: бағдарламалар бос өрістің орнына осылай жазады",
+                    ru: "напишите настоящую дату или оставьте поле пустым: программы пишут так вместо пустого поля")
+            )
+        default: return nil
+        }
     }
 
     /// Returns problem V001 for a card kind that the edition does not have.
@@ -62,6 +85,10 @@ extension Edition {
     /// Describes a valid value of this form. Returns nil if the remedy of the rule says it already.
     private func wanted(_ value: RefusedValue, on day: Day) -> Labels? {
         switch value.form {
+        case .text(let limit, _) where countsLetters:
+            Labels(
+                en: "write at most \(limit) letters", kk: "ең көбі \(limit) таңба жазыңыз",
+                ru: "напишите не больше \(limit) знаков")
         case .text(let limit, _):
             Labels(
                 en: "write at most \(limit) bytes: \(limit / 2) Cyrillic letters",
@@ -121,14 +148,17 @@ extension Edition {
         }
     }
 
-    /// Suggests codes: all of a short list, the six most similar of a long one.
+    /// Suggests codes: all of a short list, the six most similar of a long one. Those with the words of the text
+    /// come first.
     private func codeWords(_ list: CodeList, near text: String, on day: Day) -> Labels {
         let valid = list.codes.filter { $0.isValid(on: day) }
         let isShort = valid.count <= 12
         var shown = valid
         if !isShort {
             let ranked = valid.enumerated().map { (rank: -LookAlikes.commonPrefix($1, of: list, text), place: $0) }
-            shown = ranked.sorted { ($0.rank, $0.place) < ($1.rank, $1.place) }.prefix(6).map { valid[$0.place] }
+            let near = ranked.sorted { ($0.rank, $0.place) < ($1.rank, $1.place) }.prefix(6).map { valid[$0.place] }
+            let found = list.isOpen ? list.codes(matching: text, on: day).filter { $0.isValid(on: day) } : []
+            shown = Array((found + near.filter { !found.contains($0) }).prefix(6))
         }
         return Labels { language in
             let codes = shown.map { "\($0.code) (\($0.labels[language]))" }.joined(separator: ", ")

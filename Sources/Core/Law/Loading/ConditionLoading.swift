@@ -27,6 +27,15 @@ struct PathResolver {
     /// Returns the codes of a field's list; nil if the field has none.
     func codes(of path: FieldPath) -> [String]? { lists[path].flatMap { codes[$0] } }
 
+    func codes(ofList name: String) -> [String]? { codes[name] }
+
+    func list(of path: FieldPath) -> String? { lists[path] }
+
+    /// Returns the number of a member of a set's elements; nil if they have no such member.
+    func member(_ name: String, of set: FieldNumber) -> FieldNumber? {
+        paths.first { $0.value == FieldPath(field: set) }.flatMap { paths[$0.key + "." + name]?.member }
+    }
+
     /// True if the path is a field, or the beginning of a field's path.
     func hasField(under path: String) -> Bool {
         paths[path] != nil || paths.keys.contains { $0.hasPrefix(path + ".") }
@@ -75,6 +84,7 @@ struct PathResolver {
                 throw parts[2].defect("no such comparison")
             }
             return .compare(try operand(parts[1], prefix), comparison, try operand(parts[3], prefix))
+        case "flaw", "gives", "lacks": return .cited(try citationTest(cell, prefix))
         default: throw cell.defect("no such condition")
         }
     }
@@ -193,6 +203,7 @@ struct PathResolver {
             let path = try path(parts[1], prefix)
             guard let list = lists[path] else { throw parts[1].unresolved("the field has no code list") }
             return .attribute(of: path, list: list, name: try parts[2].text())
+        case ("greatest", _), ("certain", _), ("possible", _): return .cited(try citedFact(cell, prefix))
         case ("tenge", 4):
             return .tenge(
                 amount: try field(parts[1], prefix), currency: try field(parts[2], prefix),

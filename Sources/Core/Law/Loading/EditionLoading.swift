@@ -157,15 +157,33 @@ struct EditionLoader {
             var code = Code(code: try item.text("code"), labels: try item.labels("labels"))
             code.from = try item.day("from")
             code.to = try item.day("to")
-            for (name, words) in try item.member("with")?.members() ?? [] {
-                var attribute = Code.Attribute(name: name, words: [])
-                for word in try words.elements() { attribute.words.append(try word.text()) }
-                code.attributes.append(attribute)
-            }
-            code.attributes.sort { $0.name < $1.name }
+            code.attributes = try attributes(item)
+            if item.member("parts") != nil { code.parts = try provisions(item) }
             codes.append(code)
         }
-        return CodeList(name: try cell.text("name"), labels: try cell.labels("labels"), codes: codes)
+        return CodeList(
+            name: try cell.text("name"), labels: try cell.labels("labels"), codes: codes, isOpen: cell.flag("open"))
+    }
+
+    private func attributes(_ cell: Cell) throws(CatalogueDefect) -> [Code.Attribute] {
+        var attributes: [Code.Attribute] = []
+        for (name, words) in try cell.member("with")?.members() ?? [] {
+            var attribute = Code.Attribute(name: name, words: [])
+            for word in try words.elements() { attribute.words.append(try word.text()) }
+            attributes.append(attribute)
+        }
+        return attributes.sorted { $0.name < $1.name }
+    }
+
+    private func provisions(_ cell: Cell) throws(CatalogueDefect) -> [Provision] {
+        var provisions: [Provision] = []
+        for part in try cell.elements("parts") {
+            provisions.append(
+                Provision(
+                    number: try part.text("code"), attributes: try attributes(part), to: try part.day("to"),
+                    points: try self.provisions(part)))
+        }
+        return provisions
     }
 
     /// Returns the codes of all account types, so that a card can name any. Rule V016 checks whether the type is in
@@ -335,6 +353,8 @@ extension EditionLoader {
                     .any(others.map { .present(FieldPath(field: $0.field.number)) }))
             }
             if let compute = draft.compute { field.computed = try resolver.computation(compute, draft.prefix) }
+            if let fill = draft.fill { field.filling = try resolver.citedFact(fill, draft.prefix) }
+            if let text = draft.textOfPlace { field.textOfPlace = try resolver.field(text, draft.prefix) }
             fields.append(field)
         }
         return LoadedKind(

@@ -24,6 +24,8 @@ struct FieldLoader {
         /// The prefix of the optional block that contains the field. The field is required if any field of the block
         /// has a value.
         var optionalBlock: String?
+        var fill: Cell?
+        var textOfPlace: Cell?
     }
 
     func drafts(_ cell: Cell, in scope: FieldScope) throws(CatalogueDefect) -> [Draft] {
@@ -59,7 +61,7 @@ struct FieldLoader {
         drafts.append(
             Draft(
                 field: field, when: cell.member("when"), compute: cell.member("compute"), prefix: scope.prefix,
-                optionalBlock: nil))
+                optionalBlock: nil, fill: cell.member("fill"), textOfPlace: cell.member("else")))
         return drafts
     }
 

@@ -60,7 +60,12 @@ package enum LookAlikes {
         default: if Blanks.isBlank(scalar) { return 0x20 }
         }
         if value == 0x401 { value = 0x415 }
-        return cyrillic.firstIndex { $0.value == value }.map { latin[$0].value } ?? value
+        return value &- 0x400 < 0x100 ? latinShapes[Int(value - 0x400)] : value
+    }
+
+    /// For each letter from U+0400 on, the Latin letter of the same shape, or the letter itself.
+    private static let latinShapes: [UInt32] = (0x400..<0x500).map { value in
+        cyrillic.firstIndex { $0.value == value }.map { latin[$0].value } ?? value
     }
 
     /// True if the text has letters of both alphabets.

@@ -74,6 +74,7 @@ package enum AccessTable {
         showKind            N         N          N       N         N   N       N        N
         showSchema          N         N          N       N         N   N       N        N
         showExample         N         N          N       N         N   N       N        N
+        listCodes           N         N          N       N         N   N       N        N
         showContract        N         N          N       N         N   N       N        N
         showStatus          -         -          -       -         -   S       S        -
         showNode            -         -          -       -         -   S       S        -

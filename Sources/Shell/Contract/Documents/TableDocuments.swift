@@ -126,11 +126,16 @@ package struct TableDocuments: Sendable {
     ) -> [(path: String, text: String)] {
         guard let set = kind?.field(path: cell.path), set.type == .group, !cell.text.hasPrefix("["),
             !cell.text.hasPrefix("{"), let article = set.members.first(where: { $0.requirement == .required }),
-            let prefix = article.codeList.flatMap(catalogue.newest.codeList)?.numberPrefix, !prefix.isEmpty
+            let list = article.codeList.flatMap(catalogue.newest.codeList), !list.numberPrefix.isEmpty
         else { return [cell] }
         let parts = cell.text.split { $0 == ";" || $0.isNewline }.flatMap { part -> [Substring] in
-            // `ст. 188, ч. 2` is one article.
-            WrittenArticle(String(part), prefix: prefix) == nil ? part.split { $0 == "," } : [part]
+            let pieces = part.split { $0 == "," }
+            // `ст. 188, ч. 2` is one article, and many titles have commas.
+            let isOne =
+                pieces.count > 1 && !pieces.allSatisfy { code(reading: String($0), in: list) != nil }
+                && (WrittenArticle(String(part), prefix: list.numberPrefix) != nil
+                    || code(reading: String(part), in: list) != nil)
+            return isOne ? [part] : pieces
         }
         let texts = parts.map { Blanks.trimmed(String($0)) }.filter { !$0.isEmpty }
         return texts.enumerated().map { place, text in
@@ -138,13 +143,21 @@ package struct TableDocuments: Sendable {
         }
     }
 
-    /// Returns the name of the code that a cell gives by its number. A mistyped number can be a code, too.
+    private func code(reading text: String, in list: CodeList) -> String? {
+        let (text, day) = (Blanks.trimmed(text), catalogue.newest.from)
+        return list.citation(reading: text, on: day)?.code ?? list.code(reading: text, on: day)
+    }
+
+    /// Returns the name of the code that a cell gives by its number or by some words. A mistyped number can be a code,
+    /// too.
     private func nameOfNumber(_ text: String, _ field: Field?) -> Labels? {
         guard let list = field?.codeList.flatMap(catalogue.newest.codeList), !list.numberPrefix.isEmpty,
             list.code(text) == nil
         else { return nil }
-        let number = WrittenArticle(text, prefix: list.numberPrefix)?.number ?? text
-        return list.code(list.numberPrefix + number)?.labels
+        let labels = code(reading: text, in: list).flatMap(list.code)?.labels
+        return labels.flatMap { labels in
+            Language.allCases.contains { LookAlikes.readSame(labels[$0], text) } ? nil : labels
+        }
     }
 
     private static let noJSON = Labels(

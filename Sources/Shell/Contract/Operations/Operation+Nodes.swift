@@ -100,6 +100,15 @@ extension Operation {
             "/v1/catalogue/{kind}/example", .here, "Show a valid document of a card kind.",
             traits: [.isPublic, .needsNoLeader],
             query: [day], answer: .anything))
+    package static let listCodes = Operation(
+        "listCodes",
+        .get(
+            "/v1/codes/{list}", .here, "List or find the codes of a list, such as articles with their parts.",
+            traits: [.isPublic, .needsNoLeader],
+            query: [
+                day, .optional("find", "Only codes with this number, or with these words in a name in any language."),
+                .optional("limit", "At most this many codes. Default: all."),
+            ], answer: .anything))
     package static let showContract = Operation(
         "showContract",
         .get(
@@ -107,7 +116,7 @@ extension Operation {
             answer: .anything))
 
     static let catalogue = [
-        listCatalogue, showKind, showSchema, showExample, showContract,
+        listCatalogue, showKind, showSchema, showExample, listCodes, showContract,
     ]
 
     package static let showStatus = Operation(

@@ -165,6 +165,7 @@ struct Drafter {
         let values = shown.fields.flatMap { field in
             (field.isSet ? field.distinctValues : [field.shown]).map { FieldValue(field: field.field, value: $0) }
         }
+        let document = document.completed(correcting: values)
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =

@@ -20,6 +20,7 @@ struct CatalogueOperations {
             let kind = try kind(of: call, in: try edition(for: call))
             return .text(Array(kind.example.utf8) + [0x0A], type: "application/json")
         }
+        handlers[.listCodes] = { call throws(NodeError) in .json(try codes(for: call)) }
         handlers[.showContract] = { _ throws(NodeError) in
             .text(OpenAPI.bytes(for: node.catalogue.edition(on: SystemClock.today)), type: "application/json")
         }
@@ -27,6 +28,21 @@ struct CatalogueOperations {
 
     private func edition(for call: ServiceCall) throws(NodeError) -> Edition {
         node.catalogue.edition(on: try call.day("at") ?? SystemClock.today)
+    }
+
+    private func codes(for call: ServiceCall) throws(NodeError) -> JSONValue {
+        let edition = try edition(for: call)
+        let name = call.name("list")
+        guard let list = edition.codeList(name) else {
+            let known = edition.codeLists.map(\.name).joined(separator: ", ")
+            throw NodeError(
+                .notFound, "The edition of \(edition.from.text) has no code list \(name).", remedy: "It has \(known).",
+                field: "list")
+        }
+        let day = max(try call.day("at") ?? SystemClock.today, edition.from)
+        let found = call.query["find"].map { list.codes(matching: Blanks.trimmed($0), on: day) } ?? list.codes
+        let limit = call.query["limit"] == nil ? found.count : try call.limit()
+        return CatalogueViews.codes(found.prefix(limit), of: list, in: edition)
     }
 
     private func kind(of call: ServiceCall, in edition: Edition) throws(NodeError) -> CardKind {

@@ -60,6 +60,9 @@ struct WaitingWork {
         case .missingHolidays:
             let due = ExpiryWarning.dueDayOfHolidays(in: law.current.catalogue.newest, on: today)
             return Self.count(due == nil ? [] : [due])
+        case .endingLists:
+            let lists = ExpiryWarning.endingLists(in: law.current.catalogue.newest, on: today)
+            return Self.count(lists.map { $0.last.adding(days: -ExpiryWarning.days) })
         case .senderCertificates:
             let ends = law.current.senders.list.compactMap { ExpiryWarning.certificateEnd(of: $0, on: today) }
             return Self.count(ends.map { $0.adding(days: -ExpiryWarning.days) })

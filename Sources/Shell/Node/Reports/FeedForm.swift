@@ -45,7 +45,8 @@ enum FeedForm: Hashable {
         case (.flag, .integer(let flag)): flag == 0 ? "f" : "t"
         case (.day, .integer(let day)): Self.isKnown(day) ? Day(Int32(clamping: day)).text : nil
         case (.hour, .integer(let time)):
-            Self.isKnown(time / Self.dayMilliseconds) ? Moments.value(milliseconds: Self.hour(of: time)) : nil
+            Self.isKnown(Self.start(of: time, by: Self.dayMilliseconds) / Self.dayMilliseconds)
+                ? Moments.value(milliseconds: Self.start(of: time, by: Self.hourMilliseconds)) : nil
         case (.ageGroup, .integer(let age)): Self.ageGroups.first { age <= $0.last }?.name ?? "60+"
         case (.decimal(let scale), .integer(let unscaled)): Decimals.text(unscaled: unscaled, scale: scale)
         case (_, .integer(let integer)): String(integer)
@@ -78,10 +79,11 @@ enum FeedForm: Hashable {
         (1...9_998).contains(Day(Int32(clamping: day)).civil.year)
     }
 
-    /// Returns the beginning of the hour. The minute of a registration would lead to the case.
-    private static func hour(of time: Int64) -> Int64 {
-        let rest = time % hourMilliseconds
-        return time - (rest < 0 ? rest + hourMilliseconds : rest)
+    /// Returns the beginning of the hour or day in UTC, also before 1970. The feed has hours, because the minute of a
+    /// registration would lead to the case.
+    private static func start(of time: Int64, by length: Int64) -> Int64 {
+        let rest = time % length
+        return time - (rest < 0 ? rest + length : rest)
     }
 }
 

@@ -23,6 +23,8 @@ package struct ExpiryWarning: Hashable, Sendable {
         case sender
         /// Public holidays, by which terms in working days are counted.
         case holidays
+        /// Code list whose codes all end, such as the monthly calculation index for fines.
+        case list
         /// Electronic collection for which a recipient waits.
         case collection
         /// Card that is valid until a day, such as the registration of a user of the information exchange.
@@ -53,7 +55,7 @@ package struct ExpiryWarning: Hashable, Sendable {
             }
         }
         for sender in law.senders.list { warnings += certificate(of: sender, today) }
-        return warnings + holidays(of: law.catalogue.newest, today)
+        return warnings + holidays(of: law.catalogue.newest, today) + lists(of: law.catalogue.newest, today)
     }
 
     private static func isNear(_ last: Day, _ today: Day) -> Bool {
@@ -138,6 +140,24 @@ package struct ExpiryWarning: Hashable, Sendable {
                     `esep catalogue enact` brings an edition with the next ones.
                     """)
         ]
+    }
+
+    /// Returns the code lists that end soon or have ended, with their last days.
+    static func endingLists(in edition: Edition, on today: Day) -> [(name: String, last: Day)] {
+        edition.codeLists.compactMap { list in
+            list.lastDay.flatMap { $0.adding(days: -days) <= today ? (list.name, $0) : nil }
+        }
+    }
+
+    private static func lists(of edition: Edition, _ today: Day) -> [ExpiryWarning] {
+        endingLists(in: edition, on: today).map { name, last in
+            ExpiryWarning(
+                kind: .list,
+                sentence: """
+                    The last day of the rates or codes in the list \(name) is \(last.text): `esep catalogue enact` \
+                    brings an edition with the next ones.
+                    """)
+        }
     }
 
     /// Returns the number of warnings of each kind.

@@ -6,8 +6,9 @@ extension CardDraft {
     /// Returns texts for controls that are still empty, by the names of the controls.
     func known() -> [(name: String, text: String)] {
         let codes = kind.fields.compactMap { field -> (name: String, text: String)? in
-            guard !field.isSet, CardLayout.isWritable(field), !typed.hasValue(field), let list = field.codeList,
-                let code = code(of: list)
+            // A control with an answer would keep it when the clerk changes the part, so the node fills such a field in.
+            guard !field.isSet, field.filling == nil, CardLayout.isWritable(field), !typed.hasValue(field),
+                let list = field.codeList, let code = code(of: list)
             else { return nil }
             return (field.path, code)
         }
@@ -62,6 +63,24 @@ extension CardDraft {
     }
 
     // MARK: Codes
+
+    /// Returns the codes that the node fills in for an empty field, by the articles typed so far.
+    func filling(of field: Field) -> [Code] {
+        guard let fact = field.filling, let set = kind.field(fact.field),
+            let list = field.codeList.flatMap(edition.codeList)
+        else { return [] }
+        var separate = typed
+        separate.separateArticles(of: kind, in: edition)
+        let elements = separate.elements(of: set).compactMap { number -> FieldValue? in
+            let members = set.members.compactMap { member -> Value.Member? in
+                let text = separate["\(set.path).\(number).\(member.path)"]
+                let code = member.codeList.flatMap(edition.codeList)?.code(reading: text, on: visit.today)
+                return text.isEmpty ? nil : Value.Member(field: member.number, value: .text(code ?? text))
+            }
+            return members.isEmpty ? nil : FieldValue(field: set.number, value: .group(members))
+        }
+        return fact.words(from: Values(elements), in: edition).compactMap(list.code)
+    }
 
     /// Returns the code of a list that the typed codes have in common, such as the severity of the articles. Nil if
     /// they have none, or several.

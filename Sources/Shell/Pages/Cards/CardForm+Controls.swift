@@ -127,7 +127,7 @@ extension CardForm {
 
     /// Returns radio buttons for the codes that a typed word can mean. They take the place of the word.
     private func guesses(_ control: Control, _ typed: String, _ found: [Code], _ search: CodeSearch) -> HTML {
-        guard !control.field.isSet, (1...12).contains(found.count) else { return .empty }
+        guard !control.field.isSet, (1...Self.choicesMost).contains(found.count) else { return .empty }
         let name = TypedCard.guessBox(of: control.name)
         let picks = found.map { code -> HTML in
             let input: HTML = "<input type=\"radio\" name=\"\(name)\" value=\"\(code.code)\">"
@@ -147,6 +147,11 @@ extension CardForm {
         }
         let lists = names.compactMap { edition.codeList($0) }.filter(isTyped).map { list -> HTML in
             let search = CodeSearch(list: list, day: visit.today)
+            if list.isOpen {
+                // The titles of all articles are several times the size of the page. A script asks for those that fit.
+                let source: HTML = "data-codes=\"/v1/codes/\(list.name)\" data-prefix=\"\(list.numberPrefix)\""
+                return "<datalist id=\"list-\(list.name)\" \(source)></datalist>"
+            }
             let options = list.codes.filter { $0.isValid(on: visit.today) }.map { code -> HTML in
                 "<option value=\"\(search.short(code.code))\">\(visit(code.labels).capitalizedFirst)</option>"
             }
@@ -183,7 +188,8 @@ extension CardForm {
         let isArea = control.field.isLongText || value.contains(where: \.isNewline)
         if isArea, case .text(let limit) = control.field.type {
             let language = control.field.textLanguage ?? visit.language
-            let area: HTML = "<textarea \(control.attributes) lang=\"\(language.rawValue)\" data-bytes=\"\(limit)\""
+            let most: HTML = edition.countsLetters ? "data-letters=\"\(limit)\"" : "data-bytes=\"\(limit)\""
+            let area: HTML = "<textarea \(control.attributes) lang=\"\(language.rawValue)\" \(most)"
             let left: HTML = " data-left=\"\(visit(Self.lettersLeft))\">"
             // The first line end after the tag is not part of the text.
             return "\(area)\(left)\n\(value)</textarea>"

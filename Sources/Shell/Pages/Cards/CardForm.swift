@@ -128,12 +128,15 @@ package struct CardForm {
     func name(_ field: Field) -> HTML {
         let name = words.name(field)
         if demanded.contains(field.number) || field.unknownAllowed || field.role == .iin { return "\(name)" }
-        let note = field.textLanguage == nil ? Self.optional : Self.optionalInBoth
+        var note = field.textLanguage == nil ? Self.optional : Self.optionalInBoth
+        if field.filling != nil { note = Self.byArticle }
         return "\(name) <span class=\"opt\">\(visit(note))</span>"
     }
 
     static let more = Labels(en: "More fields", kk: "Қосымша өрістер", ru: "Ещё поля")
     static let optional = Labels(en: "optional", kk: "міндетті емес", ru: "необязательно")
+    private static let byArticle = Labels(
+        en: "if empty, by the article", kk: "бос болса, бап бойынша", ru: "если не указано, по статье")
     private static let optionalInBoth = Labels(
         en: "optional, in both languages", kk: "міндетті емес, екі тілде", ru: "необязательно, на двух языках")
     private static let parts = Labels(en: "Parts of the card", kk: "Карточка бөлімдері", ru: "Разделы карточки")

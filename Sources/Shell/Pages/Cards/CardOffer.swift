@@ -50,7 +50,7 @@ extension CardDraft {
         if field.type == .settlement { return settlement(near: text, of: field) }
         guard let list = field.codeList.flatMap(edition.codeList) else { return nil }
         let search = CodeSearch(list: list, day: visit.today)
-        let meant = code(of: list.name).flatMap(list.code)
+        let meant = field.filling == nil ? code(of: list.name).flatMap(list.code) : filling(of: field).first
         guard let code = meant ?? (search.code(for: text) == nil ? search.code(near: text) : nil) else { return nil }
         return (code.code, (search.isNumbered ? search.short(code.code) + " " : "") + visit(code.labels))
     }

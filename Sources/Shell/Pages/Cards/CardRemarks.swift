@@ -26,8 +26,10 @@ package struct CardRemarks {
     }
 
     func isError(_ problem: DocumentProblemAnswer) -> Bool {
-        let bound = kind.rules.first { $0.code == problem.code }?.severity(.ofIntake)
-        return (bound ?? words.edition.rule(problem.code)?.severity ?? .error) == .error
+        let bound = kind.rules.filter { $0.code == problem.code }.map { $0.severity(.ofIntake) }
+        // Some rules refuse in one case and warn in another.
+        if Set(bound).count > 1 { return !problem.isAccepted }
+        return (bound.first ?? words.edition.rule(problem.code)?.severity ?? .error) == .error
     }
 
     func hasError(_ field: Field) -> Bool { problems(of: field).contains(where: isError) }

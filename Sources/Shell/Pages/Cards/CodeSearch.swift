@@ -11,14 +11,10 @@ struct CodeSearch {
             ?? list.position(reading: typed, on: day).map { list.codes[$0] }
     }
 
-    /// Returns the codes to choose from: one for an exact text, else all whose names contain the text.
+    /// Returns the codes to choose from: one for an exact text, else all whose names have its words.
     func codes(for typed: String) -> [Code] {
         if let code = code(for: typed) { return [code] }
-        let word = typed.lowercased()
-        guard word.count > 1 else { return [] }
-        return list.codes.filter { code in
-            code.isValid(on: day) && Language.allCases.contains { code.labels[$0].lowercased().contains(word) }
-        }
+        return typed.count > 1 ? list.codes(matching: typed, on: day) : []
     }
 
     /// Returns the only code whose number or name a wrong text nearly has.

@@ -26,7 +26,7 @@ struct LiveCheck {
         remarks.offers = draft.offers(for: problems)
         var members: [JSONValue.Member] = []
         for field in draft.kind.fields {
-            let margin: HTML = "\(remarks.margin(field))\(double(field))"
+            let margin: HTML = "\(remarks.margin(field))\(double(field))\(filled(field))"
             if !margin.isEmpty { members.append(.init(CardForm.id(field.path), .string(margin.text))) }
         }
         let state: JSONValue = .string(CardPage.state(remarks.errors.isEmpty ? nil : problems, remarks).text)
@@ -46,6 +46,18 @@ struct LiveCheck {
         let remark: HTML = "<p class=\"remark warn\">\(draft.visit(CardPage.isDuplicate)) \(record)</p>"
         return "<div id=\"\(CardForm.id(field.path))-double-r\">\(remark)</div>"
     }
+
+    /// Returns a remark with the value that the node will fill in.
+    private func filled(_ field: Field) -> HTML {
+        let codes = draft.typed.hasValue(field) ? [] : draft.filling(of: field)
+        guard !codes.isEmpty else { return .empty }
+        let names = codes.map { draft.visit($0.labels) }.joined(separator: ", ")
+        let remark: HTML = "<p class=\"remark\">\(draft.visit(Self.willBeStored)) \(names).</p>"
+        return "<div id=\"\(CardForm.id(field.path))-filled-r\">\(remark)</div>"
+    }
+
+    private static let willBeStored = Labels(
+        en: "By article and part:", kk: "Бап пен бөлік бойынша:", ru: "По статье и части:")
 
     /// Ids of the empty fields that the card needs, given the other answers. Some of them are folded away.
     private var needed: [JSONValue] {

@@ -136,7 +136,9 @@ extension CardDraft {
             let answer = try await visit.node.ask(
                 .submitDocuments, names: [:], query: ["check": "only", "language": visit.language.rawValue],
                 body: document(.new))
-            return (try? AcceptedWarnings(json: answer).warnings) ?? []
+            var warnings = (try? AcceptedWarnings(json: answer).warnings) ?? []
+            for place in warnings.indices { warnings[place].isAccepted = true }
+            return warnings
         } catch {
             guard error.problems.isEmpty else { return error.problems }
             throw error

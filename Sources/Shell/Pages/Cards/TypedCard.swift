@@ -116,14 +116,15 @@ package struct TypedCard: Hashable, Sendable {
             for number in articles.isEmpty ? [] : elements(of: set) {
                 let start = "\(set.path).\(number)."
                 for article in articles {
-                    let prefix = article.codeList.flatMap(edition.codeList)?.numberPrefix ?? ""
-                    guard let written = WrittenArticle(self[start + article.path], prefix: prefix) else { continue }
+                    guard let list = article.codeList.flatMap(edition.codeList),
+                        let written = list.citation(reading: self[start + article.path], on: edition.from)
+                    else { continue }
                     let details = [("part", written.part), ("point", written.point)].filter { !$0.1.isEmpty }
                     let isFree = details.allSatisfy { path, text in
                         set.members.contains { $0.path == path } && ["", text].contains(self[start + path])
                     }
                     guard isFree else { continue }
-                    self[start + article.path] = written.number
+                    self[start + article.path] = String(written.code.dropFirst(list.numberPrefix.count))
                     for (path, text) in details { self[start + path] = text }
                 }
             }

@@ -134,7 +134,8 @@ struct RecordSheet {
     private func notes(_ kind: CardKind, _ edition: Edition) -> [String: HTML] {
         let remarks = CardRemarks(kind: kind, words: FieldWords(edition: edition, visit: visit))
         var notes: [String: HTML] = [:]
-        for finding in record.findings {
+        for var finding in record.findings {
+            finding.isAccepted = true
             let isError = remarks.isError(finding)
             notes[finding.field, default: .empty] += remark(words.translated(finding), isError: isError)
         }

@@ -70,7 +70,7 @@ extension DeskAnswer.Work {
         case .lateBlocks: "personal"
         case .findings: "findings"
         case .lateForms: "due"
-        case .missingHolidays: "help/editions"
+        case .missingHolidays, .endingLists: "help/editions"
         case .senderCertificates: "senders"
         case .collections: "collections"
         case .territories, .members: "cluster"
@@ -82,7 +82,7 @@ extension DeskAnswer.Work {
     fileprivate var isShownAtTerritories: Bool {
         switch self {
         case .lateProceedings, .dueProceedings, .discrepancies, .findings, .lateForms: true
-        case .approvals, .persons, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays,
+        case .approvals, .persons, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays, .endingLists,
             .senderCertificates, .collections, .territories, .members, .warnings:
             false
         }
@@ -125,6 +125,11 @@ extension DeskAnswer.Work {
             Labels(
                 en: "Years whose public holidays are missing", kk: "Мереке күндері енгізілмеген жылдар",
                 ru: "Годы, для которых не внесены праздники")
+        case .endingLists:
+            Labels(
+                en: "Yearly rates to renew, such as the monthly calculation index",
+                kk: "Жаңартылуы керек жылдық мөлшерлемелер, мысалы айлық есептік көрсеткіш",
+                ru: "Годовые ставки, которые пора обновить, например месячный расчётный показатель")
         case .senderCertificates:
             Labels(
                 en: "Certificates of senders to replace", kk: "Ауыстырылуы керек жіберуші сертификаттары",

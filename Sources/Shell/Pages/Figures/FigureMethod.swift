@@ -132,6 +132,8 @@ struct FigureMethod {
                 code.attribute(attribute).contains { words.contains($0) }
             }
             return "\(name(path, kind)) = \((codes ?? []).map(\.code).joined(separator: ", "))"
+        // Forms cannot have such a condition.
+        case .cited(let test): return name(FieldPath(field: test.field), kind)
         case .inForce(let path, _, _): return "\(name(path, kind)): \(Self.inForce[language])"
         case .compare(let left, let comparison, let right):
             return "\(text(left, kind)) \(Self.sign(comparison)) \(text(right, kind))"

@@ -1,0 +1,37 @@
+/// Values that the program fills in where a card leaves them out (`Field.filling`). They are stored as if the card had
+/// stated them, so a later list of articles changes no stored card.
+extension CardKind {
+    /// Returns the values with those that the card leaves out and its articles give.
+    func filled(_ values: Values, in edition: Edition) -> Values {
+        let added = filledFields.flatMap { field, fact in
+            values.has(field.number)
+                ? [] : fact.words(from: values, in: edition).map { FieldValue(field: field.number, value: .text($0)) }
+        }
+        return added.isEmpty ? values : values.adding(added)
+    }
+}
+
+extension CheckedDocument {
+    /// Returns the correction with the changes that follow from its articles. A value that agreed with the earlier
+    /// articles follows the new ones, unless the correction itself changes the field.
+    ///
+    /// - Parameter before: the values that the author of the correction saw.
+    package func completed(correcting before: [FieldValue]) -> CheckedDocument {
+        let changed = Set(changes.map(\.field))
+        var completed = self
+        for (field, fact) in kind.filledFields where changed.contains(fact.field) && !changed.contains(field.number) {
+            let (old, new) = (Values(before), Values(applied(to: before)))
+            let (gave, gives) = (fact.words(from: old, in: edition), fact.words(from: new, in: edition))
+            let stated = old[field.number].compactMap { if case .text(let word) = $0.value { word } else { nil } }
+            if field.isSet {
+                let gone = stated.filter { gave.contains($0) && !fact.allows($0, by: new, in: edition) }
+                completed.changes += gone.map { .remove(field.number, .text($0)) }
+                completed.changes += gives.filter { !(gave + stated).contains($0) }
+                    .map { .add(field.number, .text($0)) }
+            } else if let word = gives.first, gives != stated, stated == gave || stated.isEmpty {
+                completed.changes.append(.set(field.number, .text(word)))
+            }
+        }
+        return completed
+    }
+}
