@@ -198,7 +198,10 @@ extension PlainCard {
     static let otherCIS = ["AM", "AZ", "BY", "KG", "MD", "RU", "TJ", "TM", "UZ"]
 
     /// Article 297 is the only article in the catalogue that concerns narcotics.
-    fileprivate var isOfNarcotics: Bool { list("marks").contains("DRUG") || list("articles").contains("CC-297") }
+    fileprivate var isOfNarcotics: Bool {
+        let articles = ["296", "297", "297-1", "298", "299", "299-1", "300", "301", "302", "303"].map { "CC-" + $0 }
+        return list("marks").contains("DRUG") || list("articles").contains(where: articles.contains)
+    }
     fileprivate var isMinor: Bool { age(on: "event_date").map { $0 < 18 } ?? false }
     var isForeign: Bool { text("person.citizenship").map { $0 != "KZ" && $0 != "UNKNOWN" && $0 != "unknown" } ?? false }
     fileprivate var isOfOtherCIS: Bool { Self.otherCIS.contains(text("person.citizenship") ?? "") }
