@@ -239,6 +239,16 @@ import Testing
         #expect(example["form_code"] == .string("CR-1"))
     }
 
+    @Test func articlesAreFoundByWordsWithTheirParts() async throws {
+        let (_, json) = try await ask(FakeNode(), "GET", "/v1/codes/article?find=livestock%20theft")
+        guard case .array(let codes)? = json["codes"], case .array(let parts)? = codes.first?["parts"] else {
+            throw ContractError("no parts")
+        }
+        #expect(codes.map { $0["code"] } == [.string("CC-188-1")])
+        #expect(parts.last?["with"]?["severity"] == .texts(["GRAVE"]))
+        #expect(try await ask(FakeNode(), "GET", "/v1/codes/articles").reply.status == 404)
+    }
+
     @Test func limitsOutOfRangeAreRefused() async throws {
         for limit in ["0", "-1", "x", "10001"] {
             #expect(try await ask(FakeNode(), "GET", "/v1/accounts?limit=\(limit)").reply.status == 400)

@@ -58,6 +58,18 @@ struct RepeatedCorrectionTests {
         try await close()
     }
 
+    @Test func aCorrectionWhoseSeverityFollowedItsArticleKeepsItsNumberInAnotherSpelling() async throws {
+        let card = try #require(node.catalogue.newest.kind("CR-1")).example
+        guard case .registered = try await submit(card) else { throw BadPeerTests.Centre.Wrong() }
+        let change = #""kind":"COR","articles":{"remove":[{"code":"CC-188","part":"2"}],"add":[{"code":"188 ч.3"}]}"#
+        guard case .registered(let number, _) = try await submit(Self.amendment("c1", change)) else {
+            throw BadPeerTests.Centre.Wrong()
+        }
+        let spelled = Self.amendment("c1", change.replacing("188 ч.3", with: "кража, часть 3"))
+        #expect(try await submit(spelled) == .repeated(number: number))
+        try await close()
+    }
+
     @Test func anotherCardWithTheSameIdIsRefused() async throws {
         let card = try #require(node.catalogue.newest.kind("CR-1")).example
         guard case .registered(let number, _) = try await submit(card) else { throw BadPeerTests.Centre.Wrong() }

@@ -57,7 +57,7 @@ struct CardFormTests {
 
     @Test func aSuggestedArticleCountsOnlyForTheWordThatWasTyped() async throws {
         let desk = try CardDesk()
-        let word = "вред"
+        let word = "дорожного"
         let form = BrowserForm.fields(of: try desk.page("CR-1", typed: try desk.example("CR-1")))
             .changing("articles.0.code", to: word).pressing("add:articles")
         let page = try CardDesk.content(try await NewCard().act(desk.newCard("CR-1", form: form)))
@@ -76,12 +76,12 @@ struct CardFormTests {
         let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3))
         let example = try desk.example("CR-1")
         let form = BrowserForm.fields(of: try desk.page("CR-1", typed: example))
-            .changing("severity", to: "MINOR").changing("act_from", to: "31.02.2026")
+            .changing("severity", to: "HUGE").changing("act_from", to: "31.02.2026")
         let reply = try await NewCard().act(desk.newCard("CR-1", form: form.pressing("register")))
         let page = try CardDesk.content(reply)
         #expect(page.text.contains("id=\"f-severity-r\""))
         #expect(page.text.contains("<a href=\"#f-severity\">"))
-        #expect(page.text.contains("<code>V202</code>"))
+        #expect(page.text.contains("<code>V010</code>"))
         #expect(page.text.contains("«ауырлығы орташа қылмыс»"), "the right severity follows from the article")
         let again = BrowserForm.fields(of: page)
         #expect(again.value("act_from") == "31.02.2026")
@@ -89,7 +89,7 @@ struct CardFormTests {
     }
 
     @Test(arguments: [
-        ("severity", "MINOR", "MEDIUM", "MEDIUM"), ("articles.0.code", "188 (кража)", "CC-188", "188"),
+        ("severity", "MINOR", "MEDIUM", "MEDIUM"), ("articles.0.code", "крыжа", "CC-188", "188"),
         ("settlement", "Костонай", "1519928", "1519928"),
     ])
     func aButtonOfARemarkTakesTheRightValue(control: String, wrong: String, right: String, shown: String) async throws {
@@ -104,6 +104,17 @@ struct CardFormTests {
         let taken = try await page(after: button)
         #expect(BrowserForm.fields(of: taken).value(control) == shown)
         #expect(!taken.text.contains("value=\"take:"))
+    }
+
+    @Test func aRuleThatAlsoRefusesIsShownAsANoteOnAnAcceptedCard() async throws {
+        let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3))
+        let form = BrowserForm.fields(of: try desk.page("AD-1", typed: try desk.example("AD-1")))
+        for (amount, look) in [("1", "remark warn"), ("0", "remark bad")] {
+            let typed = form.changing("fine.amount", to: amount).pressing("check")
+            let page = try CardDesk.content(try await NewCard().act(desk.newCard("AD-1", form: typed))).text
+            #expect(page.contains("<code>V502</code>") && page.contains(look), "\(amount)")
+            #expect(page.contains("remark bad") == (amount == "0") && !page.contains("<option value=\"592\">"))
+        }
     }
 
     @Test func oneWrongCodeIsOneError() throws {

@@ -35,11 +35,11 @@ struct ImportFileTests {
 
     @Test func refusedRowsCanBeCorrectedInTheirTableAndLoadedAsTheyAre() async throws {
         let desk = try ClerkDesk()
-        let wrong = try desk.document("h-1", changing: ["severity": .string("MINOR")])
+        let wrong = try desk.document("h-1", changing: ["severity": .string("HUGE")])
         let run = await desk.run(desk.file([wrong]))
         let visit = desk.visit("import/" + run.key, ["part": run.key], query: ["file": "refused"])
         let table = try cells(try await ImportPart().show(visit))
-        let corrected = table.map { $0.map { $0 == "MINOR" ? "MEDIUM" : $0 } }
+        let corrected = table.map { $0.map { $0 == "HUGE" ? "MEDIUM" : $0 } }
         #expect(corrected != table)
         let reply = try await load(TextWorkbook.bytes(corrected, sheet: "1"), desk)
         let again = try await newest(desk)
@@ -59,7 +59,7 @@ struct ImportFileTests {
     @Test func aRefusedRowWithALineEndOfWindowsStaysOneRow() async throws {
         let desk = try ClerkDesk()
         let facts = JSONValue.string("Дүкеннен телефон ұрланған.\r\nИесі полицияға барды.")
-        let wrong = try desk.document("i-1", changing: ["severity": .string("MINOR"), "fabula_kk": facts])
+        let wrong = try desk.document("i-1", changing: ["severity": .string("HUGE"), "fabula_kk": facts])
         let run = await desk.run(desk.file([wrong]))
         let visit = desk.visit("import/" + run.key, ["part": run.key], query: ["file": "refused"])
         guard case .file(_, _, let bytes) = try await ImportPart().show(visit) else {

@@ -6,8 +6,8 @@ import Testing
 @testable import Pages
 
 struct ImportTests {
-    /// Severity that the article of the example does not have (V202).
-    private static let wrong: [String: JSONValue] = ["severity": .string("MINOR")]
+    /// Severity that the list does not have (V010).
+    private static let wrong: [String: JSONValue] = ["severity": .string("HUGE")]
 
     private func part(_ run: ImportRun, _ desk: ClerkDesk, query: [String: String] = [:]) async throws -> PageReply {
         try await ImportPart().show(desk.visit("import/" + run.key, ["part": run.key], query: query))
@@ -46,9 +46,9 @@ struct ImportTests {
         let desk = try ClerkDesk()
         let run = await desk.run(desk.file([try desk.document("c-1"), try desk.document("c-2", changing: Self.wrong)]))
         let page = try CardDesk.content(try await part(run, desk))
-        #expect(page.text.contains("<code>V202</code>"))
+        #expect(page.text.contains("<code>V010</code>"))
         let form = BrowserForm.fields(of: page)
-        #expect(form.value("severity") == "MINOR")
+        #expect(form.value("severity") == "HUGE")
         func repair(_ form: [FormField]) async throws -> PageReply {
             let path = "import/" + run.key
             return try await ImportPart().act(desk.visit(path, ["part": run.key], form: form.pressing("repair")))
@@ -57,7 +57,7 @@ struct ImportTests {
             Issue.record("The same error was accepted.")
             return
         }
-        #expect(BrowserForm.fields(of: refused).value("severity") == "MINOR")
+        #expect(BrowserForm.fields(of: refused).value("severity") == "HUGE")
         #expect(try await repair(form.changing("severity", to: "MEDIUM")) == .redirect("/kk/import/\(run.key)#repair"))
         #expect(run.present.refused.isEmpty)
         let sent = try #require(desk.node.checking.questions.last?.body)
@@ -68,15 +68,16 @@ struct ImportTests {
     @Test func theReasonsNameFieldsByTheirLabels() async throws {
         var desk = try ClerkDesk()
         desk.language = .en
-        let run = await desk.run(desk.file(try (1...4).map { try desk.document("q-\($0)", changing: Self.wrong) }))
+        let late: [String: JSONValue] = ["act_to": .string("2026-03-04")]
+        let run = await desk.run(desk.file(try (1...4).map { try desk.document("q-\($0)", changing: late) }))
         let page = try CardDesk.content(try await part(run, desk)).text
         let reasons = try #require(page.firstRange(of: "Most frequent errors")).upperBound
-        #expect(page[reasons...].contains("Correct it or give «Why severity differs»."))
+        #expect(page[reasons...].contains("«Act until» and «Registered»."))
     }
 
     @Test func theReasonsNameNoCommand() async throws {
         let desk = try ClerkDesk()
-        let wrong = ["articles": JSONValue.array([.members(["code": .string("999")])])]
+        let wrong = ["articles": JSONValue.array([.members(["code": .string("угон")])])]
         let run = await desk.run(desk.file(try (1...4).map { try desk.document("r-\($0)", changing: wrong) }))
         #expect(run.present.refusedInOrder.flatMap(\.problems).contains { $0.remedy.contains("`esep ") })
         let page = try CardDesk.content(try await part(run, desk)).text
@@ -86,7 +87,7 @@ struct ImportTests {
     @Test func oneCorrectionMendsAllRowsWithTheSameError() async throws {
         let desk = try ClerkDesk()
         var rows = try (1...5).map { try desk.document("p-\($0)", changing: Self.wrong) }
-        rows.append(try desk.document("p-6", changing: ["severity": .string("GRAVE")]))
+        rows.append(try desk.document("p-6", changing: ["severity": .string("TINY")]))
         let run = await desk.run(desk.file(rows))
         let page = try CardDesk.content(try await part(run, desk))
         #expect(page.text.contains("value=\"all\""))
@@ -133,7 +134,7 @@ struct ImportTests {
     @Test func fieldsThatTheClerkDidNotChangeStayAsTheyWereLoaded() async throws {
         let desk = try ClerkDesk()
         let loaded: [String: JSONValue] = [
-            "reported_at": .string("2026-03-02T18:40:21+05:00"), "means": .null, "severity": .string("MINOR"),
+            "reported_at": .string("2026-03-02T18:40:21+05:00"), "means": .null, "severity": .string("HUGE"),
             "victim_minor": .string("ЛОЖЬ"),
         ]
         let row = try desk.document("n-1", changing: loaded)
@@ -188,7 +189,7 @@ struct ImportTests {
             return
         }
         let rows = try #require(try Workbook(ZipFile(bytes))).sheets[0].rows.map(\.cells)
-        #expect(rows.count == 2 && rows[0].first == "қате" && rows[1][0].hasPrefix("V202 Ауырлығы"))
+        #expect(rows.count == 2 && rows[0].first == "қате" && rows[1][0].hasPrefix("V010 Ауырлығы"))
         let values = Dictionary(zip(rows[0], rows[1])) { first, _ in first }
         #expect(values["Іс нөмірі"] == "263900031000017" && values["Баптар: Бап"] == "CC-188")
     }
@@ -238,8 +239,8 @@ struct ImportTests {
         #expect(start.text.contains("cards.csv"))
         let page = try CardDesk.content(try await part(run, desk))
         #expect(page.text.contains(ImportReport.refused[language]))
-        let message = try #require(desk.catalogue.newest.rule("V202")).message[language]
-        #expect(page.text.contains(("\(CardRemarks.sentence(message))" as HTML).text))
+        let message = try #require(desk.catalogue.newest.rule("V010")).message[language]
+        #expect(page.text.contains(("\(message.capitalizedFirst)" as HTML).text))
     }
 
     @Test func anImportOfAnotherOfficerIsNotShown() async throws {

@@ -53,9 +53,21 @@ struct KnownAnswerTests {
         #expect(try await known("CR-2", ["person.iin": iin]) == person)
         let birth = JSONValue.members(["person.birth_date": .string("07.07.1985")])
         #expect(try await known("CR-2", ["person.iin": iin, "person.sex": "F"]) == birth, "an answer stays")
-        let severity = JSONValue.members(["severity": .string("MEDIUM")])
-        #expect(try await known("CR-1", ["articles.0.code": "188"]) == severity)
-        #expect(try await known("CR-1", ["articles.0.code": "188 ч.2"]) == severity)
+    }
+
+    /// A control with an answer would keep it when the clerk changes the part.
+    @Test func theLiveCheckNamesTheSeverityOfThePartAndLeavesItsControlEmpty() async throws {
+        let desk = try CardDesk()
+        let typed = try await opened(desk.newCard("CR-1")).changing("articles.0.code", to: "кража ч.3")
+        let reply = try await NewCard().act(desk.newCard("CR-1", form: typed.pressing("live")))
+        guard case .file(_, _, let bytes) = reply,
+            case .string(let remark)? = try JSONReader.read(bytes)["remarks"]?["f-severity"]
+        else {
+            Issue.record("The severity has no remark.")
+            return
+        }
+        #expect(remark.contains(": ауыр қылмыс."))
+        #expect(try JSONReader.read(bytes)["known"] == .object([]))
     }
 
     @Test func thePartOfAnArticleMovesToItsOwnField() async throws {

@@ -67,10 +67,11 @@ extension ProcessTests {
             )
         }
 
-        /// Codes that an accepted document can carry. V502 is an error in some cases and a warning in others.
+        /// Codes that an accepted document can carry. Some rules are errors in some cases and warnings in others.
         private static func warnings() throws -> Set<String> {
             let rules = try Program.run(["catalogue", "show", "--rules", "--json"]).json["rules"].list
-            return Set(rules.filter { $0["severity"].text != "error" }.compactMap { $0["code"].text } + ["V502"])
+            let both = ["D004", "V111", "V502", "V702", "V704", "V707", "V708", "V710"]
+            return Set(rules.filter { $0["severity"].text != "error" }.compactMap { $0["code"].text } + both)
         }
 
         /// Returns the codes of each refused line.

@@ -61,15 +61,17 @@ def wrong_severity(stage):
     window = open_card(stage)
     document = offence(stage)
     fill(window, document | {"severity": "GRAVE"})
-    window.until("the live check shows the error", lambda: window.all("#f-severity .remark.bad"))
-    window.until("the state at the buttons leads to it", lambda: window.all('#state a[href="#f-severity"]'))
+    window.until("the live check shows the note", lambda: window.all("#f-severity .remark.warn"))
+    window.press(f'button[value="take:severity:{document["severity"]}"]')
+    fill(window, {"victims_count": "many"})
+    window.until("the state at the buttons leads to an error", lambda: window.all('#state a[href="#f-victims_count"]'))
     window.press("#register")
     assert window.text(".index .stop") == "1", "the index does not count the error"
-    window.one('.notice a[href="#f-severity"]').click()
+    window.one('.notice a[href="#f-victims_count"]').click()
     assert window.script(
-        "const at = document.getElementById('f-severity').getBoundingClientRect();"
+        "const at = document.getElementById('f-victims_count').getBoundingClientRect();"
         "return at.top >= 0 && at.top < innerHeight"), "the link does not lead to the field"
-    window.press(f'button[value="take:severity:{document["severity"]}"]')
+    fill(window, {"victims_count": document["victims_count"]})
     window.press("#register")
     assert number(window) in provisional(stage)
 
@@ -95,17 +97,17 @@ def left_card(stage):
     """A refused card and what was typed since stay after a reload, in another language, after Back and on the desk."""
     window = open_card(stage)
     document = offence(stage)
-    fill(window, document | {"severity": "GRAVE"})
+    fill(window, document | {"act_from": "31.02.2026"})
     window.press("#register")
     value = lambda name: window.one(f"#f-{name}").get_attribute("value")
-    remark = window.text("#f-severity-r")
-    assert remark, "the severity has no remark"
+    remark = window.text("#f-act_from-r")
+    assert remark, "the day has no remark"
     window.leave(window.driver.refresh)
-    assert window.text("#f-severity-r") == remark and value("registration_no") == document["registration_no"]
+    assert window.text("#f-act_from-r") == remark and value("registration_no") == document["registration_no"]
     window.type("#f-victims_count", "7")
     window.press('.langs a[lang="ru"]')
     assert value("registration_no") == document["registration_no"] and value("victims_count") == "7"
-    assert window.text("#f-severity-r") not in ("", remark), "the remark is not in Russian"
+    assert window.text("#f-act_from-r") not in ("", remark), "the remark is not in Russian"
     window.press(".brand")
     window.driver.back()
     window.until("Back leads to the card", lambda: window.all("#f-victims_count"))
@@ -159,8 +161,7 @@ def import_file(stage):
     """Of a file with 1,000 rows, 963 are registered, and one of the 37 others is corrected on the page."""
     documents = [json.loads(line) for line in stage.cluster.generate("KZ-39", 1000, seed=11, kind="CR-1").splitlines()]
     for document in documents[::27][:37]:
-        document.pop("severity_reason", None)
-        document["severity"] = "GRAVE" if document["severity"] != "GRAVE" else "MISD"
+        document["severity"] = "HUGE"
     path = f"{stage.folder}/cards.ndjson"
     with open(path, "w") as file:
         file.writelines(json.dumps(document, ensure_ascii=False) + "\n" for document in documents)

@@ -85,7 +85,7 @@ def give_reasons(stage, window):
 
 
 def wrong_card(stage, window):
-    fill(window, stage.example("CR-1") | {"severity": "GRAVE"})
+    fill(window, stage.example("CR-1") | {"severity": "GRAVE", "act_from": "31.02.2026"})
     window.press('.bar button[value="check"]')
 
 
@@ -96,7 +96,7 @@ def register(stage, window):
 
 def refused_file(stage, window):
     """Loads a file with a card that no node takes, so the page shows the form to correct it."""
-    document = offence(stage, severity="GRAVE")
+    document = offence(stage, severity="HUGE")
     path = f"{stage.folder}/refused.ndjson"
     with open(path, "w") as file:
         file.write(json.dumps(document | {"doc_id": document["case_no"]}, ensure_ascii=False) + "\n")

@@ -45,6 +45,22 @@ struct DocumentContent: Equatable {
         }
     }
 
+    /// Returns true if this content of a stored entry is that of a document. Values that the program derives do not
+    /// count: a correction gets some from its record, and an earlier release derived fewer.
+    func isRepeated(by document: CheckedDocument) -> Bool {
+        let sent = DocumentContent(of: document)
+        let stored = Set(counts.keys.map(\.field))
+        let changed = Set(document.changes.map(\.field))
+        let derived = document.kind.fields.filter { field in
+            guard let fact = field.filling else { return field.requirement == .computed }
+            if document.act == .correction { return changed.contains(fact.field) && !changed.contains(field.number) }
+            let given = fact.words(from: document.valuesByField, in: document.edition).map(Value.text)
+            return !stored.contains(field.number) && document.valuesByField[field.number].map(\.value) == given
+        }.map(\.number)
+        return counts.filter { !derived.contains($0.key.field) }
+            == sent.counts.filter { !derived.contains($0.key.field) }
+    }
+
     /// Returns a value as a reader sees it: all kinds of space are equal.
     private static func seen(_ value: Value) -> Value {
         switch value {

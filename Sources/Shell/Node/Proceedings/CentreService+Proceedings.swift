@@ -53,7 +53,7 @@ extension CentreService {
             })
         else { return nil }
         let held = DocumentContent(of: before.entry, opened: before.openedWrites, kind: document.kind)
-        return held == DocumentContent(of: document) ? record.provisional(of: before) : nil
+        return held.isRepeated(by: document) ? record.provisional(of: before) : nil
     }
 
     // MARK: Answers

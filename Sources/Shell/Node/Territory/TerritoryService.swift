@@ -251,7 +251,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         }
         guard let (known, entry) = before, let read = self.document(entry) else { return nil }
         let held = DocumentContent(of: read.entry, opened: read.openedWrites, kind: document.kind)
-        guard held == DocumentContent(of: document) else { return nil }
+        guard held.isRepeated(by: document) else { return nil }
         return try provisional(of: known)
     }
 
