@@ -25,6 +25,7 @@ package struct CountPlan: Hashable, Sendable {
         case sender
         /// The card kind of a duty. Every other plan counts one kind.
         case kind
+        /// The value of a column. A set is one value, written as `,A,B,`.
         case column(FactColumn)
         /// The elements of a set column. A row counts once for each element.
         case elements(of: FactColumn)

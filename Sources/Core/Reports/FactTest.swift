@@ -66,6 +66,8 @@ struct FactBinder {
     let edition: Edition
     let kind: CardKind
     let indicator: String
+    /// The year in which all counted cards were received; nil if they can be of several years.
+    var yearOfReceipt: Int?
 
     init(edition: Edition, kind code: String, indicator: String) throws(FormDefect) {
         guard let kind = edition.kind(code) else { throw .unknownKind(indicator: indicator, kind: code) }
@@ -159,6 +161,11 @@ struct FactBinder {
             throw refusal("facts keep days, not moments")
         case .received:
             throw refusal("facts do not keep the day of receipt")
+        case .dayOfYear(.received, let years, let month, let day):
+            guard let yearOfReceipt, (-100...100).contains(years) else {
+                throw refusal("facts do not keep the day of receipt")
+            }
+            return .constant(Int64(Day(year: yearOfReceipt + Int(years), month: month, day: day).number))
         case .least, .attributes, .rate, .product, .workingDays, .dayOfYear, .earliest:
             throw refusal("facts cannot be compared by calendar or rates")
         }

@@ -133,7 +133,8 @@ struct FormPlanner {
         heads[position].scale = 2
     }
 
-    private func plan(_ source: Indicator.Source, binder: FactBinder) throws(FormDefect) -> CountPlan {
+    /// Returns the plan that counts the records of a source, without groups.
+    func plan(_ source: Indicator.Source, binder: FactBinder) throws(FormDefect) -> CountPlan {
         var plan = CountPlan(
             kind: binder.kind.code, test: try binder.test(source.condition),
             accounted: days(of: source.span, plus: source.workingDays), joins: [], measure: .rows, groups: [])

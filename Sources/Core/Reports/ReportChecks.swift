@@ -121,6 +121,11 @@ extension FinishedReport {
         }
     }
 
+    /// Applies rule V906 to a section whose figures differ from the filed ones, which are known only by a digest.
+    package func change(ofSection name: String) -> ReportDefect {
+        ReportDefect("V906", Figure(indicator: name, unit: "", scale: 0), expected: 0)
+    }
+
     /// Returns the figures without a cut, by indicator and territory.
     private func totals() -> [String: [String?: Figure]] {
         var totals: [String: [String?: Figure]] = [:]

@@ -49,6 +49,7 @@ struct ReportRun: Command {
               esep report run 1-M --period 2026-9M --data centre
               esep report run 1-M --period 2025-12..2026-11 --indicator 1M.01 --data centre
               esep report run 1-M --period 2026-11 --compare 2025-11 --data centre
+              esep report run 1-M --period 2026 --section 1 --territory KZ-39 --data centre
               esep report run DTP-1 --period 2026-Q1 --format csv --data centre > dtp.csv
               esep report run 1-M --period 2026-11 --format excel --data centre > 1-m.xlsx
             """)
@@ -63,6 +64,8 @@ struct ReportRun: Command {
     @Option(help: "Also show the figures of this period, and the change: 2025-11.") var compare: String?
     @Option(help: "Only this indicator, such as 1M.01.") var indicator: String?
     @Option(help: "Only figures of this territory.") var territory: String?
+    @Option(help: "Show this section of the form: 1 of form 1-M has the offences by chapter and article.")
+    var section: String?
     @Flag(help: "Also show the breakdown of each figure. JSON, CSV and Excel always contain it.")
     var cuts = false
     @Flag(help: "Fail, and name the territories, if some may still have documents of the period to send.")
@@ -90,17 +93,22 @@ struct ReportRun: Command {
                 .runReport, of: ["form": form],
                 query: [
                     ("period", compare.map { "\(period),\($0)" } ?? period), ("indicator", indicator),
-                    ("territory", territory),
+                    ("territory", territory), ("section", section),
                     ("complete", complete ? "true" : nil),
                     ("language", language),
                 ])
             return (report, format == .table ? await client.heldBackNote() : "")
         }
+        // A node of an earlier release can ignore the question for a section.
+        if let section, report.section == nil {
+            throw Failure(
+                "The node has not counted section \(section).", remedy: "Upgrade all nodes of the centre.")
+        }
         let shown = report.withoutZerosOfMissingData
         switch format {
         case .json: Console.say(report.json)
         case .csv: Console.write(Array(shown.csv().utf8), to: 1)
-        case .excel: Console.write(ReportFigures.workbook(shown), to: 1)
+        case .excel: Console.write(ReportSectionGrid(shown)?.workbook ?? ReportFigures.workbook(shown), to: 1)
         case .table: Console.say(Self.table(shown, cuts: cuts) + heldBack)
         }
         // A script that checks only the exit status must not accept figures that break a rule of error severity.
@@ -108,7 +116,7 @@ struct ReportRun: Command {
     }
 
     static func table(_ report: ReportRunAnswer, cuts: Bool) -> String {
-        let table = ReportFigures(report).table
+        let figures = ReportSectionGrid(report)?.text ?? ReportFigures(report).table.text
         var parts = ""
         if cuts {
             var table = Table(
@@ -125,11 +133,16 @@ struct ReportRun: Command {
             period \(report.period) by accounting date, edition of \(report.edition)
             read at position \(report.position), \(LocalTime.text(report.moment)) (UTC+5)
             \(report.gaps.map { $0 + "\n" }.joined())
-            \(table.text)
+            \(figures)
 
             \(parts)\(checksText(report.checks))\(questionsText(report))\(placedText(report.placed))\
-            \(frontiersText(report.freshness))
+            \(sectionsText(report))\(frontiersText(report.freshness))
             """
+    }
+
+    private static func sectionsText(_ report: ReportRunAnswer) -> String {
+        let others = report.sections.filter { $0 != report.section?.code }.map(DisplayText.printable)
+        return others.map { "the form also has section \($0): add --section \($0)\n" }.joined()
     }
 
     private static func questionsText(_ report: ReportRunAnswer) -> String {

@@ -174,6 +174,10 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var missing: [MissingSource] = []
     /// Periods that were not over at `moment`. Their figures can still grow.
     @OptionalMember package var unfinished: [String] = []
+    /// Codes of the form's sections. Each is counted only on request.
+    @OptionalMember package var sections: [String] = []
+    /// The section that was asked for.
+    @OptionalMember package var section: ReportSection? = nil
 
     package init(
         form: String, name: String, period: String, edition: String, position: UInt64, moment: String,

@@ -8,6 +8,9 @@ extension ReportRunAnswer {
 
     /// Returns the figures as CSV. Every line repeats form, period, label and unit of its figure.
     ///
+    /// A report with a section has a line for each cell of the section instead: the indicator is `SECTION.COLUMN`, and
+    /// the code names the row.
+    ///
     /// The last lines name what is missing. They have no indicator and no value, so no program counts them.
     package func csv(_ style: CSVStyle = .programs) -> String {
         let separator = style == .excel ? ";" : ","
@@ -21,8 +24,19 @@ extension ReportRunAnswer {
             // A number needs no quotes. `CSVText` would take -2,50 for a formula.
             lines.append((cells.map(CSVText.cell) + [Self.text(figure.value, style)]).joined(separator: separator))
         }
-        for figure in figures { add(figure, cut: "", code: "") }
-        for part in parts { add(part.figure, cut: part.cut, code: part.code) }
+        if let section {
+            for row in section.rows {
+                for (column, value) in zip(section.columns, row.values) {
+                    let cell = Figure(
+                        indicator: "\(section.code).\(column.number)", label: column.label, unit: section.unit,
+                        territory: section.territory, value: value.map { .integer($0) } ?? .null)
+                    add(cell, cut: "row", code: row.code)
+                }
+            }
+        } else {
+            for figure in figures { add(figure, cut: "", code: "") }
+            for part in parts { add(part.figure, cut: part.cut, code: part.code) }
+        }
         for source in missing {
             let line = Figure(indicator: "", label: source.name, unit: "", territory: source.territory, value: .null)
             add(line, cut: "missing", code: source.code)

@@ -12,6 +12,11 @@ extension ReportRunAnswer {
         for (place, figure) in figures.enumerated() where figure.period == last && places.contains(figure.territory) {
             if Self.isZero(figure.value) { report.figures[place].value = .null }
         }
+        if let section, places.contains(section.territory) {
+            for (place, row) in section.rows.enumerated() {
+                report.section?.rows[place].values = row.values.map { $0 == 0 ? nil : $0 }
+            }
+        }
         return report
     }
 

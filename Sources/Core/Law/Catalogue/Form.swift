@@ -70,13 +70,15 @@ package struct Form: Hashable, Sendable {
     /// Sums that every reader of the form can calculate. Public pages protect small counts in them.
     package var sums: [Sum] = []
     package var layout = Layout()
+    /// Large tables that are counted only on request.
+    package var sections: [FormSection] = []
     /// The law that keeps the figures from the public; nil if everybody may have them.
     var restrictingLaw: String?
     /// The reason why the form has no indicators.
     package var lacks: Labels?
     /// The defect of a join that could not be read. A form with a defect is not counted. See `FormLoader`.
     package var defect: CatalogueDefect?
-    /// The defect of the sums, or of the code or the layout for people. The form is counted all the same.
+    /// The defect of the sums, the sections, the code or the layout. The form is counted all the same.
     package var paperDefect: CatalogueDefect?
 
     package init(

@@ -62,7 +62,7 @@ struct EditionLoader {
         let accountLoader = AccountLoader(resolvers: resolvers, readsLater: readsLater)
         for cell in accounts { types.append(try accountLoader.type(cell)) }
         var forms: [Form] = []
-        var formLoader = FormLoader(resolvers: resolvers)
+        var formLoader = FormLoader(resolvers: resolvers, root: try root("forms.json"))
         for cell in try root("forms.json").elements("forms") { forms.append(try formLoader.form(cell)) }
         let rules = try ruleLoader.rules()
         let severities = Dictionary(rules.map { ($0.code, $0.severity) }) { first, _ in first }

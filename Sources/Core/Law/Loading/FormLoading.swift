@@ -1,20 +1,40 @@
 /// Reads report forms and their indicators.
 ///
 /// Nodes of earlier releases ignore `also`, `later`, `unless`, `or`, `by`, `persons`, `order_code`, `layout`, `sums`,
-/// `restricted_by`, and the `joins` of a join. They accept an edition whatever these members contain. Later releases
-/// must accept it, too, or two voters would apply different law. So a defect in these members does not refuse the
-/// edition. It is kept in the form's `defect`, and the form is not counted. `order_code`, `layout`, `sums` and
-/// `restricted_by` change no figure: their defect is `paperDefect`, and the form is counted.
+/// `restricted_by`, `sections`, `beside`, and the `joins` of a join. They accept an edition whatever these members
+/// contain. Later releases must accept it, too, or two voters would apply different law. So a defect in these members
+/// does not refuse the edition. It is kept in the form's `defect`, and the form is not counted. `order_code`, `layout`,
+/// `sums`, `sections` and `restricted_by` change no indicator: their defect is `paperDefect`, and the form is counted.
 struct FormLoader {
     let resolvers: [String: PathResolver]
     private var defect: CatalogueDefect?
+    /// Cards that no form counts, except in these units. A disappearance is a case, but no offence.
+    private var besides: [(kind: String, condition: Condition, countedIn: [String])] = []
+    private var besideDefect: CatalogueDefect?
 
-    init(resolvers: [String: PathResolver]) {
+    /// - Parameter root: the whole of `forms.json`.
+    init(resolvers: [String: PathResolver], root: Cell) {
         self.resolvers = resolvers
+        do throws(CatalogueDefect) {
+            for cell in try root.elements("beside") {
+                let kind = try cell.text("kind")
+                var units: [String] = []
+                for unit in try cell.elements("counted_in") { units.append(try unit.text()) }
+                besides.append((kind, try resolver(kind, cell).condition(cell.required("if")), units))
+            }
+        } catch {
+            besideDefect = error
+        }
+    }
+
+    /// Returns the condition for the cards of a kind that figures in this unit leave out; nil if there are none.
+    func beside(_ kind: String?, in unit: String) -> Condition? {
+        let conditions = besides.filter { $0.kind == kind && !$0.countedIn.contains(unit) }.map(\.condition)
+        return conditions.count > 1 ? .any(conditions) : conditions.first
     }
 
     mutating func form(_ cell: Cell) throws(CatalogueDefect) -> Form {
-        defect = nil
+        defect = besideDefect
         guard let periodicity = Form.Periodicity(rawValue: try cell.text("period")) else {
             throw cell.defect("no such periodicity")
         }
@@ -43,6 +63,16 @@ struct FormLoader {
         }
         do throws(CatalogueDefect) {
             for sum in try cell.elements("sums") { form.sums.append(try self.sum(sum, among: known)) }
+        } catch {
+            form.paperDefect = form.paperDefect ?? error
+        }
+        do throws(CatalogueDefect) {
+            defect = nil
+            for part in try cell.elements("sections") {
+                let section = try section(part)
+                if let defect { throw defect }
+                form.sections.append(section)
+            }
         } catch {
             form.paperDefect = form.paperDefect ?? error
         }
@@ -128,16 +158,21 @@ struct FormLoader {
 
     private mutating func indicator(_ cell: Cell) throws(CatalogueDefect) -> Indicator {
         var sources: [Indicator.Source] = []
-        for source in try cell.elements("sources") { sources.append(try self.source(source)) }
+        let unit = try cell.text("unit")
+        for part in try cell.elements("sources") {
+            var source = try source(part)
+            if let beside = beside(source.kind, in: unit) {
+                source.condition = source.condition == .always ? .not(beside) : .all([source.condition, .not(beside)])
+            }
+            sources.append(source)
+        }
         guard !sources.isEmpty else { throw cell.defect("the indicator has no sources") }
-        return Indicator(
-            code: try cell.text("code"), labels: try cell.labels("labels"), unit: try cell.text("unit"),
-            sources: sources)
+        return Indicator(code: try cell.text("code"), labels: try cell.labels("labels"), unit: unit, sources: sources)
     }
 
     /// Reads a source. Card kinds have no fact in common, so a source of all kinds (`*`) can only count records,
     /// records received in term, and cards handed in.
-    private mutating func source(_ cell: Cell) throws(CatalogueDefect) -> Indicator.Source {
+    mutating func source(_ cell: Cell) throws(CatalogueDefect) -> Indicator.Source {
         let kind = try cell.text("kind")
         let span = try cell.required("span")
         var joins: [Indicator.Join] = []
@@ -189,7 +224,7 @@ struct FormLoader {
         return cuts
     }
 
-    private func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
+    func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
         guard let resolver = resolvers[kind] else { throw cell.unresolved("no card kind \(kind)") }
         return resolver
     }

@@ -250,6 +250,7 @@ extension Operation {
                     "2026-03, 2026-Q1, 2026-H1, 2026; 2026-9M is January to September; 2025-12..2026-11 is a series."),
                 .optional("indicator", "Only this indicator, such as 1M.01."),
                 .optional("territory", "Only figures of this territory."),
+                .optional("section", "Also count this section of the form, such as 1. Needs a single period."),
                 .optional(
                     "complete", "true: refuse if a territory may still have documents of the period to send."),
                 .optional("language", "Language of names and labels: en, kk or ru. Default: en."),

@@ -87,6 +87,9 @@ package struct ReportAnswer: Hashable, Sendable {
     package var missing: [ReportRunAnswer.MissingSource] = []
     /// Periods that were not over at `moment`.
     package var unfinished: [String] = []
+    /// Codes of the form's sections, and the section that was asked for.
+    package var sections: [String] = []
+    package var section: ReportSection?
 
     package init(
         form: String, name: String, period: String, edition: Day, position: UInt64, moment: UInt64?,

@@ -1,5 +1,6 @@
 import Law
 import Records
+import Reports
 import Vault
 
 /// Figures of an act that places a form, and the digests of their breakdowns.
@@ -27,21 +28,43 @@ extension PlacedReport.Figure {
             lines[key, default: []].append("\(figure.territory) \(cut.code) \(value)\n")
         }
         let digests = lines.map { key, lines in
-            let digest = Digest.of(Array(lines.sorted().joined().utf8))
-            let value = digest.bytes.prefix(8).reduce(Int64(0)) { $0 << 8 | Int64($1) }
-            return PlacedReport.Figure(indicator: key.indicator, territory: key.territory, value: value)
+            PlacedReport.Figure(indicator: key.indicator, territory: key.territory, value: digest(lines.sorted()))
         }
         return digests.sorted { ($0.indicator, $0.territory) < ($1.indicator, $1.territory) }
+    }
+
+    /// Stands before the code of a section, in place of an indicator.
+    private static let sectionMark = "section "
+
+    /// Creates the digest of all figures of a section.
+    init(_ table: SectionTable) {
+        self.init(
+            indicator: Self.sectionMark + table.section.code, territory: Self.mark + "rows",
+            value: Self.digest(table.lines))
+    }
+
+    var isOfSection: Bool { cut != nil && indicator.hasPrefix(Self.sectionMark) }
+
+    private static func digest(_ lines: [String]) -> Int64 {
+        Digest.of(Array(lines.joined().utf8)).bytes.prefix(8).reduce(Int64(0)) { $0 << 8 | Int64($1) }
     }
 }
 
 extension PlacedReport {
     /// Returns the digests that differ from those of the present figures. An act of an earlier level has none.
     func changedParts(in present: [ReportAnswer.Figure]) -> [Figure] {
-        let placed = figures.filter { $0.cut != nil }
+        let placed = figures.filter { $0.cut != nil && !$0.isOfSection }
         guard !placed.isEmpty else { return [] }
         let now = Set(Figure.digests(of: present))
         return placed.filter { !now.contains($0) }
+    }
+
+    /// Returns the digests of the counted sections that differ from the filed ones. A section that the act lacks has
+    /// not changed.
+    func changedSections(in present: [SectionTable]) -> [Figure] {
+        present.map { Figure($0) }.filter { now in
+            figures.contains { $0.isOfSection && $0.indicator == now.indicator && $0 != now }
+        }
     }
 }
 

@@ -31,6 +31,8 @@ extension ReportAnswer {
         if openQuestions > 0 { answer.openQuestions = UInt64(openQuestions) }
         answer.missing = missing
         answer.unfinished = unfinished
+        answer.sections = sections
+        answer.section = section
         return answer
     }
 

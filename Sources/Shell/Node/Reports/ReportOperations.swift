@@ -26,7 +26,8 @@ struct ReportOperations {
             let territory = try call.caller.territory(asking: call.query["territory"])
             let question = ReportQuestion(
                 form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
-                whenComplete: call.query["complete"] == "true", language: try call.language())
+                whenComplete: call.query["complete"] == "true", language: try call.language(),
+                section: call.query["section"])
             var report = try await runReport(question)
             if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
             return .value(report.answer)
@@ -72,17 +73,52 @@ struct ReportOperations {
         return (series, countings)
     }
 
+    /// Returns the sections to count: all for a placing, otherwise the one that the question names.
+    private static func sections(
+        for question: ReportQuestion, of counting: FormCounting, isSeries: Bool
+    ) throws(NodeError) -> [SectionCounting] {
+        let form = counting.form
+        let wanted = form.sections.filter { question.isToPlace || $0.code == question.section }
+        if let code = question.section, wanted.isEmpty {
+            throw NodeError(
+                .notFound, "Form \(form.key) of \(counting.period.text) has no section \(code).",
+                remedy: "Run the form without --section: the answer names its sections.", field: "section")
+        }
+        guard wanted.isEmpty || !isSeries else {
+            throw NodeError(
+                .invalid, "A section has the figures of a single period.",
+                remedy: "Run the section once for each period.", field: "section")
+        }
+        do {
+            return try wanted.map { section throws(FormDefect) in
+                try SectionCounting(section: section, edition: counting.edition, period: counting.period)
+            }
+        } catch {
+            throw NodeError(.damaged, "Form \(form.key) of the catalogue cannot be counted: \(error).")
+        }
+    }
+
     func runReport(_ question: ReportQuestion) async throws(NodeError) -> ReportAnswer {
+        try await run(question).answer
+    }
+
+    private func run(
+        _ question: ReportQuestion
+    ) async throws(NodeError) -> (answer: ReportAnswer, tables: [SectionTable]) {
         let (series, countings) = try countings(of: question)
         let isSeries = series.periods.count > 1
         let last = series.periods[series.periods.count - 1]
         let newest = countings[series.periods.count - 1]
+        let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
         _ = try await acts.vouched(.cards)
-        let (position, reports, duties) = try counted(countings, isSeries ? [] : SilentSender.plans(for: last))
+        let (position, reports, tables, duties) = try counted(
+            countings, sections, isSeries ? [] : SilentSender.plans(for: last))
         let newestReport = reports[series.periods.count - 1]
         if question.whenComplete { try requireComplete(question, last, at: position) }
         let language = question.language
-        let found = isSeries ? checks(ofSeries: reports, language) : checks(of: reports[0], since: reports[1], language)
+        let found =
+            isSeries
+            ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, since: reports[1], language)
         let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
         let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
         var answer = ReportAnswer(
@@ -110,7 +146,11 @@ struct ReportOperations {
         answer.unfinished = series.periods.filter { period in
             position.milliseconds.map { Day(milliseconds: $0) <= period.lastDay } ?? true
         }.map(\.text)
-        return answer
+        answer.sections = newest.form.sections.map(\.code)
+        answer.section = tables.first { $0.section.code == question.section }.map {
+            ReportSection($0, territory: question.territory, language: language)
+        }
+        return (answer, tables)
     }
 
     /// Returns the missing territories, then the missing bodies, with their names.
@@ -206,7 +246,7 @@ struct ReportOperations {
                 remedy: "Name nobody in the reason for a revision.", field: "note")
         }
         let question = ReportQuestion(form: key, period: text, whenComplete: true, note: note)
-        let answer = try await runReport(question)
+        let (answer, tables) = try await run(question)
         // V906 reports figures that changed since the last placing. A new placing is the answer to that.
         if let broken = answer.checks.first(where: { $0.isError && $0.code != "V906" }) {
             throw NodeError(
@@ -217,7 +257,11 @@ struct ReportOperations {
         // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.
         let newest = law.current.placed.revisions(form: key, period: answer.period).last?.report
         let isRepeat = note.isEmpty && newest.map { !$0.figures.contains { $0.cut != nil } } ?? false
-        let digests = isRepeat ? [] : PlacedReport.Figure.digests(of: answer.figures)
+        var digests = isRepeat ? [] : PlacedReport.Figure.digests(of: answer.figures)
+        // For the same reason, an act without a note covers no section that the act before it lacks.
+        digests += tables.map { PlacedReport.Figure($0) }.filter { section in
+            !note.isEmpty || newest?.figures.contains { $0.indicator == section.indicator } ?? true
+        }
         let report = PlacedReport(
             form: key, period: answer.period, note: note, position: answer.position,
             figures: answer.figures.compactMap(PlacedReport.Figure.init) + digests)
@@ -268,23 +312,28 @@ struct ReportOperations {
 
     /// Counts all plans from one snapshot and reads each table once. The last answers are those of `others`.
     private func counted(
-        _ countings: [FormCounting], _ others: [CountPlan]
-    ) throws(NodeError) -> (CountPosition, [FinishedReport], [[CountRow]]) {
-        let (position, answers) = try NodeError.translated(store.count(countings.flatMap(\.plans) + others))
+        _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan]
+    ) throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]]) {
+        let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
+        let (position, answers) = try NodeError.translated(store.count(plans))
         let territories = position.frontiers.map(\.territory)
         var rest = answers[...]
         let reports = countings.map { counting in
             defer { rest = rest.dropFirst(counting.plans.count) }
             return counting.report(territories: territories, answers: Array(rest.prefix(counting.plans.count)))
         }
-        return (position, reports, Array(rest))
+        let tables = sections.map { section in
+            defer { rest = rest.dropFirst(section.plans.count) }
+            return section.table(answers: Array(rest.prefix(section.plans.count)))
+        }
+        return (position, reports, tables, Array(rest))
     }
 
     /// Applies the rules on reports (V901–V904, V906).
     private func checks(
-        of report: FinishedReport, since earlier: FinishedReport, _ language: Language
+        of report: FinishedReport, _ tables: [SectionTable], since earlier: FinishedReport, _ language: Language
     ) -> [ReportAnswer.Check] {
-        let own = report.defects() + report.changes(since: earlier) + changesSincePlaced(report)
+        let own = report.defects() + report.changes(since: earlier) + changesSincePlaced(report, tables)
         return own.map { Self.check($0, in: report.edition, language) }
     }
 
@@ -310,7 +359,7 @@ struct ReportOperations {
     }
 
     /// Applies rule V906: figures of a placed period must equal the newest revision.
-    private func changesSincePlaced(_ report: FinishedReport) -> [ReportDefect] {
+    private func changesSincePlaced(_ report: FinishedReport, _ tables: [SectionTable]) -> [ReportDefect] {
         let placings = law.current.placed.revisions(form: report.form.key, period: report.period.text)
         guard let newest = placings.last else { return [] }
         let placed = Dictionary(
@@ -321,6 +370,7 @@ struct ReportOperations {
         let question = ReportQuestion(form: report.form.key, period: report.period.text)
         let parts = newest.report.changedParts(in: Self.figures(of: report, question, period: nil))
         return changes + parts.compactMap { report.change(ofCut: $0.cut ?? "", of: $0.indicator) }
+            + newest.report.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
     }
 
     func reportForms() async throws(NodeError) -> [ReportFormAnswer] {

@@ -16,4 +16,6 @@ package struct ReportQuestion: Hashable, Sendable {
     package var note: String = ""
     /// Language of names and labels.
     package var language: Language = .en
+    /// Code of a section to count, too; nil for none.
+    package var section: String?
 }

@@ -31,16 +31,20 @@ struct FormFigures: Sendable {
     private var now: [Place: Amount] = [:]
     private var before: [Place: Amount] = [:]
 
-    /// - Parameter comparesPeriods: false for a file, which has only the figures of its period.
+    /// - Parameters:
+    ///   - section: code of a section to count, too.
+    ///   - comparesPeriods: false for a file, which has only the figures of its period.
     /// - Throws: `ProblemAnswer` if the form or the period does not exist, or if the form cannot be counted.
     init(
-        form key: String, period: ReportPeriod, territory: String?, figure: String?, comparesPeriods: Bool = true,
-        for visit: Visit
+        form key: String, period: ReportPeriod, territory: String?, figure: String?, section: String? = nil,
+        comparesPeriods: Bool = true, for visit: Visit
     ) async throws(ProblemAnswer) {
         let names = ["form": key]
         var query = ["period": period.text, "language": visit.language.rawValue]
         query["territory"] = territory
+        query["section"] = section
         let report: ReportRunAnswer = try await visit.node.ask(.runReport, names: names, query: query)
+        query["section"] = nil
         edition = visit.catalogue.edition(on: period.lastDay)
         guard let form = edition.form(key),
             let heads = try? FormCounting(form: form, edition: edition, period: period).heads,

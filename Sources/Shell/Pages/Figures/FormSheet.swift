@@ -3,7 +3,8 @@ import Law
 import Reports
 import Sheets
 
-/// Form of one period on paper, with the rows and columns that the edition gives it.
+/// Form of one period on paper, with the rows and columns that the edition gives it. If the figures have a section, the
+/// sheet shows the section.
 struct FormSheet {
     private struct Column {
         var cut: String
@@ -107,6 +108,8 @@ struct FormSheet {
         return cut.map { visit($0.labels).capitalizedFirst } ?? name
     }
 
+    private var section: SectionSheet? { figures.report.section.map { SectionSheet(section: $0, visit: visit) } }
+
     private var heads: [String] { [FormTexts.figure, Self.number, FormTexts.unit, Self.whole].map { visit($0) } }
 
     // MARK: Page
@@ -116,11 +119,12 @@ struct FormSheet {
         let notes: HTML = "<div class=\"known\">\(view.notes)</div>"
         let signer: [HTML] = OfficialPaper.signer(in: visit.language).map { "<p>\($0)</p>" }
         let signature: HTML = "<h3>\(visit(OfficialPaper.signature))</h3>\(signer)"
-        let workbook = visit.link(Self.path(of: figures, visit, file: "xlsx"))
+        let workbook = visit.link(Self.path(of: figures, visit, section: section?.section.code ?? "", file: "xlsx"))
         let file: HTML = "<p class=\"note\"><a href=\"\(workbook)\" download>\(visit(Self.workbookName))</a></p>"
         return """
             <div class="head wide"><h1>\(visit(Self.name))</h1></div><div class="wide answered">\
-            <article class="panel letter form">\(head)<p>\(scope)</p>\(table)\(notes)\(signature)</article>\(file)</div>
+            <article class="panel letter form">\(head)<p>\(scope)</p>\(section?.html ?? table)\(notes)\
+            \(signature)</article>\(file)</div>
             """
     }
 
@@ -166,6 +170,14 @@ struct FormSheet {
         // Figures that break a rule must not be signed.
         top += figures.report.checks.filter { $0.severity == "E" }.map(\.message)
         for text in top { book.add([.text(text)]) }
+        if let section { section.add(to: &book) } else { addRows(to: &book) }
+        book.add([])
+        book.add([.text(visit(OfficialPaper.signature))])
+        for line in OfficialPaper.signer(in: visit.language) { book.add([.text(line)]) }
+        return book.bytes(sheet: figures.form.key)
+    }
+
+    private func addRows(to book: inout WorkbookWriter) {
         let cuts = columns.enumerated().map { place, column in
             place > 0 && columns[place - 1].cut == column.cut ? "" : name(ofCut: column.cut)
         }
@@ -181,17 +193,14 @@ struct FormSheet {
             }
             book.add([.text(row.name), .number(String(number)), .text(row.unit)] + cells)
         }
-        book.add([])
-        book.add([.text(visit(OfficialPaper.signature))])
-        for line in OfficialPaper.signer(in: visit.language) { book.add([.text(line)]) }
-        return book.bytes(sheet: figures.form.key)
     }
 
     /// Returns the path of the page or, with the ending of a file, of the workbook.
-    static func path(of figures: FormFigures, _ visit: Visit, file: String = "") -> String {
+    static func path(of figures: FormFigures, _ visit: Visit, section: String = "", file: String = "") -> String {
         let form = PercentCoding.encode(figures.form.key)
         return ClerkWords.path(
-            "forms/\(form)/\(figures.period.text)/sheet", ["territory": visit.query["territory"] ?? "", "file": file])
+            "forms/\(form)/\(figures.period.text)/sheet",
+            ["territory": visit.query["territory"] ?? "", "section": section, "file": file])
     }
 }
 
@@ -207,7 +216,7 @@ extension FormSheet {
     private static let noBreakdown = "х"
 }
 
-/// Page of a form on paper. With `file=xlsx`, the same rows and columns as a workbook.
+/// Page of a form on paper, or with `section` of one section. With `file=xlsx`, the same rows and columns as a workbook.
 struct FormSheetPage: Page {
     let path = "forms/{form}/{period}/sheet"
     let operations = [Contract.Operation.runReport]
@@ -215,12 +224,14 @@ struct FormSheetPage: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         guard let period = ReportPeriod(visit.name("period")) else { throw .noSuchPage(visit) }
         let territory = visit.query["territory"].flatMap { $0.isEmpty ? nil : $0 }
+        let section = visit.query["section"].flatMap { $0.isEmpty ? nil : $0 }
         let figures = try await FormFigures(
-            form: visit.name("form"), period: period, territory: territory, figure: nil, comparesPeriods: false,
-            for: visit)
+            form: visit.name("form"), period: period, territory: territory, figure: nil, section: section,
+            comparesPeriods: false, for: visit)
         let sheet = FormSheet(visit: visit, figures: figures)
         guard visit.query["file"] == nil else {
-            let name = [figures.form.key, period.text, territory ?? ""].filter { !$0.isEmpty }.joined(separator: "_")
+            let name = [figures.form.key, figures.report.section?.code, period.text, territory].compactMap(\.self)
+                .joined(separator: "_")
             return .workbook(name: name + ".xlsx", sheet.workbook)
         }
         return .page(title: sheet.title + ", " + visit.period(period), sheet.page)

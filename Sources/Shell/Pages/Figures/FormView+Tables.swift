@@ -143,7 +143,12 @@ extension FormView {
             "<li><a href=\"\(figures.period.text).\(file.rawValue)\" download>\(visit(file.name))</a></li>"
         }
         let sheet = visit.link(FormSheet.path(of: figures, visit))
-        let paper: HTML = "<li><a href=\"\(sheet)\">\(visit(FormSheet.name))</a></li>"
+        let sections: [HTML] = figures.form.sections.map { section in
+            let address = visit.link(FormSheet.path(of: figures, visit, section: section.code))
+            let name = SectionSheet.title(code: section.code, name: visit(section.labels), visit)
+            return "<li><a href=\"\(address)\">\(name)</a></li>"
+        }
+        let paper: HTML = "<li><a href=\"\(sheet)\">\(visit(FormSheet.name))</a></li>\(sections)"
         return """
             <section class="panel"><h2>\(title)</h2><ul class="take">\(paper, if: !isPublic)\(links)\
             \(isPublic ? open : [])</ul></section>

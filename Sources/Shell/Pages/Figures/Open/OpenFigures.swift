@@ -123,6 +123,7 @@ extension FormFigures {
         var open = report
         open.freshness = []
         open.checks = []
+        open.sections = []
         // An act makes the figures official, wherever the log is now. Otherwise each new entry would change all files.
         open.position = 0
         open.moment = ""

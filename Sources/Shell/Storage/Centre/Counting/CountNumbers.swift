@@ -44,6 +44,9 @@ struct CountNumbers {
     func elements(ofSet number: Int64) -> Range<Int> { sets[Int(number)] }
 
     func element(at place: Int) -> Int64 { elements[place] }
+
+    /// Returns a set as it is stored: `,A,B,`.
+    func text(ofSet number: Int64) -> String { elements(ofSet: number).reduce(",") { $0 + texts[elements[$1]] + "," } }
 }
 
 /// Table of texts, numbered from 0 in order of arrival and found by their bytes.

@@ -154,6 +154,7 @@ struct CountRun {
         case .territory: .text(program.register(of: .territory))
         case .sender: .text(program.register(of: .sender))
         case .kind: preconditionFailure("a plan of records counts one kind")
+        case .column(let column) where column.storage == .textSet: .wholeSet(program.register(of: .column(column)))
         case .column(let column):
             column.isNumber
                 ? .number(program.register(of: .column(column))) : .text(program.register(of: .column(column)))

@@ -9,6 +9,8 @@ struct CountTally {
         case number(Int)
         /// Register of a set. A row counts once in the group of each element.
         case set(Int)
+        /// Register of a set. A row counts in one group, with the rows that have the same elements.
+        case wholeSet(Int)
     }
 
     enum Measure {
@@ -49,7 +51,7 @@ struct CountTally {
         for place in groups.indices {
             let value: Int64
             switch groups[place] {
-            case .text(let register), .number(let register): value = registers[register]
+            case .text(let register), .number(let register), .wholeSet(let register): value = registers[register]
             case .set(let register):
                 value = 0
                 set = (place == 0, registers[register])
@@ -111,6 +113,7 @@ struct CountTally {
         return switch group {
         case .number: .integer(number)
         case .text, .set: .text(numbers.texts[number])
+        case .wholeSet: .text(numbers.text(ofSet: number))
         }
     }
 }

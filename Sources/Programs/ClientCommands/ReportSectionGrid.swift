@@ -1,0 +1,63 @@
+package import Contract
+import Sheets
+import Terminal
+
+/// Section of a report as a table for the terminal, and as a workbook.
+package struct ReportSectionGrid {
+    private let report: ReportRunAnswer
+    private let section: ReportSection
+
+    /// Mark of a figure that is unknown.
+    private static let unknown = "–"
+
+    /// Returns nil if the report has no section.
+    package init?(_ report: ReportRunAnswer) {
+        guard let section = report.section else { return nil }
+        self.report = report
+        self.section = section
+    }
+
+    private var title: String { "section \(section.code), \(section.territory): \(section.name)" }
+
+    /// The meaning of each column, and the reason why it is unknown.
+    private var legend: Table {
+        var table = Table(.number("column"), .text("what"))
+        for column in section.columns {
+            table.add(String(column.number), column.label + (column.lacks.map { " [unknown: \($0)]" } ?? ""))
+        }
+        return table
+    }
+
+    /// The names of the rows come last, because some fill a whole line.
+    package var text: String {
+        var table = Table([.text("row")] + section.columns.map { .number(String($0.number)) } + [.text("what")])
+        for row in section.rows {
+            let indent = String(repeating: "  ", count: Int(min(max(row.depth, 0), 8)))
+            table.add([indent + row.code] + cells(of: row).map { $0.map(String.init) ?? Self.unknown } + [row.label])
+        }
+        return [DisplayText.printable(title), table.text, legend.text].joined(separator: "\n\n")
+    }
+
+    package var workbook: [UInt8] {
+        var book = WorkbookWriter()
+        book.add([.text("\(report.form) \(report.name), \(title)")])
+        book.add([.text(report.period), .text("edition \(report.edition)")])
+        for gap in report.gaps { book.add([.text(gap)]) }
+        book.add([])
+        book.add((["row", "what"] + section.columns.map(\.label)).map { .text($0) })
+        book.add([.text(""), .text("")] + section.columns.map { .number(String($0.number)) })
+        for row in section.rows {
+            let figures = cells(of: row).map { $0.map { .number(String($0)) } ?? WorkbookWriter.Cell.text(Self.unknown) }
+            book.add([.text(row.code), .text(row.label)] + figures)
+        }
+        book.add([])
+        for column in section.columns {
+            if let lacks = column.lacks { book.add([.text("column \(column.number)"), .text("unknown: \(lacks)")]) }
+        }
+        return book.bytes(sheet: "section")
+    }
+
+    private func cells(of row: ReportSection.Row) -> [Int64?] {
+        section.columns.indices.map { $0 < row.values.count ? row.values[$0] : nil }
+    }
+}
