@@ -17,6 +17,25 @@ struct ReportFiguresTests {
             }, parts: [], checks: [], placed: [])
     }
 
+    @Test func anUnknownCellOfASectionIsNoZeroInAnyFormat() throws {
+        var report = report("2026-11", [(nil, .integer(12))])
+        #expect(ReportSectionGrid(report) == nil)
+        report.section = ReportSection(
+            code: "1", name: "By article", unit: "OFFENCE", territory: "KZ",
+            columns: [.init(number: 2, label: "All", lacks: nil), .init(number: 8, label: "Some", lacks: "no field")],
+            rows: [.init(code: "CC-188", label: "theft", depth: 1, values: [0, nil])])
+        let grid = try #require(ReportSectionGrid(report))
+        #expect(grid.text.contains("  CC-188  0  –  theft") && grid.text.contains("8  Some [unknown: no field]"))
+        let workbook = String(decoding: grid.workbook, as: UTF8.self)
+        #expect(workbook.contains("<v>0</v>") && workbook.contains(">–</t>") && workbook.contains("unknown: no field"))
+        #expect(
+            report.csv().split(separator: "\r\n").dropFirst() == [
+                "1-M,2026-11,2024-01-01,1.2,All,OFFENCE,KZ,row,CC-188,0",
+                "1-M,2026-11,2024-01-01,1.8,Some,OFFENCE,KZ,row,CC-188,",
+            ])
+        #expect(try ReportRunAnswer(json: report.json) == report && report.json.line.contains("[0,null]"))
+    }
+
     @Test func aComparisonShowsTheChangeFromTheEarlierPeriod() {
         let compared = ReportFigures(report("2025-11,2026-11", [("2025-11", .integer(9)), ("2026-11", .integer(12))]))
         #expect(compared.columns.map(\.title).suffix(3) == ["2025-11", "2026-11", "change"])

@@ -105,7 +105,7 @@ package struct Beside: Sendable {
         let over = Self.periodBefore(settings.to, form.periodicity)
         var late = settings
         late.kind = description.kind
-        late.count = Self.lateCount
+        (late.count, late.size, late.isWrittenOnLastDay) = (Self.lateCount, .count, false)
         late.seed ^= 0x6C61_7465
         (late.from, late.to, late.faults) = (over.first, over.last, 0)
         self.late = LateCards(rule: description.rule, form: description.form, period: over.text, settings: late)

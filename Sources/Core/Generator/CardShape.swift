@@ -64,6 +64,8 @@ struct CardShape: Sendable {
     let codePaths: [String]
     /// Code list of the card's articles; nil if the card names no articles.
     let articleList: String?
+    /// Path of the field with the severity of the articles; nil if the card has none.
+    let severityPath: String?
 
     init(kind: CardKind, edition: Edition, recipes: Recipes) {
         var builder = ShapeBuilder(kind: kind, edition: edition, recipes: recipes)
@@ -79,6 +81,7 @@ struct CardShape: Sendable {
         requiredPaths = builder.requiredPaths
         codePaths = builder.codePaths
         articleList = builder.articleList
+        severityPath = builder.severityPath
     }
 }
 
@@ -94,6 +97,7 @@ struct ShapeBuilder {
     var requiredPaths: [String] = []
     var codePaths: [String] = []
     var articleList: String?
+    var severityPath: String?
 
     init(kind: CardKind, edition: Edition, recipes: Recipes) {
         self.kind = kind
@@ -195,6 +199,7 @@ struct ShapeBuilder {
         if case .recipe(.articles) = source {
             articleList = field.codeList ?? field.members.compactMap(\.codeList).first
         }
+        if case .recipe(.severity) = source { severityPath = field.path }
         // A field with a role has rules of its own, whose codes differ from the codes of these two faults.
         if field.role == nil, isRequired, !field.path.contains(".") {
             requiredPaths.append(field.path)

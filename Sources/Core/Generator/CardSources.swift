@@ -30,6 +30,8 @@ enum CardSource: Sendable {
     /// Number of a paper, unique in the run.
     case paperNumber
     case articles
+    /// Part of the article that is being written. The member is left out if the article has no parts.
+    case part
     case severity
     case marks
     /// Any code of the field's list.

@@ -156,9 +156,7 @@ struct CardWriter {
         case .registrationNumber: line.text(leaf.key, life.caseNumber + "-r")
         case .paperNumber: line.text(leaf.key, world.letteredNumber(card.number))
         case .articles: writeArticles(leaf)
-        case .severity:
-            let articles = shape.articleList.map(life.articles) ?? []
-            if let severity = articles.first.flatMap({ world.severities[$0] }) { code(leaf, severity) }
+        case .severity: if let severity = charges.first?.severity { code(leaf, severity) }
         case .anyCode where !leaf.codes.isEmpty: code(leaf, leaf.codes[numbers.below(leaf.codes.count)])
         case .oneOf(let words):
             code(leaf, words[numbers.below(words.count)])
@@ -196,7 +194,7 @@ struct CardWriter {
         case .act: line.text(leaf.key, "NEW")
         case .sender: line.text(leaf.key, card.sender)
         case .eventDay: line.day(leaf.key, fault == .datesReversed ? card.day.adding(days: 3) : life.occurred)
-        case .documentDay: line.day(leaf.key, card.day)
+        case .documentDay: line.day(leaf.key, fault?.movesDays == true ? card.day : card.written)
         case .region: line.text(leaf.key, fault == .unknownRegion ? "KZ-00" : world.settings.territory)
         case .bin: line.twelveDigits(leaf.key, organisation.bin)
         case .entityName:
@@ -252,6 +250,8 @@ struct CardWriter {
 extension CardWriter {
     private var organisation: Organisation { world.organisation(of: life.number) }
 
+    private var charges: [Charge] { shape.articleList.map(life.articles) ?? [] }
+
     private func day(_ moment: Moment) -> Day {
         switch moment {
         case .occurred: life.occurred
@@ -271,17 +271,18 @@ extension CardWriter {
         }
     }
 
-    /// Writes the articles as codes, or as groups with the code as a member.
+    /// Writes the articles as codes, or as groups with the code and the part as members.
     private mutating func writeArticles(_ leaf: CardShape.Leaf) {
-        let articles = shape.articleList.map(life.articles) ?? []
+        let partKey = leaf.members.first { if case .recipe(.part) = $0.source { true } else { false } }?.key
         line.openArray(leaf.key)
-        for article in articles {
+        for charge in charges {
             if let member = leaf.members.first(where: { !$0.codes.isEmpty }) {
                 line.openElement()
-                line.text(member.key, article)
+                line.text(member.key, charge.article)
+                if let partKey, let part = charge.part { line.text(partKey, part) }
                 line.closeGroup()
             } else {
-                line.element(article)
+                line.element(charge.article)
             }
         }
         line.closeArray()
@@ -290,8 +291,7 @@ extension CardWriter {
     /// Writes the marks of the card: the groups of its articles, the mark that the life gives, and the mark for a
     /// person under age. Only codes of the field's list are written.
     private mutating func writeMarks(_ leaf: CardShape.Leaf, with given: String?) {
-        let articles = shape.articleList.map(life.articles) ?? []
-        var marks = articles.flatMap { world.marks[$0] ?? [] }
+        var marks = charges.flatMap(\.marks)
         if let given { marks.append(given) }
         if life.isMinor { marks.append(world.stock.minor) }
         guard !marks.isEmpty else { return }

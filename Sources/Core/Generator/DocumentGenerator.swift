@@ -9,6 +9,7 @@ package struct DocumentGenerator: Sendable {
     private var random: SeededRandom
     /// Separate random numbers for faults. So the lines between faults are the same with and without faults.
     private var faultRandom: SeededRandom
+    private var decks: [ArticleDeck]
     private var state: LifeState?
     /// Cards of the current life that are not yet written, the next one last.
     private var planned: [PlannedCard] = []
@@ -35,14 +36,18 @@ package struct DocumentGenerator: Sendable {
         do throws(CatalogueDefect) { stories = try .embedded() } catch { throw .stories(error) }
         let world = try World(edition: catalogue.edition(on: settings.to), stories: stories, settings: settings)
         self.world = world
+        decks = world.decks
         drawn = [Int](repeating: 0, count: world.faults.count + 1)
         random = SeededRandom(seed: settings.seed, stream: world.stream)
         faultRandom = SeededRandom(seed: settings.seed, stream: ~world.stream)
     }
 
+    /// Number of lines of the whole run.
+    package var count: Int { world.count }
+
     /// Appends the next line with its line end. Returns nil if all lines are written.
     package mutating func next(into buffer: inout [UInt8]) -> GeneratedLine? {
-        guard written < settings.count else { return nil }
+        guard written < count else { return nil }
         while planned.isEmpty { plan() }
         guard let state, let card = planned.popLast() else { return nil }
         let fault = drawFault(for: card, in: state)
@@ -137,12 +142,14 @@ package struct DocumentGenerator: Sendable {
     /// Draws a life that fits into the remaining lines, so that the run does not end within a life. If all lives of the
     /// requested kind are longer, the run has the beginning of one.
     private mutating func plan() {
-        let left = settings.count - written
-        for _ in 0..<Self.drawLimit {
+        let left = count - written
+        for attempt in 0..<Self.drawLimit {
             lives += 1
             let life = drawLife()
             var state = world.openLife(life, number: lives, &random)
-            planned = unfold(life, &state)
+            let insists = settings.rareLives == 1000 || attempt > Self.drawLimit / 10
+            guard let cards = unfold(life, &state, insists: insists) else { continue }
+            planned = cards
             self.state = state
             if planned.count <= left { break }
         }
@@ -161,8 +168,32 @@ package struct DocumentGenerator: Sendable {
         return world.rareLives[rareLives % world.rareLives.count]
     }
 
-    /// Returns the cards of a life that lie within the requested days and are of the requested kind.
-    private mutating func unfold(_ life: Life, _ state: inout LifeState) -> [PlannedCard] {
+    /// Deals one article, sometimes two, for the first card of a life that names articles of a list.
+    ///
+    /// - Returns: false if the life needs an article that is ahead of its share.
+    private mutating func charge(_ life: Life, at step: LifeStep, _ shape: CardShape, _ state: inout LifeState, insists: Bool) -> Bool {
+        guard let list = shape.articleList, state.articles(of: list).isEmpty,
+            let deck = decks.firstIndex(where: { $0.list == list })
+        else { return true }
+        let wish = ChargeWish(
+            articles: life.articles, group: life.theme == .roadCrime ? world.stock.roadGroup : nil,
+            severity: shape.severityPath.flatMap { step.fixed[$0] }, age: life.ages?.lowerBound)
+        guard let first = decks[deck].deal(wish, insists: insists, &random) else { return false }
+        var charges = [first]
+        // The real year counts each offence under one article.
+        let isRealYear = if case .realYear = settings.size { true } else { false }
+        if !isRealYear, wish.articles.isEmpty, wish.group == nil, random.happens(150),
+            let second = decks[deck].charge(beside: first, wish, &random)
+        {
+            charges.append(second)
+        }
+        state.articles.append((list, charges))
+        return true
+    }
+
+    /// Returns the cards of a life that lie within the requested days and are of the requested kind. Returns nil if the
+    /// life needs an article that is ahead of its share, unless `insists` is true.
+    private mutating func unfold(_ life: Life, _ state: inout LifeState, insists: Bool) -> [PlannedCard]? {
         var result: [PlannedCard] = []
         var position = world.position(of: state.opened)
         for step in life.steps {
@@ -178,6 +209,8 @@ package struct DocumentGenerator: Sendable {
                 position = world.position(of: state.voluntaryEnd.adding(days: 1)) + random.below(3)
             }
             guard position < world.workingDays.count, let shape = world.shape(of: step.kind) else { break }
+            guard charge(life, at: step, world.shapes[shape], &state, insists: insists) else { return nil }
+            let day = world.workingDays[position]
             let cast: [(person: Int, victim: LifeState.Victim?)] =
                 switch step.cast {
                 case .once: [(state.suspects[0], nil)]
@@ -189,15 +222,10 @@ package struct DocumentGenerator: Sendable {
                 let sender = world.sender(of: world.shapes[shape], life: state.number)
                 let document = world.documentPrefix + String(cards)
                 let card = PlannedCard(
-                    shape: shape, number: cards, day: world.workingDays[position], sender: sender, document: document,
+                    shape: shape, number: cards, day: day, written: world.written(day, life: state.number), sender: sender, document: document,
                     person: member.person, victim: member.victim, fixed: step.fixed)
                 state.references.append(
-                    LifeState.Reference(
-                        kind: step.kind, name: sender + "/" + document, number: cards,
-                        day: world.workingDays[position]))
-                if let list = world.shapes[shape].articleList, state.articles(of: list).isEmpty {
-                    state.articles.append((list, world.drawArticles(list, life, &random)))
-                }
+                    LifeState.Reference(kind: step.kind, name: sender + "/" + document, number: cards, day: day))
                 if settings.kind == nil || settings.kind == step.kind { result.append(card) }
             }
         }

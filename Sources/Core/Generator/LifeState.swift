@@ -37,8 +37,8 @@ struct LifeState {
     let settlement: Int
     /// Amount in tenge.
     let amount: Int
-    /// Codes of the articles, by code list.
-    var articles: [(list: String, codes: [String])] = []
+    /// The articles, by code list.
+    var articles: [(list: String, charges: [Charge])] = []
     var references: [Reference] = []
     /// Number that selects the description of the event; nil if the cards have none.
     let story: Int?
@@ -54,8 +54,8 @@ struct LifeState {
         }
     }
 
-    func articles(of list: String) -> [String] {
-        articles.first { $0.list == list }?.codes ?? []
+    func articles(of list: String) -> [Charge] {
+        articles.first { $0.list == list }?.charges ?? []
     }
 
     /// Returns the newest card of one of these kinds before the card `number`, or nil if the life has none.
@@ -68,7 +68,10 @@ struct LifeState {
 struct PlannedCard {
     let shape: Int
     let number: Int
+    /// Day of the event or decision that the card reports.
     let day: Day
+    /// Day of the document.
+    let written: Day
     let sender: String
     var document: String
     /// Person that the card describes.

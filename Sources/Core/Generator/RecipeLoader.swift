@@ -81,7 +81,7 @@ struct RecipeLoader {
     }
 
     private func stock(_ cell: Cell) throws(CatalogueDefect) -> Recipes.Stock {
-        try cell.allow("penalties", "victims", "articles", "minor", "index")
+        try cell.allow("penalties", "victims", "articles", "minor", "index", "on_time")
         var penalties: [(code: String, chance: Int)] = []
         for row in try cell.elements("penalties") {
             try row.allow("code", "chance")
@@ -94,14 +94,31 @@ struct RecipeLoader {
         let victims = try cell.required("victims")
         try victims.allow("roles", "injuries", "dead")
         let articles = try cell.required("articles")
-        try articles.allow("road", "unmarked")
+        try articles.allow("about", "road", "unmarked", "year", "weights", "severities")
+        let year = try articles.required("year")
+        try year.allow("kind", "list")
+        proof?.kind(try year.text("kind"), year)
+        var weights: [String: [String: Int]] = [:]
+        for (list, table) in try articles.required("weights").members() { weights[list] = try self.weights(table) }
         let stock = Recipes.Stock(
             penalties: penalties, victimRoles: try victims.text("roles"), injuries: try victims.text("injuries"),
             dead: try victims.required("dead").texts(), roadGroup: try articles.text("road"),
-            unmarkedGroups: try articles.required("unmarked").texts(), minor: try cell.text("minor"),
+            unmarkedGroups: try articles.required("unmarked").texts(), yearKind: try year.text("kind"),
+            yearList: try year.text("list"), weights: weights,
+            severityWeights: try self.weights(articles.required("severities")),
+            onTime: try cell.required("on_time").integer(0...1000), minor: try cell.text("minor"),
             index: try cell.text("index"))
         proof?.stock(stock, cell)
         return stock
+    }
+
+    private func weights(_ cell: Cell) throws(CatalogueDefect) -> [String: Int] {
+        var weights: [String: Int] = [:]
+        for (code, weight) in try cell.members() {
+            proof?.listed(code, weight)
+            weights[code] = try weight.integer(1...1000)
+        }
+        return weights
     }
 }
 
@@ -112,7 +129,7 @@ struct SourceReader {
 
     private static let plain: [String: CardSource] = [
         "case_number": .caseNumber, "registration_number": .registrationNumber, "paper_number": .paperNumber,
-        "articles": .articles, "severity": .severity, "marks": .marks, "any_code": .anyCode, "amount": .amount,
+        "articles": .articles, "part": .part, "severity": .severity, "marks": .marks, "any_code": .anyCode, "amount": .amount,
         "fine": .fine, "penalty": .penalty, "victim_role": .victimRole, "injury": .injury, "died_on": .diedOn,
         "born": .born, "name_changed": .nameChanged, "reference": .reference, "region": .region,
         "settlement": .settlement,

@@ -38,6 +38,15 @@ struct Recipes: Sendable {
         /// Group of the articles on road traffic, and groups that do not follow from an article alone.
         let roadGroup: String
         let unmarkedGroups: [String]
+        /// Kind of the card for an offence of the real year, and the code list of the year's articles.
+        let yearKind: String
+        let yearList: String
+        /// Weights of the articles of other lists, by list and code.
+        let weights: [String: [String: Int]]
+        /// Weights of an article's parts, by severity.
+        let severityWeights: [String: Int]
+        /// Number of lives in a thousand whose cards are written on the last day, if the run asks for that.
+        let onTime: Int
         /// Mark for an offence by a person under age.
         let minor: String
         /// Code list with the index of each year, the unit in which fines are counted.

@@ -6,8 +6,9 @@ package struct GeneratorSettings: Hashable, Sendable {
     package var kind: String?
     /// Region of the catalogue, such as `KZ-75`.
     package var territory: String
-    /// Number of lines.
+    /// Number of lines, as far as `size` uses it.
     package var count: Int
+    package var size = Size.count
     package var seed: UInt64
     /// First and last possible day of a document.
     package var from: Day
@@ -22,6 +23,20 @@ package struct GeneratorSettings: Hashable, Sendable {
     /// Circle of the people who occur often, `0 ..< People.circles`. Runs for a large store take one circle each, so
     /// that nobody has hundreds of cases.
     package var circle: Int
+    /// True if most cards are written on the last day, whenever their events happened. A node that receives the run
+    /// on that day finds them within their terms. False if each card has the day of its event or decision.
+    package var isWrittenOnLastDay = false
+
+    /// The rule for the number of lines.
+    package enum Size: Hashable, Sendable {
+        /// `count` lines.
+        case count
+        /// The territory's part of `count` lines for the whole country, by its offences in a real year.
+        case shareOfCountry
+        /// One card for each offence of the territory in a real year, or for this percentage of each article, rounded
+        /// up. Excluded articles and the codes beside the total occur, too.
+        case realYear(percent: Int)
+    }
 
     package init(
         kind: String? = nil, territory: String, count: Int, seed: UInt64, from: Day, to: Day, faults: Double = 0,
@@ -49,6 +64,13 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
     case noWorkingDay(from: Day, to: Day)
     case faultShare(Double)
     case negativeCount(Int)
+    /// The real year has no figures of this territory.
+    case notInRealYear(String)
+    case yearPercent(Int)
+    /// The real year consists of cards of this kind, and another kind was requested.
+    case kindOfRealYear(String)
+    /// The catalogue lacks this number of the real year's articles.
+    case articlesOfRealYear(Int)
     /// The generator's story files cannot be read.
     case stories(CatalogueDefect)
 
@@ -60,6 +82,10 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
         case .noWorkingDay(let from, let to): "there is no working day from \(from.text) to \(to.text)"
         case .faultShare(let share): "the share of faults must be from 0 to 1, not \(share)"
         case .negativeCount(let count): "the number of documents must not be negative: \(count)"
+        case .notInRealYear(let code): "the real year has no offences of \(code)"
+        case .yearPercent(let percent): "the part of the real year must be from 1 to 100 percent, not \(percent)"
+        case .kindOfRealYear(let kind): "the real year has only cards \(kind)"
+        case .articlesOfRealYear(let count): "the catalogue lacks \(count) articles of the real year"
         case .stories(let defect): defect.sentence
         }
     }
@@ -99,6 +125,12 @@ package enum Fault: Hashable, Sendable {
             .wrongCheckDigit, .duplicateKey,
         ] + TextFault.allCases.map { .text($0) } + SignatureFault.allCases.map { .signature($0) }
             + stories.faults.map { .rule($0) }
+    }
+
+    /// True if the fault writes a day relative to the day of the document.
+    var movesDays: Bool {
+        guard case .rule(let broken) = self else { return self == .datesReversed }
+        return broken.changes.contains { if case .day = $0.value { true } else { false } }
     }
 
     /// Code of the rule that refuses such a line. A rule of the scope `store` refuses it only at a node that has the

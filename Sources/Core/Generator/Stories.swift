@@ -9,6 +9,7 @@ package struct Stories: Sendable {
     let rareLives: [Life]
     package let faults: [RuleFault]
     package let beside: BesideStories
+    let year: RealYear
 
     /// Card kinds that occur in a life. Officers decide on the others.
     package var kinds: Set<String> { Set((lives + rareLives).flatMap(\.steps).map(\.kind)) }
@@ -22,19 +23,33 @@ package struct Stories: Sendable {
         try Stories(files: .ofGenerator())
     }
 
-    /// Reads `recipes.json`, `lives.json`, `faults.json` and `beside.json`.
+    /// Reads `recipes.json`, `lives.json`, `faults.json`, `beside.json` and `offences_of_a_year.csv`.
     ///
     /// - Throws: the first error, with file and line.
     package init(files: DataFiles) throws(CatalogueDefect) {
-        self = try files.reading { files throws(CatalogueDefect) in try StoryLoader(files: files, proof: nil).load() }
+        self = try Self.load(files, proof: nil)
     }
 
-    init(recipes: Recipes, lives: [Life], rareLives: [Life], faults: [RuleFault], beside: BesideStories) {
+    /// The proof refers to places in the files, so it ends while they are open.
+    private static func load(_ files: DataFiles, proof: StoryProof?) throws(CatalogueDefect) -> Stories {
+        var json = files
+        let year = try RealYear(json.files.removeValue(forKey: RealYear.file) ?? [])
+        return try json.reading { files throws(CatalogueDefect) in
+            let stories = try StoryLoader(files: files, proof: proof).load(year)
+            proof?.closing(stories)
+            return stories
+        }
+    }
+
+    init(
+        recipes: Recipes, lives: [Life], rareLives: [Life], faults: [RuleFault], beside: BesideStories, year: RealYear
+    ) {
         self.recipes = recipes
         self.lives = lives
         self.rareLives = rareLives
         self.faults = faults
         self.beside = beside
+        self.year = year
     }
 
     /// Returns the names in the files that the edition lacks (kinds, fields, codes and rules), and names that nothing
@@ -42,10 +57,7 @@ package struct Stories: Sendable {
     package static func defects(of files: DataFiles, against edition: Edition) -> [CatalogueDefect] {
         let proof = StoryProof(edition: edition)
         do throws(CatalogueDefect) {
-            // The proof refers to places in the files, so it must end while they are open.
-            try files.reading { files throws(CatalogueDefect) in
-                proof.closing(try StoryLoader(files: files, proof: proof).load())
-            }
+            _ = try load(files, proof: proof)
             return proof.found
         } catch {
             return proof.found + [error]
@@ -58,13 +70,13 @@ struct StoryLoader {
     let files: [String: SourceFile]
     let proof: StoryProof?
 
-    func load() throws(CatalogueDefect) -> Stories {
+    func load(_ year: RealYear) throws(CatalogueDefect) -> Stories {
         // Lives come first, because recipes refer to their ways.
         let (lives, rareLives) = try LifeLoader(proof: proof).lives(root("lives.json"))
         let recipes = try RecipeLoader(proof: proof).recipes(root("recipes.json"))
         let faults = try FaultLoader(proof: proof).faults(root("faults.json"))
         let beside = try BesideLoader(proof: proof).stories(root("beside.json"))
-        return Stories(recipes: recipes, lives: lives, rareLives: rareLives, faults: faults, beside: beside)
+        return Stories(recipes: recipes, lives: lives, rareLives: rareLives, faults: faults, beside: beside, year: year)
     }
 
     private func root(_ name: String) throws(CatalogueDefect) -> Cell {

@@ -17,27 +17,16 @@ struct World: Sendable {
     /// Beginning of each document id, such as `kz-75-h-all-`.
     let documentPrefix: String
     private let casePrefix: String
-    private let articleLists: [ArticleStock]
-    /// Severity of each article, by code. `marks` holds the marks that the article's groups require.
-    let severities: [String: String]
-    let marks: [String: [String]]
-    /// Limits of fines by article, in monthly calculation indices.
-    private let fineLimits: [String: ClosedRange<Int>]
+    /// The articles of each code list that cards use, before the first deal.
+    let decks: [ArticleDeck]
+    /// Number of lines of the run.
+    let count: Int
     private let deadInjuries: [String]
     private let livingInjuries: [String]
     private let victimRoles: [String]
     let stock: Recipes.Stock
     /// Faults that a run can contain, in a fixed order.
     let faults: [Fault]
-
-    /// Articles of one code list, sorted by subject.
-    private struct ArticleStock: Sendable {
-        let list: String
-        /// Articles without a group, articles on road traffic, and all others.
-        let common: [String]
-        let road: [String]
-        let marked: [String]
-    }
 
     init(edition: Edition, stories: Stories, settings: GeneratorSettings) throws(GeneratorRefusal) {
         let stock = stories.recipes.stock
@@ -58,6 +47,10 @@ struct World: Sendable {
         // A settlement of unknown population counts as small.
         settlementChoice = WeightedChoice(places.map { max($0.population, 400) })
         shapes = edition.kinds.map { CardShape(kind: $0, edition: edition, recipes: stories.recipes) }
+        decks = Set(shapes.compactMap(\.articleList)).sorted().compactMap(edition.codeList).compactMap {
+            ArticleDeck.make(of: $0, stories: stories, settings: settings)
+        }
+        count = try Self.count(settings, stories: stories, edition: edition, decks: decks)
         let held = Self.lives(stories.lives, edition: edition, settings)
         let inTurn = settings.rareLives == 1000 ? stories.rareLives + stories.lives : stories.rareLives
         rareLives = Self.lives(inTurn, edition: edition, settings)
@@ -71,24 +64,6 @@ struct World: Sendable {
         let run = settings.territory.lowercased() + "-" + Self.letters(settings.seed) + "-" + tag + "-"
         documentPrefix = run
         casePrefix = run
-        articleLists = edition.codeLists.map { Self.articles(of: $0, road: stock.roadGroup) }
-        var severities: [String: String] = [:]
-        var marks: [String: [String]] = [:]
-        var fineLimits: [String: ClosedRange<Int>] = [:]
-        for code in edition.codeLists.flatMap(\.codes) {
-            if let severity = code.attribute("severity").first { severities[code.code] = severity }
-            if let least = code.attribute("fine_from").first.flatMap({ Int($0) }),
-                let most = code.attribute("fine_to").first.flatMap({ Int($0) }), least <= most
-            {
-                fineLimits[code.code] = least...most
-            }
-            // A crime against a child is marked by the victim's age, which no article states.
-            let groups = code.attribute("groups").filter { !stock.unmarkedGroups.contains($0) }
-            if !groups.isEmpty { marks[code.code] = groups }
-        }
-        self.severities = severities
-        self.marks = marks
-        self.fineLimits = fineLimits
         let injuries = edition.codeList(stock.injuries)?.codes.map(\.code) ?? []
         deadInjuries = injuries.filter(stock.dead.contains)
         livingInjuries = injuries.filter { !stock.dead.contains($0) }
@@ -106,12 +81,23 @@ struct World: Sendable {
         return possible.filter { life in life.steps.contains { $0.kind == kind } }
     }
 
-    private static func articles(of list: CodeList, road: String) -> ArticleStock {
-        func group(_ code: Code) -> [String] { code.attribute("groups") }
-        return ArticleStock(
-            list: list.name, common: list.codes.filter { group($0).isEmpty }.map(\.code),
-            road: list.codes.filter { group($0).contains(road) }.map(\.code),
-            marked: list.codes.filter { !group($0).isEmpty && !group($0).contains(road) }.map(\.code))
+    /// Returns the number of lines that the settings ask for.
+    private static func count(
+        _ settings: GeneratorSettings, stories: Stories, edition: Edition, decks: [ArticleDeck]
+    ) throws(GeneratorRefusal) -> Int {
+        guard settings.size != .count else { return settings.count }
+        let (stock, year) = (stories.recipes.stock, stories.year)
+        guard let own = year.counts(in: settings.territory) else { throw .notInRealYear(settings.territory) }
+        guard case .realYear(let percent) = settings.size else {
+            let all = Int128(year.country.reduce(0, +))
+            return Int((Int128(settings.count) * Int128(own.reduce(0, +)) + all / 2) / all)
+        }
+        guard (1...100).contains(percent) else { throw .yearPercent(percent) }
+        guard settings.kind == stock.yearKind else { throw .kindOfRealYear(stock.yearKind) }
+        let list = edition.codeList(stock.yearList)
+        let lacking = year.articles.count { list?.code((list?.numberPrefix ?? "") + $0) == nil }
+        guard lacking == 0 else { throw .articlesOfRealYear(lacking) }
+        return decks.first { $0.list == stock.yearList }?.size ?? 0
     }
 
     func shape(of kind: String) -> Int? {
@@ -170,26 +156,11 @@ struct World: Sendable {
         settings.territory + "-" + body + "-" + (number < 10 ? "0" : "") + String(number)
     }
 
-    /// Draws one article, sometimes two, that fit the theme of the life. The life's own articles come first.
-    func drawArticles(_ list: String, _ life: Life, _ random: inout SeededRandom) -> [String] {
-        guard let stock = articleLists.first(where: { $0.list == list }) else { return [] }
-        let own = life.articles.filter { edition.codeList(list)?.code($0) != nil }
-        guard own.isEmpty else { return [own[random.below(own.count)]] }
-        let theme = life.theme
-        var source = stock.common
-        if theme == .roadCrime {
-            source = stock.road
-        } else if !stock.marked.isEmpty, random.happens(theme == .misdemeanour ? 30 : 200) {
-            source = stock.marked
-        } else if !stock.road.isEmpty, random.happens(25) {
-            source = stock.road
-        }
-        if source.isEmpty { source = stock.common + stock.marked + stock.road }
-        let first = source[random.below(source.count)]
-        guard theme != .roadCrime, random.happens(80) else { return [first] }
-        let second = stock.common.isEmpty ? first : stock.common[random.below(stock.common.count)]
-        // A card has one severity, so articles of different severity are not brought together.
-        return second == first || severities[second] != severities[first] ? [first] : [first, second]
+    /// Returns the day of the document that reports an event of this day. All cards of a life are on time, or
+    /// none is moved.
+    func written(_ day: Day, life: Int) -> Day {
+        var random = SeededRandom(seed: settings.seed ^ stream ^ 0x7E4D, stream: UInt64(life))
+        return settings.isWrittenOnLastDay && random.happens(stock.onTime) ? workingDays[workingDays.count - 1] : day
     }
 
     func openLife(_ life: Life, number: Int, _ random: inout SeededRandom) -> LifeState {
@@ -223,8 +194,8 @@ struct World: Sendable {
     /// Returns the fine in hundredths of tenge. It lies within the limits of the articles, at the index of the year in
     /// which the case was opened.
     func fine(in life: LifeState) -> Int {
-        let articles = life.articles.flatMap(\.codes)
-        let limits = articles.compactMap { fineLimits[$0] }
+        let articles = life.articles.flatMap(\.charges)
+        let limits = articles.compactMap(\.fine)
         let index = edition.codeList(stock.index)?.codes.first { code in
             (code.from.map { $0 <= life.opened } ?? true) && (code.to.map { life.opened <= $0 } ?? true)
         }

@@ -499,12 +499,16 @@ static const unsigned char s_faults[] = {
 static const unsigned char s_beside[] = {
 #embed "Stories/beside.json"
 };
+static const unsigned char s_year[] = {
+#embed "Stories/offences_of_a_year.csv"
+};
 
 static const struct esep_law_file stories[] = {
     {"", "recipes.json", s_recipes, sizeof s_recipes},
     {"", "lives.json", s_lives, sizeof s_lives},
     {"", "faults.json", s_faults, sizeof s_faults},
     {"", "beside.json", s_beside, sizeof s_beside},
+    {"", "offences_of_a_year.csv", s_year, sizeof s_year},
 };
 
 size_t esep_story_file_count(void) { return sizeof stories / sizeof stories[0]; }

@@ -37,6 +37,8 @@ struct CountedNode: Asking {
     var position: UInt64 = 18_402_113
     var moment = "2026-12-20T07:00:00.000Z"
     var openQuestions: UInt64?
+    /// Answer to a question for a section.
+    var section: ReportSection?
 
     func ask(
         _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
@@ -90,6 +92,8 @@ struct CountedNode: Asking {
             placed: isPlaced && !isSeries
                 ? [ReportRunAnswer.Placing(revision: 1, act: "112-ө", date: placedOn, note: "")] + revisions : [])
         answer.openQuestions = openQuestions
+        answer.sections = form.sections.map(\.code)
+        if query["section"] == section?.code { answer.section = section }
         answer.missing = (gapPeriod ?? text) == text ? gaps : []
         return answer
     }

@@ -20,6 +20,9 @@ struct GeneratedMonths: Sendable {
     private(set) var counted: [String: [String: Int?]] = [:]
     /// The same figures, counted from the senders' lines.
     private(set) var recounted: [String: [String: Int?]] = [:]
+    /// Section 1 of form 1-M, and the cards from which it was counted.
+    private(set) var section: SectionTable?
+    private(set) var cards: [PlainCard] = []
     /// Reasons for refused lines, each with an example.
     private(set) var refused: [String: String] = [:]
 
@@ -45,6 +48,10 @@ struct GeneratedMonths: Sendable {
             counted[figure.indicator, default: [:]].updateValue(
                 figure.unscaled.map { Int($0) }, forKey: figure.territory ?? "KZ")
         }
+        let offences = try SectionCounting(
+            section: try #require(edition.form("1-M")?.sections.first), edition: edition, period: period)
+        section = offences.table(answers: try fixture.store.count(offences.plans).answers)
+        self.cards = cards
         recount(cards, period)
     }
 
@@ -125,6 +132,26 @@ struct RecountTests {
             compared += counted.count
         }
         #expect(compared == 3 * (365 - Self.byHand.count))
+    }
+
+    @Test(arguments: GeneratedMonths.territories)
+    func everyArticleOfSection1EqualsAPlainRecount(territory: String) throws {
+        let run = try GeneratedMonths.run.get()
+        let (table, period) = (try #require(run.section), try #require(ReportPeriod("2026-Q2")))
+        let count = Recount(
+            run.cards, territory: territory, first: Int(period.firstDay.number), last: Int(period.lastDay.number))
+        let columns = [
+            2: count.now("CR-1"), 7: count.offences(inCasesWith: "COURT"), 13: count.offences(inCasesWith: "TERM-R"),
+            15: count.offences(inCasesWith: "SUSP-UNK"),
+        ]
+        let values = table.values(in: territory)
+        for (number, cards) in columns {
+            let codes = cards.flatMap { $0.list("articles") + ["ALL"] }
+            let recounted = Dictionary(codes.map { ($0, Int64(1)) }, uniquingKeysWith: +)
+            let counted = zip(table.rows, values).map { ($0.code, $1[number - 1] ?? 0) }
+                .filter { $1 > 0 && ($0 == "ALL" || $0.hasPrefix("CC-")) }
+            #expect(Dictionary(uniqueKeysWithValues: counted) == recounted && !cards.isEmpty, "column \(number)")
+        }
     }
 
     @Test func everyGeneratedLineIsValid() throws {

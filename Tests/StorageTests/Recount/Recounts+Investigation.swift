@@ -182,7 +182,7 @@ extension Recount {
     }
 
     /// Returns offences of cases with such a decision in the period, whenever the offence was registered.
-    fileprivate func offences(inCasesWith decision: String) -> [PlainCard] {
+    func offences(inCasesWith decision: String) -> [PlainCard] {
         let cases = numbers("CR-3") { $0.is("decision", decision) && isNow($0.day) }
         return own("CR-1").filter { cases.contains($0.caseNumber) }
     }

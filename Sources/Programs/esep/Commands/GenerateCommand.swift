@@ -13,7 +13,11 @@ struct GenerateCommand: Command {
             The same seed and catalogue give the same bytes. The command uses the catalogue in this program, or with \
             --data or --address the node's catalogue. No real person can have the generated numbers. With --faults, a \
             share of the documents is wrong in known ways. A few thousand documents break every rule that a document \
-            can break.
+            can break. For a cluster that has not reached the newest level, give --data or --address.
+
+            Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
+            country. Without --from, the events lie in the last 60 days, and most cards are written on the last working \
+            day, so that they arrive within their terms.
 
             --beside creates a folder for data that does not fit into the lines. The first body of each kind signs its \
             documents, with the certificate and key in senders/. control.txt contains the control totals. Cards RF-1 \
@@ -24,15 +28,26 @@ struct GenerateCommand: Command {
               esep generate --kind all --territory KZ-75 --count 1000 --seed 1 \\
                 > cards.ndjson
               esep generate --kind CR-1 --territory KZ-10 --count 200 --seed 7 --faults 0.1
+              esep generate --territory KZ-62 --count 100000 --of-country --seed 1
+              esep generate --kind CR-1 --territory KZ-39 --real-year 100 --seed 1
               esep generate --territory KZ-75 --count 9000 --seed 2 --faults 0.4 \\
                 --beside wrong > wrong.ndjson
             """)
 
     @Option(help: "A card kind, or all: linked cards of every kind.") var kind = "all"
     @Option(help: "The territory's code: KZ-75.") var territory: String
-    @Option(help: "Number of documents.") var count: Int
+    @Option(help: "Number of documents.") var count: Int?
+    @Flag(help: "--count is for the whole country. The territory gets its share, by its offences in a real year.")
+    var ofCountry = false
+    @Option(
+        help: ArgumentHelp(
+            "In place of --count: a card for each offence of the territory in a real year, or for this percentage of "
+                + "each article, rounded up.",
+            valueName: "percent"))
+    var realYear: Int?
     @Option(help: "Any whole number.") var seed: UInt64
-    @Option(help: "The earliest date of a document. Default: 60 days before --to.") var from: String?
+    @Option(help: "Spread the dates of the documents from this day to --to. Most are late if they arrive at once.")
+    var from: String?
     @Option(help: "The latest date of a document. Default: today.") var to: String?
     @Option(help: "The people who occur often, 0 to 399. Give each of many large runs its own number.") var circle = 0
     @Option(help: "The share of wrong documents, 0 to 1.") var faults = 0.0
@@ -48,7 +63,9 @@ struct GenerateCommand: Command {
 
     mutating func validate() throws {
         try DayOption.check([("--from", from), ("--to", to)])
-        guard count >= 0 else { throw ValidationError("--count cannot be negative.") }
+        guard (count == nil) != (realYear == nil) else { throw ValidationError("Give either --count or --real-year.") }
+        guard !ofCountry || count != nil else { throw ValidationError("--of-country needs --count.") }
+        guard count ?? 0 >= 0 else { throw ValidationError("--count cannot be negative.") }
         guard (0...1).contains(faults) else { throw ValidationError("--faults is a share from 0 to 1.") }
         guard (0..<People.circles).contains(circle) else {
             throw ValidationError("--circle is a number from 0 to \(People.circles - 1).")
@@ -57,10 +74,12 @@ struct GenerateCommand: Command {
 
     func execute() async throws {
         let last = to.flatMap { Day(written: $0) } ?? today
-        let settings = GeneratorSettings(
-            kind: kind == "all" ? nil : kind, territory: territory, count: count, seed: seed,
+        var settings = GeneratorSettings(
+            kind: kind == "all" ? nil : kind, territory: territory, count: count ?? 0, seed: seed,
             from: from.flatMap { Day(written: $0) } ?? last.adding(days: -60), to: last, faults: faults,
             signs: beside != nil, circle: circle)
+        settings.size = realYear.map { .realYear(percent: $0) } ?? (ofCountry ? .shareOfCountry : .count)
+        settings.isWrittenOnLastDay = from == nil
         let catalogue = try await EditionFolder.editions(connection)
         var generator: DocumentGenerator
         var folder: BesideFolder?
@@ -73,6 +92,7 @@ struct GenerateCommand: Command {
         } catch let refusal as GeneratorRefusal {
             throw Failure("No documents were generated: \(refusal).", remedy: "See esep generate --help.", exit: 64)
         }
+        let count = generator.count
         var progress = ProgressBar(total: UInt64(count), unit: "documents")
         var wrong = expected.map { LineFile($0) }
         var bytes: [UInt8] = []

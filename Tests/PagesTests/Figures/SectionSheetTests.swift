@@ -1,0 +1,45 @@
+import Contract
+import Law
+import Testing
+
+@testable import Pages
+
+/// Reads a section of a form as a page and as a workbook.
+struct SectionSheetTests {
+    private let names = ["form": "1-M", "period": "2026-11"]
+
+    private func node() throws -> CountedNode {
+        var node = CountedNode(edition: try FormPageTests.edition.get(), counts: [200])
+        node.section = ReportSection(
+            code: "1", name: "Offences", unit: "OFFENCE", territory: "KZ",
+            columns: [
+                .init(number: 2, label: "Registered", lacks: nil), .init(number: 7, label: "To court", lacks: nil),
+                .init(number: 26, label: "In public", lacks: "no <place>"),
+            ], rows: [.init(code: "CC-188-1", label: "theft of cattle", depth: 1, values: [1_808, 0, nil])])
+        return node
+    }
+
+    @Test func theFormLeadsToItsSectionWhoseUnknownColumnHasADashAndAReason() async throws {
+        let node = try node()
+        guard case .page(_, let form, 200) = try await FormOfPeriod().show(node.visit(.en, names: names)),
+            case .page(_, let page, 200) = try await FormSheetPage().show(
+                node.visit(.en, names: names, query: ["section": "1"])),
+            case .file("1-M_1_2026-11.xlsx", _, let bytes) = try await FormSheetPage().show(
+                node.visit(.en, names: names, query: ["section": "1", "file": "xlsx"]))
+        else { return _ = Issue.record("a page or the workbook is missing") }
+        #expect(form.text.contains("/en/forms/1-M/2026-11/sheet?section=1"))
+        #expect(page.text.contains("188-1. Theft of cattle</th><td>1,808</td><td>0</td><td>–</td>"), "\(page.text)")
+        #expect(page.text.contains("Unknown: no &lt;place&gt;.") && page.text.contains("file=xlsx&amp;section=1"))
+        let workbook = String(decoding: bytes, as: UTF8.self)
+        #expect(workbook.contains("<v>1808</v>") && workbook.contains(">–</t>") && workbook.contains("26. Unknown"))
+    }
+
+    @Test func thePublicSiteHasNothingOfASection() async throws {
+        let site = try await node().withDue("1-M", "2026-11").site()
+        #expect(site.files.contains { $0.path == "en/1-M/2026-11.json" })
+        for file in site.files where file.path.hasPrefix("en/1-M/") {
+            let text = String(decoding: file.bytes, as: UTF8.self)
+            #expect(!text.contains("\"section") && !text.contains("section=") && !text.contains("cattle"), "\(file.path)")
+        }
+    }
+}
