@@ -34,7 +34,8 @@ struct SectionTests {
     }
 
     /// Returns the figures of a column that are not zero, by row.
-    private static func column(_ number: Int, _ rows: [FactRow], in territory: String? = nil) throws -> [String: Int64] {
+    private static func column(_ number: Int, _ rows: [FactRow], in territory: String? = nil) throws -> [String: Int64]
+    {
         let table = try table(rows)
         let place = try #require(table.section.columns.firstIndex { $0.number == number })
         let figures = zip(table.rows, table.values(in: territory)).map { ($0.code, $1[place] ?? -1) }
@@ -46,7 +47,8 @@ struct SectionTests {
         let codes = table.rows.map(\.code)
         let articles = try #require(try PeriodTests.edition.get().codeList("article")).codes.map(\.code)
         #expect(codes.filter { $0.hasPrefix("CC-") }.sorted() == articles.sorted())
-        #expect(codes.prefix(9) == ["ALL", "MISD", "CRIME", "MINOR", "MEDIUM", "GRAVE", "ESPGRAVE", "chapter 1", "CC-99"])
+        #expect(
+            codes.prefix(9) == ["ALL", "MISD", "CRIME", "MINOR", "MEDIUM", "GRAVE", "ESPGRAVE", "chapter 1", "CC-99"])
         #expect(codes.drop { $0 != "chapter 6" }.prefix(5) == ["chapter 6", "CC-187", "CC-188", "CC-188-1", "CC-189"])
         #expect(codes.suffix(3) == ["OTHER", "CC-000", "CC-001"])
         let chapters = table.rows.filter { $0.code.hasPrefix("chapter") }
@@ -91,7 +93,9 @@ struct SectionTests {
 
     @Test func earlierYearsWomenAndMinorsArePartsOfTheRegisteredOffences() throws {
         func victim(_ name: String, _ sex: String, _ more: [String: FactValue] = [:]) -> FactRow {
-            let values: [String: FactValue] = ["status": .text("VICT"), "person_sex": .text(sex), "case_no": .text(name)]
+            let values: [String: FactValue] = [
+                "status": .text("VICT"), "person_sex": .text(sex), "case_no": .text(name),
+            ]
             return HandMadeMonth.row("CR-2", "S/v" + name, "KZ-75", "2026-03-20", values.merging(more) { $1 })
         }
         let rows = [
@@ -108,14 +112,16 @@ struct SectionTests {
     }
 
     /// Each case was registered in January. The numbers are the columns in which its offence counts in March.
-    @Test(arguments: [
-        ([], [1]), ([("COURT", "02-10")], []), ([("SUSP-UNK", "02-10")], []), ([("COURT", "04-01")], [1]),
-        ([("COURT", "03-31")], [1, 6, 7]), ([("TERM-N", "03-02")], [1, 6, 12]), ([("TERM-R", "03-02")], [1, 13]),
-        ([("SUSP-UNK", "03-02")], [1, 14, 15]), ([("SUSP-WANT", "03-02")], [1, 14, 16]),
-        ([("TRANS", "03-02")], [1, 25]), ([("TERM-R", "02-10"), ("RESUME", "02-20")], [1]),
-        ([("TERM-R", "02-10"), ("RESUME", "04-01")], []), ([("SUSP-UNK", "02-10"), ("COURT", "03-05")], [1, 6, 7]),
-        ([("TERM-R", "02-10"), ("RESUME", "02-12"), ("TERM-R", "02-20")], []),
-    ] as [([(String, String)], [Int])])
+    @Test(
+        arguments: [
+            ([], [1]), ([("COURT", "02-10")], []), ([("SUSP-UNK", "02-10")], []), ([("COURT", "04-01")], [1]),
+            ([("COURT", "03-31")], [1, 6, 7]), ([("TERM-N", "03-02")], [1, 6, 12]), ([("TERM-R", "03-02")], [1, 13]),
+            ([("SUSP-UNK", "03-02")], [1, 14, 15]), ([("SUSP-WANT", "03-02")], [1, 14, 16]),
+            ([("TRANS", "03-02")], [1, 25]), ([("TERM-R", "02-10"), ("RESUME", "02-20")], [1]),
+            ([("TERM-R", "02-10"), ("RESUME", "04-01")], []),
+            ([("SUSP-UNK", "02-10"), ("COURT", "03-05")], [1, 6, 7]),
+            ([("TERM-R", "02-10"), ("RESUME", "02-12"), ("TERM-R", "02-20")], []),
+        ] as [([(String, String)], [Int])])
     func anOffenceFollowsTheDecisionsInItsCaseAndInTheCaseThatItJoined(
         decisions: [(String, String)], columns: [Int]
     ) throws {

@@ -121,7 +121,9 @@ extension ArticleDeck {
         if list.name == stock.yearList {
             let counts = year.counts(in: settings.territory) ?? year.country
             weights = Dictionary(zip(year.articles.map { list.numberPrefix + $0 }, counts), uniquingKeysWith: +)
-            if case .realYear(let percent) = settings.size { return deck(weights.mapValues { ($0 * min(max(percent, 0), 100) + 99) / 100 }) }
+            if case .realYear(let percent) = settings.size {
+                return deck(weights.mapValues { ($0 * min(max(percent, 0), 100) + 99) / 100 })
+            }
         }
         // A card with an excluded article gets a finding, and a disappearance has no suspect and no verdict.
         let usual = list.codes.filter { code in

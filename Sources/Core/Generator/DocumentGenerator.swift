@@ -171,7 +171,9 @@ package struct DocumentGenerator: Sendable {
     /// Deals one article, sometimes two, for the first card of a life that names articles of a list.
     ///
     /// - Returns: false if the life needs an article that is ahead of its share.
-    private mutating func charge(_ life: Life, at step: LifeStep, _ shape: CardShape, _ state: inout LifeState, insists: Bool) -> Bool {
+    private mutating func charge(
+        _ life: Life, at step: LifeStep, _ shape: CardShape, _ state: inout LifeState, insists: Bool
+    ) -> Bool {
         guard let list = shape.articleList, state.articles(of: list).isEmpty,
             let deck = decks.firstIndex(where: { $0.list == list })
         else { return true }
@@ -222,7 +224,8 @@ package struct DocumentGenerator: Sendable {
                 let sender = world.sender(of: world.shapes[shape], life: state.number)
                 let document = world.documentPrefix + String(cards)
                 let card = PlannedCard(
-                    shape: shape, number: cards, day: day, written: world.written(day, life: state.number), sender: sender, document: document,
+                    shape: shape, number: cards, day: day, written: world.written(day, life: state.number),
+                    sender: sender, document: document,
                     person: member.person, victim: member.victim, fixed: step.fixed)
                 state.references.append(
                     LifeState.Reference(kind: step.kind, name: sender + "/" + document, number: cards, day: day))

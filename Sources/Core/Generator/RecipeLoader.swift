@@ -129,7 +129,8 @@ struct SourceReader {
 
     private static let plain: [String: CardSource] = [
         "case_number": .caseNumber, "registration_number": .registrationNumber, "paper_number": .paperNumber,
-        "articles": .articles, "part": .part, "severity": .severity, "marks": .marks, "any_code": .anyCode, "amount": .amount,
+        "articles": .articles, "part": .part, "severity": .severity, "marks": .marks, "any_code": .anyCode,
+        "amount": .amount,
         "fine": .fine, "penalty": .penalty, "victim_role": .victimRole, "injury": .injury, "died_on": .diedOn,
         "born": .born, "name_changed": .nameChanged, "reference": .reference, "region": .region,
         "settlement": .settlement,

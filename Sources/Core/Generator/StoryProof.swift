@@ -106,7 +106,9 @@ final class StoryProof {
     func stock(_ stock: Recipes.Stock, _ cell: Cell) {
         let victims = cell.member("victims") ?? cell
         let articles = cell.member("articles") ?? cell
-        for (name, place) in [(stock.victimRoles, victims), (stock.injuries, victims), (stock.index, cell), (stock.yearList, articles)]
+        for (name, place) in [
+            (stock.victimRoles, victims), (stock.injuries, victims), (stock.index, cell), (stock.yearList, articles),
+        ]
         where edition.codeList(name) == nil {
             report("no code list \(name)", place)
         }

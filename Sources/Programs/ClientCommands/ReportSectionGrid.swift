@@ -47,7 +47,9 @@ package struct ReportSectionGrid {
         book.add((["row", "what"] + section.columns.map(\.label)).map { .text($0) })
         book.add([.text(""), .text("")] + section.columns.map { .number(String($0.number)) })
         for row in section.rows {
-            let figures = cells(of: row).map { $0.map { .number(String($0)) } ?? WorkbookWriter.Cell.text(Self.unknown) }
+            let figures = cells(of: row).map {
+                $0.map { .number(String($0)) } ?? WorkbookWriter.Cell.text(Self.unknown)
+            }
             book.add([.text(row.code), .text(row.label)] + figures)
         }
         book.add([])

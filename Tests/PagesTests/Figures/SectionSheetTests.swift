@@ -39,7 +39,8 @@ struct SectionSheetTests {
         #expect(site.files.contains { $0.path == "en/1-M/2026-11.json" })
         for file in site.files where file.path.hasPrefix("en/1-M/") {
             let text = String(decoding: file.bytes, as: UTF8.self)
-            #expect(!text.contains("\"section") && !text.contains("section=") && !text.contains("cattle"), "\(file.path)")
+            #expect(
+                !text.contains("\"section") && !text.contains("section=") && !text.contains("cattle"), "\(file.path)")
         }
     }
 }
