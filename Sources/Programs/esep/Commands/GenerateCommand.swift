@@ -16,8 +16,8 @@ struct GenerateCommand: Command {
             can break. For a cluster that has not reached the newest level, give --data or --address.
 
             Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
-            country. Without --from, the events lie in the last 60 days, and most cards are written on the last working \
-            day, so that they arrive within their terms.
+            country. Without --from, the events lie in the last 60 days, and most cards are written on the last \
+            working day, so that they arrive within their terms.
 
             --beside creates a folder for data that does not fit into the lines. The first body of each kind signs its \
             documents, with the certificate and key in senders/. control.txt contains the control totals. Cards RF-1 \

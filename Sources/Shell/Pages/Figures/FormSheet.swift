@@ -216,7 +216,7 @@ extension FormSheet {
     private static let noBreakdown = "х"
 }
 
-/// Page of a form on paper, or with `section` of one section. With `file=xlsx`, the same rows and columns as a workbook.
+/// Page of a form on paper, or with `section` of one section. With `file=xlsx`, the same as a workbook.
 struct FormSheetPage: Page {
     let path = "forms/{form}/{period}/sheet"
     let operations = [Contract.Operation.runReport]
