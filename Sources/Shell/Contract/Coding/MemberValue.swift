@@ -106,7 +106,8 @@ extension Array: MemberValue where Element: MemberValue {
 
 extension Optional: MemberValue where Wrapped: MemberValue {
     package static func read(_ json: JSONValue?) throws(ContractError) -> Wrapped? {
-        guard let json else { return nil }
+        // An element of a list arrives as null, unlike a member.
+        guard let json, json != .null else { return nil }
         return try Wrapped.read(json)
     }
 
