@@ -107,7 +107,7 @@ struct RecordCorrect: NodeCommand {
         commandName: "correct", abstract: "Correct some fields of a record.",
         discussion: """
             Changes only the named fields. Write values as in a table: 02.12.2026, 185 000,50, иә. A set or a group \
-            can be JSON, with [ or { first. An empty value removes the field.
+            can be JSON, with [ or { first. A list […] replaces the whole set. An empty value removes the field.
 
               esep record correct KZ-75/2026/CR-1/000123-P --set victims_count=2 \\
                 --reason ERR --data kz-75

@@ -3,19 +3,40 @@ package struct BoxAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Box", Self.self)
 
     package struct Letter: PlainAnswer {
-        /// Number of the card that the letter is about.
+        /// Confirmed number of the card that caused the letter: a step, or the opening card.
         package var number: String
         /// Code of the proceeding.
         package var proceeding: String
+        package var about: Opening
+        /// Code of the state to which the card has led.
+        package var state: String
         package var day: String
         /// Text in Kazakh and Russian.
         package var text: String
 
-        package init(number: String, proceeding: String, day: String, text: String) {
+        package init(number: String, proceeding: String, about: Opening, state: String, day: String, text: String) {
             self.number = number
             self.proceeding = proceeding
+            self.about = about
+            self.state = state
             self.day = day
             self.text = text
+        }
+    }
+
+    /// Card that opened the proceeding, such as the sender's own request.
+    package struct Opening: PlainAnswer {
+        package var kind: String
+        package var sender: String
+        package var docId: String
+        /// Provisional number, as the answer to the card had it.
+        package var number: String
+
+        package init(kind: String, sender: String, docId: String, number: String) {
+            self.kind = kind
+            self.sender = sender
+            self.docId = docId
+            self.number = number
         }
     }
 

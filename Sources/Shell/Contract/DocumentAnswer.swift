@@ -3,7 +3,7 @@ import JSON
 /// Line of the answer to a stream: the result for one document.
 ///
 ///     {"line":1,"number":"KZ-75/2026/CR-1/000123-P"}     registered; can have "warnings", a list like "problems"
-///     {"line":2,"repeat":"KZ-75/2026/CR-1/000123-P"}     was registered before
+///     {"line":2,"repeat":"KZ-75/…","number":"KZ-75/…"}   was registered before; both members have the number
 ///     {"line":2,"sound":true,"warnings":[…]}             valid, with warnings; only if the stream is not stored
 ///     {"line":3,"problems":[{"code":"V009","field":"region","message":"…","remedy":"…"}]}
 ///     {"line":0,"totals":{…}}       last line for a counted stream
@@ -22,7 +22,11 @@ package enum DocumentAnswer: Hashable, Sendable {
     package static func append(line: Int, number: String, isRepeat: Bool, to output: inout [UInt8]) {
         output.append(contentsOf: "{\"line\":".utf8)
         output.append(contentsOf: String(line).utf8)
-        output.append(contentsOf: (isRepeat ? ",\"repeat\":" : ",\"number\":").utf8)
+        if isRepeat {
+            output.append(contentsOf: ",\"repeat\":".utf8)
+            JSONWriting.append(number, to: &output)
+        }
+        output.append(contentsOf: ",\"number\":".utf8)
         JSONWriting.append(number, to: &output)
         output.append(UInt8(ascii: "}"))
         output.append(UInt8(ascii: "\n"))
@@ -59,10 +63,10 @@ package enum DocumentAnswer: Hashable, Sendable {
         let json = try JSONReader.read(bytes)
         let fields = try JSONFields(json)
         let line = Int(try fields.count("line"))
-        if let number = try fields.optionalText("number") {
-            self = .registered(line: line, number: number, warnings: try fields.values("warnings"))
-        } else if let number = try fields.optionalText("repeat") {
+        if let number = try fields.optionalText("repeat") {
             self = .repeated(line: line, number: number)
+        } else if let number = try fields.optionalText("number") {
+            self = .registered(line: line, number: number, warnings: try fields.values("warnings"))
         } else if fields.value("sound") != nil {
             self = .sound(line: line, warnings: try fields.values("warnings"))
         } else if let totals = fields.value("totals") {
@@ -88,8 +92,9 @@ package enum DocumentAnswer: Hashable, Sendable {
         }
         let isNumber = bytes[position...].starts(with: ",\"number\":\"".utf8)
         guard isNumber || bytes[position...].starts(with: ",\"repeat\":\"".utf8) else { return nil }
-        let text = bytes[(position + 11)..<(bytes.count - 2)]
-        guard !text.contains(UInt8(ascii: "\\")), !text.contains(UInt8(ascii: "\"")) else { return nil }
+        let text = bytes[(position + 11)...].prefix { $0 != UInt8(ascii: "\"") }
+        // A repeat continues with the same number. Any other line must end here.
+        guard !text.contains(UInt8(ascii: "\\")), !isNumber || text.endIndex == bytes.count - 2 else { return nil }
         let number = String(decoding: text, as: UTF8.self)
         return isNumber ? .registered(line: line, number: number) : .repeated(line: line, number: number)
     }

@@ -40,7 +40,8 @@ package enum OpenAPI {
             "jsonSchemaDialect": .string("https://json-schema.org/draft/2020-12/schema"),
             "paths": .object(paths),
             "components": .members([
-                "schemas": .object(OpenAPIBodies.schemas + cards.schemas), "responses": OpenAPIProblems.responses,
+                "schemas": .object(OpenAPIBodies.schemas + OpenAPIProblems.schemas + cards.schemas),
+                "responses": OpenAPIProblems.responses,
                 "securitySchemes": OpenAPIRights.schemes,
             ]),
         ])

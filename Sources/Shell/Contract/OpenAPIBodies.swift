@@ -5,7 +5,7 @@ enum OpenAPIBodies {
         case nil: nil
         case .documents:
             .members([
-                "required": .bool(true),
+                "required": .bool(true), "description": .string(OpenAPICards.acts),
                 "content": .members([
                     "application/json": .members([
                         "schema": .members(["$ref": .string("#/components/schemas/Document")]),

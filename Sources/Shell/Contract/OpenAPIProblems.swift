@@ -18,7 +18,9 @@ package struct DeclaredProblem: Sendable {
             409, ["conflict", "wrong-role", "needs-second-officer"],
             "The present state or the kind of node does not allow this, or a second officer must agree."),
         DeclaredProblem(413, ["too-large"], "The request is too large."),
-        DeclaredProblem(415, ["unsupported-type"], "The content type is not supported."),
+        DeclaredProblem(
+            415, ["unsupported-type", "unsupported-encoding"],
+            "The content type is not supported, or the body is compressed."),
         DeclaredProblem(
             422, ["refused", "document-refused"], "A rule forbids this. `problems` lists the faults of a document."),
         DeclaredProblem(429, ["slowed-down"], "There were too many attempts. Wait, then try again."),
@@ -40,15 +42,17 @@ package struct DeclaredProblem: Sendable {
 
 /// OpenAPI descriptions of problems.
 enum OpenAPIProblems {
+    /// Schemas by status. Without a name, a generator of code makes one type for each operation and status.
+    static let schemas: [JSONValue.Member] = DeclaredProblem.all.map { problem in
+        let codes = JSONValue.members(["properties": .members(["code": .members(["enum": .texts(problem.codes)])])])
+        let parts = JSONValue.array([Shape.reference(ProblemAnswer.self).json, codes])
+        return .init(name(problem.status), .members(["allOf": parts]))
+    }
+
     /// Responses by status, to which the operations refer.
     static let responses = JSONValue.object(
         DeclaredProblem.all.map { problem in
-            let schema = JSONValue.members([
-                "allOf": .array([
-                    Shape.reference(ProblemAnswer.self).json,
-                    .members(["properties": .members(["code": .members(["enum": .texts(problem.codes)])])]),
-                ])
-            ])
+            let schema = JSONValue.members(["$ref": .string("#/components/schemas/" + name(problem.status))])
             return .init(
                 name(problem.status),
                 .members([
@@ -74,8 +78,7 @@ enum OpenAPIProblems {
         // A number contains slashes, so its end can be the end of another operation's path.
         if row.namesInPath.contains("number") { statuses.insert(405) }
         if isPost || row.isNational || reachesOtherNodes { statuses.formUnion([409, 422]) }
-        if row.request != nil { statuses.insert(408) }
-        if case .documents = row.request { statuses.insert(415) }
+        if row.request != nil { statuses.formUnion([408, 415]) }
         if reachesOtherNodes { statuses.formUnion([502, 504]) }
         if isPost || reachesOtherNodes { statuses.insert(507) }
         if [Operation.signIn, .resetOwnPassword].contains(where: { $0.row.path == row.path }) { statuses.insert(429) }

@@ -54,8 +54,8 @@ package struct CorrectionRequest: PlainRequest, DescribedValue {
     package static let schema = Schema("CorrectionRequest", Self.self)
 
     package var reason: String
-    /// New values, nested as in a document or by dotted path. A set is changed by `{"add":[…],"remove":[…]}`. Null
-    /// removes a value.
+    /// New values, nested as in a document or by dotted path. A set is the whole list, or
+    /// `{"add":[…],"remove":[…]}`. Null removes a value.
     @ObjectMember package var fields: JSONValue
 
     package init(reason: String, fields: JSONValue) {

@@ -67,6 +67,16 @@ extension ProblemAnswer {
         detail: "Send one document as application/json, or a stream as application/x-ndjson.",
         remedy: "Set Content-Type to one of these.")
 
+    static func unsupportedEncoding(_ coding: String) -> ProblemAnswer {
+        ProblemAnswer(
+            code: "unsupported-encoding", status: 415, title: "Unsupported content encoding.",
+            detail: "The node reads no body with Content-Encoding: \(String(coding.prefix(40))). Nothing was changed.",
+            remedy: "Send the body without compression and without this header.")
+    }
+
+    static let endedEarly = ProblemAnswer.invalid(
+        "The connection ended during the request. Nothing was changed.", remedy: "Send it again.")
+
     static let operatorOnly = ProblemAnswer(
         code: "operator-only", status: 403, title: "Only for the node's operator.",
         detail: "The node answers this request only on its own socket.",

@@ -68,7 +68,8 @@ struct Responder: HTTPResponder {
             name = operation?.id ?? name
             let (caller, officer) = try await identify(operation, request, context)
             let limit = isOperator ? operation?.row.requestBytes : nil
-            let body = try await Self.collect(request.body, limit: limit ?? Limits.requestBytes, what: "The request")
+            let body = try await Self.collect(
+                request.plainBody(on: context.channel), limit: limit ?? Limits.requestBytes, what: "The request")
             switch found {
             case .success(let match) where match.operation == .signIn:
                 return Response(
@@ -137,10 +138,11 @@ struct Responder: HTTPResponder {
                 let upload = try Upload(question.call, to: node, on: context.channel) {
                     () async throws(ProblemAnswer) in _ = try await admitted(asked, request, context)
                 }
-                return await upload.respond(to: request).naming(lastDayOf: question.officer)
+                let body = try await request.plainBody(on: context.channel)
+                return await upload.respond(to: body).naming(lastDayOf: question.officer)
             }
             question.call.body = try await Self.collect(
-                request.body, limit: Limits.documentBytes, what: "The document")
+                request.plainBody(on: context.channel), limit: Limits.documentBytes, what: "The document")
             return Response(try await answering.answerHere(question)).naming(lastDayOf: question.officer)
         } catch {
             return Response(.problem(error))
@@ -167,7 +169,7 @@ struct Responder: HTTPResponder {
         } catch let problem as ProblemAnswer {
             throw problem
         } catch {
-            throw .invalid("The connection ended during the request. Nothing was changed.", remedy: "Send it again.")
+            throw .endedEarly
         }
         return bytes
     }

@@ -45,7 +45,7 @@ struct Upload {
         }
     }
 
-    func respond(to request: Request) async -> Response {
+    func respond(to documents: RequestBody) async -> Response {
         let intake: any Intake
         do {
             let counting: IntakeCounting = isOnlyChecked ? .only : control == nil ? .none : .beside
@@ -54,7 +54,7 @@ struct Upload {
             return Response(.problem(error.problem))
         }
         let body = ResponseBody { writer in
-            try await run(intake, request.body, &writer)
+            try await run(intake, documents, &writer)
             try await writer.finish(nil)
         }
         return Response(status: .ok, headers: [.contentType: "application/x-ndjson"], body: body)

@@ -19,12 +19,44 @@ extension Edition {
             + #""$defs":{"new":\#(writer.object(.new)),"correction":\#(writer.object(.correction)),"#
             + #""notice":\#(writer.object(.cancellation))}}"#
     }
+
+    /// Returns named schemas for generators of code, which ignore `if` and `then`. Each kind has one object with the
+    /// fields of all acts, under its code. Code lists and elements of sets have names of their own, so that a generator
+    /// makes one type for each of them.
+    ///
+    /// - Parameter prefix: the part of a reference before the name.
+    package func plainSchemas(prefix: String) -> [(name: String, schema: String)] {
+        let parts = NamedSchemas(prefix: prefix)
+        let cards = kinds.map { ($0.code, SchemaWriter(edition: self, kind: $0, parts: parts).plainObject()) }
+        return cards + parts.all
+    }
+}
+
+/// Schemas to which those of the cards refer.
+private final class NamedSchemas {
+    private let prefix: String
+    private(set) var all: [(name: String, schema: String)] = []
+    private var schemas: [String: String] = [:]
+
+    init(prefix: String) {
+        self.prefix = prefix
+    }
+
+    /// Returns a reference to the schema under the first name that no other schema has. Returns the schema itself if
+    /// there is no such name.
+    func reference(to schema: String, names: [String]) -> String {
+        guard let name = names.first(where: { schemas[$0] == nil || schemas[$0] == schema }) else { return schema }
+        if schemas.updateValue(schema, forKey: name) == nil { all.append((name, schema)) }
+        return #"{"$ref":\#(JSONWriting.quoted(prefix + name))}"#
+    }
 }
 
 /// Writes the schemas of one kind.
 private struct SchemaWriter {
     let edition: Edition
     let kind: CardKind
+    /// Receives code lists and elements of sets; nil if the schema must contain them.
+    var parts: NamedSchemas?
 
     /// A JSON object under construction. Names are in the order of the fields.
     private final class Node {
@@ -40,7 +72,29 @@ private struct SchemaWriter {
         }
     }
 
-    func object(_ act: DocumentKind) -> String {
+    func object(_ act: DocumentKind) -> String { text(tree(act)) }
+
+    /// Returns one schema for all acts. A correction allows the most, so its fields are the properties.
+    func plainObject() -> String {
+        let root = tree(.correction)
+        let code = JSONWriting.quoted(kind.code)
+        if let form = kind.field(role: .form) {
+            root.child(form.path[...]).schema = #"{"type":"string","const":\#(code)}"#
+        }
+        let act = JSONWriting.quoted(kind.field(role: .act)?.path ?? "kind")
+        return #"{"description":\#(JSONWriting.quoted(kind.labels.en)),\#(text(root).dropFirst().dropLast()),"#
+            + #""if":{"properties":{\#(act):{"const":"NEW"}}},"then":\#(requirements(tree(.new)))}"#
+    }
+
+    /// Returns a schema that only says which members an object and its groups must have.
+    private func requirements(_ node: Node) -> String {
+        let names = node.required.map(JSONWriting.quoted).joined(separator: ",")
+        let groups = node.children.filter { !$0.node.required.isEmpty }
+            .map { JSONWriting.quoted($0.name) + ":" + requirements($0.node) }
+        return #"{"required":[\#(names)],"properties":{\#(groups.joined(separator: ","))}}"#
+    }
+
+    private func tree(_ act: DocumentKind) -> Node {
         let root = Node()
         for field in kind.fields where field.requirement != .computed && field.requirement != .assigned {
             var node = root
@@ -53,7 +107,7 @@ private struct SchemaWriter {
             }
         }
         if act == .new { requireBlocks(root) }
-        return text(root)
+        return root
     }
 
     /// Marks a group as required if one of its fields is required.
@@ -76,7 +130,7 @@ private struct SchemaWriter {
     }
 
     private func schema(_ field: Field, isChange: Bool) -> String {
-        let one = element(field)
+        let one = named(element(field), of: field)
         let described = #","description":"# + JSONWriting.quoted(field.labels.en)
         guard field.isSet else {
             let body = isChange ? #"{"anyOf":[\#(one),{"type":"null"}]"# : String(one.dropLast())
@@ -84,8 +138,25 @@ private struct SchemaWriter {
         }
         let array = #"{"type":"array","maxItems":256,"items":"# + one + "}"
         if !isChange { return String(array.dropLast()) + described + "}" }
-        return #"{"anyOf":[{"type":"null"},{"type":"object","additionalProperties":false,"properties":{"add":"# + array
-            + #","remove":"# + array + "}}]" + described + "}"
+        let change =
+            parts?.reference(to: Self.change(#"{"type":"array","items":{}}"#), names: ["Card.list_change"])
+            ?? Self.change(array)
+        return #"{"anyOf":[\#(array),\#(change),{"type":"null"}]"# + described + "}"
+    }
+
+    /// Returns the schema of single elements that a correction adds to a set or removes from it.
+    private static func change(_ array: String) -> String {
+        #"{"type":"object","additionalProperties":false,"properties":{"add":\#(array),"remove":\#(array)}}"#
+    }
+
+    /// Returns a reference in place of the schema of a code or of a set's element, if these have names.
+    private func named(_ schema: String, of field: Field) -> String {
+        guard let parts else { return schema }
+        if let list = field.codeList {
+            return parts.reference(to: schema, names: ["Code." + list + (field.unknownAllowed ? "_or_unknown" : "")])
+        }
+        guard field.type == .group else { return schema }
+        return parts.reference(to: schema, names: ["Card." + field.path, kind.code + "." + field.path])
     }
 
     private func element(_ field: Field) -> String {

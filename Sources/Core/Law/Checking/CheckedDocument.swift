@@ -10,7 +10,8 @@ package enum DocumentKind: String, Hashable, Sendable, CaseIterable {
 package enum FieldChange: Hashable, Sendable {
     /// Replaces the value of a field that is no set.
     case set(FieldNumber, Value)
-    /// Removes the value of a field that is no set (`null`).
+    /// Removes the value of a field, or all elements of a set (`null`). A whole list is this change, followed by `add`
+    /// for each element.
     case clear(FieldNumber)
     case add(FieldNumber, Value)
     case remove(FieldNumber, Value)
@@ -29,7 +30,8 @@ package struct CheckedDocument: Sendable {
     package var act: DocumentKind
     package var document: String
     package var sender: String
-    /// The id of the document that a correction or cancellation supersedes. That document has the same sender.
+    /// The id of the document that a correction or cancellation supersedes, or a number of its record. That document
+    /// has the same sender. Only a number contains a slash.
     package var supersedes: String?
     package var documentDay: Day
     /// The day of the event; nil if the sender writes `unknown`.

@@ -26,10 +26,15 @@ package struct Checker {
         } catch {
             return refuse(error.code.rawValue, offset: error.offset)
         }
-        guard tape.nodes[0].kind == .object else { return refuse("D002", offset: Int(tape.nodes[0].start)) }
+        guard tape.nodes[0].kind == .object else {
+            let root = tape.nodes[0]
+            return .refused([catalogue.newest.problem(ofNoCardAt: Int(root.start), isList: root.kind == .array)])
+        }
         let documentDay = day("doc_date", line) ?? context.today
         let edition = catalogue.edition(on: documentDay)
-        guard let form = slice("form_code", line) else { return refuse("V001", path: "form_code", edition) }
+        guard let form = slice("form_code", line) else {
+            return .refused([edition.problem(ofMissingKindBeside: wrapper(line))])
+        }
         guard let position = edition.kindTable.position(of: form) else {
             return .refused([edition.problem(ofKind: String(decoding: form, as: UTF8.self))])
         }
@@ -54,6 +59,18 @@ package struct Checker {
         let document = DocumentCheck(
             act: act, edition: edition, plan: plan, documentDay: documentDay, context: context)
         return conclude(document, reading, line)
+    }
+
+    /// Returns the name of the first member that is a card or a list of cards, as in `{"documents":[…]}`.
+    private func wrapper(_ line: UnsafeBufferPointer<UInt8>) -> String? {
+        var name = 1
+        while name < Int(tape.nodes[0].next) {
+            let value = tape.nodes[name + 1]
+            let inner = value.kind == .array && value.count > 0 ? name + 2 : name + 1
+            if tape.member("doc_id", of: inner, in: line) != nil { return Tape.string(tape.nodes[name], in: line) }
+            name = Int(value.next)
+        }
+        return nil
     }
 
     /// Returns the region of the event, whose clocks showed the document's times. A correction can leave it out.

@@ -99,8 +99,17 @@ struct DocumentReader {
         }
     }
 
-    /// `{"add": […], "remove": […]}`.
+    /// Reads the whole list, or `{"add": […], "remove": […]}`.
     private mutating func setChange(_ entry: KindPlan.Entry, _ index: Int, in tape: borrowing Tape) {
+        if tape.nodes[index].kind == .array {
+            let known = found.count
+            let whole = elements(entry, index, in: tape)
+            // Some programs write `[]` for every list that their author has not set.
+            if whole.isEmpty, entry.isRequired, found.count == known { return report("V009") }
+            changes.append(.clear(entry.number))
+            for value in whole { changes.append(.add(entry.number, value)) }
+            return
+        }
         guard tape.nodes[index].kind == .object else { return report("D002") }
         let add = tape.member("add", of: index, in: bytes)
         let remove = tape.member("remove", of: index, in: bytes)

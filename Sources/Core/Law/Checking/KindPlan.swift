@@ -6,6 +6,8 @@ final class KindPlan: Sendable {
         enum Form: Sendable {
             case text(limit: Int32, Damage.Manner)
             case identifier
+            /// A document id, or a number of a record.
+            case identifierOrNumber
             case code(list: Int32, isRegion: Bool)
             case integer(least: Int64, most: Int64)
             case decimal(scale: UInt8, isAngle: Bool)
@@ -177,7 +179,8 @@ final class KindPlan: Sendable {
         switch field.type {
         case .text(let limit):
             switch field.role {
-            case .documentID, .sender, .supersedes: form = .identifier
+            case .documentID, .sender: form = .identifier
+            case .supersedes: form = .identifierOrNumber
             case .surname, .name, .patronymic, .previousSurname, .previousName, .previousPatronymic:
                 form = .text(limit: Int32(clamping: limit), .name)
             case .caseNumber, .documentNumber: form = .text(limit: Int32(clamping: limit), .number)

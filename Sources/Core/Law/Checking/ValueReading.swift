@@ -108,11 +108,10 @@ struct ValueReader {
         if case .text(let limit, let manner) = entry.form { return try free(text, limit: Int(limit), manner) }
         if Spelling.isNull(text) { return nil }
         switch entry.form {
-        case .identifier:
-            guard text.count <= 64, text.allSatisfy(Self.isIdentifier) else {
-                throw ValueProblem(.outOfLimits, damage(text, .number))
-            }
-            return .text(String(decoding: text, as: UTF8.self))
+        case .identifier: return try identifier(text)
+        case .identifierOrNumber:
+            if text.contains(UInt8(ascii: "/")), let number = Self.recordNumber(text) { return .text(number) }
+            return try identifier(text)
         case .code(let list, let isRegion): return try code(text, list: Int(list), isRegion: isRegion)
         case .decimal(let scale, let isAngle): return try decimal(text, scale: scale, isAngle: isAngle)
         case .day:
@@ -238,13 +237,27 @@ struct ValueReader {
         return .text(composed)
     }
 
+    private func identifier(_ text: UnsafeBufferPointer<UInt8>) throws(ValueProblem) -> Value {
+        guard text.count <= 64, text.allSatisfy(Self.isIdentifier) else {
+            throw ValueProblem(.outOfLimits, damage(text, .number))
+        }
+        return .text(String(decoding: text, as: UTF8.self))
+    }
+
+    /// Returns the number of a record, or nil for any other text. A clerk can have typed the number with blanks, with
+    /// `№`, or with another keyboard.
+    private static func recordNumber(_ text: UnsafeBufferPointer<UInt8>) -> String? {
+        guard text.count <= 200 else { return nil }
+        let written = String(decoding: text, as: UTF8.self)
+        var number = text.allSatisfy(isOfReference) ? written : WrittenNumbers.printed(written)
+        let isNumber = number.withUTF8 { isRecordNumber($0) && $0.allSatisfy(isOfReference) }
+        return isNumber ? number : nil
+    }
+
     /// Reads `DOCUMENT`, `SENDER/DOCUMENT`, or a number of a record as pages and commands show it.
     private func reference(_ text: UnsafeBufferPointer<UInt8>) throws(ValueProblem) -> Value {
-        if !text.allSatisfy(Self.isOfReference), text.count <= 200 {
-            // A clerk can have typed the number of a record with blanks, with `№`, or with another keyboard.
-            let plain = Array(WrittenNumbers.printed(String(decoding: text, as: UTF8.self)).utf8)
-            let isNumber = plain.withUnsafeBufferPointer(Self.isRecordNumber) && plain.allSatisfy(Self.isOfReference)
-            if isNumber { return try lending(plain, reference) }
+        if !text.allSatisfy(Self.isOfReference), let number = Self.recordNumber(text) {
+            return try lending(Array(number.utf8), reference)
         }
         let slashes = text.count { $0 == UInt8(ascii: "/") }
         guard slashes <= 1 || Self.isRecordNumber(text), text.count <= 97,

@@ -66,6 +66,44 @@ extension Edition {
         return problem
     }
 
+    /// Returns problem D002 for a JSON text that is no object.
+    func problem(ofNoCardAt offset: Int, isList: Bool) -> Problem {
+        var problem = problem("D002", path: "", offset: offset)
+        problem.message =
+            isList
+            ? Labels(
+                en: "this is a list […], not one card {…}", kk: "бұл бір карточка {…} емес, тізім […]",
+                ru: "это список […], а не одна карточка {…}")
+            : Labels(
+                en: "this is a single value, not a card {…}", kk: "бұл карточка {…} емес, жеке мән",
+                ru: "это отдельное значение, а не карточка {…}")
+        problem.remedy = .oneCardAtATime
+        return problem
+    }
+
+    /// Returns problem V001 for an object that names no card kind.
+    ///
+    /// - Parameter wrapper: name of the member that contains cards; nil if there is none.
+    func problem(ofMissingKindBeside wrapper: String?) -> Problem {
+        var problem = problem("V001", path: "form_code")
+        guard let name = wrapper?.prefix(40) else {
+            problem.message = Labels(
+                en: "the card does not name its kind in form_code", kk: "карточканың түрі form_code ішінде жазылмаған",
+                ru: "карточка не называет свой вид в form_code")
+            problem.remedy = Labels(
+                en: "write the code of the kind into form_code of each card; ?kind= and --kind only check it",
+                kk: "түр кодын әр карточканың form_code өрісіне жазыңыз; ?kind= мен --kind оны тек тексереді",
+                ru: "напишите код вида в form_code каждой карточки; ?kind= и --kind его только проверяют")
+            return problem
+        }
+        problem.message = Labels(
+            en: "this is no card: the cards are inside its member «\(name)»",
+            kk: "бұл карточка емес: карточкалар оның «\(name)» өрісінің ішінде",
+            ru: "это не карточка: карточки лежат внутри её поля «\(name)»")
+        problem.remedy = .oneCardAtATime
+        return problem
+    }
+
     /// Returns problem V010 for an unknown act.
     func problem(ofAct text: String, on day: Day) -> Problem {
         var problem = problem("V010", path: "kind")
@@ -99,6 +137,11 @@ extension Edition {
                 en: "write up to 64 Latin letters, digits and the signs - . _ :",
                 kk: "64-ке дейін латын әрпін, цифрды және - . _ : таңбаларын жазыңыз",
                 ru: "напишите до 64 латинских букв, цифр и знаков - . _ :")
+        case .identifierOrNumber:
+            Labels(
+                en: "write the doc_id of the earlier card, or the number that the node gave it",
+                kk: "бұрынғы карточканың doc_id-ін не торап берген нөмірін жазыңыз",
+                ru: "напишите doc_id прежней карточки или номер, который дал ей узел")
         case .code(let list, _): list < 0 ? nil : codeWords(codeLists[Int(list)], near: value.seen, on: day)
         case .integer(let least, let most):
             Labels(
@@ -173,6 +216,14 @@ extension Edition {
 }
 
 extension Labels {
+    fileprivate static let oneCardAtATime = Labels(
+        en: "send each card with nothing around it: one in a request, or one on each line of a file or of a stream "
+            + "(application/x-ndjson)",
+        kk: "әр карточканы орамасыз жіберіңіз: бір сұрауда біреуін не файлдың немесе ағынның (application/x-ndjson) "
+            + "әр жолында біреуін",
+        ru: "передайте каждую карточку без обёртки: одну в запросе или по одной в каждой строке файла или потока "
+            + "(application/x-ndjson)")
+
     /// Returns "write A or B" in three languages.
     fileprivate static func writing(_ ways: String...) -> Labels {
         Labels(

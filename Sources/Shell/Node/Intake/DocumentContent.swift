@@ -19,17 +19,24 @@ struct DocumentContent: Equatable {
         let own = document.values.filter { value in
             !isAmendment || document.kind.field(value.field).map(Drafter.isReason) ?? false
         }
+        let whole = document.wholeLists
+        let changed = document.changes.filter { !whole.contains($0.field) }.map(Self.written)
+        let listed = whole.flatMap { list in document.elements(of: list).map { Written(field: list, value: $0) } }
         count(
-            document.changes.map(Self.written) + own.map { Written(field: $0.field, value: $0.value) },
-            of: document.kind,
+            changed + listed + own.map { Written(field: $0.field, value: $0.value) }, of: document.kind,
             isAmendment: isAmendment)
     }
 
-    /// - Parameter opened: decrypted content of the entry's blocks.
-    init(of entry: DocumentEntry, opened: [Write], kind: CardKind) {
+    /// - Parameters:
+    ///   - wholeLists: sets that count with all their elements, although the entry has only those that changed.
+    ///   - values: values of the record after the entry.
+    init(of stored: ReadDocument, kind: CardKind, wholeLists: [FieldNumber], in values: [FieldValue]) {
+        let changed = (stored.entry.writes + stored.openedWrites).filter { !wholeLists.contains($0.field) }
+        let listed = values.filter { wholeLists.contains($0.field) }
         count(
-            (entry.writes + opened).map { Written(field: $0.field, value: $0.value) }, of: kind,
-            isAmendment: !entry.act.opens)
+            changed.map { Written(field: $0.field, value: $0.value) }
+                + listed.map { Written(field: $0.field, value: $0.value) }, of: kind,
+            isAmendment: !stored.entry.act.opens)
     }
 
     /// - Parameter isAmendment: true for a correction or cancellation. Only values that every release stored are then

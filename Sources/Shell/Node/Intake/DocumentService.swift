@@ -19,6 +19,8 @@ protocol DocumentService: DraftStore, ProceedingStore {
     func unmetNeed(
         of step: CheckedDocument, in found: FoundProceeding, by judgement: StepJudgement
     ) throws(NodeError) -> Problem?
+    /// Returns the record with this provisional or confirmed number; nil if the node does not hold it.
+    func record(numbered number: String) throws(NodeError) -> ReadRecord?
     /// Prepares an officer's amendment of the record with this number.
     func amendment(of number: String, _ caller: Caller) async throws(NodeError) -> Amendment
 }
@@ -32,6 +34,31 @@ extension DocumentService {
     var senderRegister: SenderRegister { law.current.senders }
 
     func renewed(_ drafter: Drafter) -> Drafter { drafters.renewed(drafter) }
+
+    func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID? {
+        guard let named = try record(numbered: number),
+            let own = named.documents.first(where: { $0.entry.sender == sender })
+        else { return nil }
+        let identity = Drafter.identity(sender: sender, document: own.entry.document)
+        // Records of two territories can have one document id, and the id leads to only one of them.
+        return try record(of: identity)?.documents[0].at == named.documents[0].at ? identity : nil
+    }
+
+    /// Returns true if a document says the same as the stored document with its id.
+    func isRepeat(_ document: CheckedDocument, of stored: ReadDocument) throws(NodeError) -> Bool {
+        guard stored.entry.act == DocumentAct(document.act), stored.entry.kind == document.kind.code else {
+            return false
+        }
+        var lists: [FieldValue] = []
+        if !stored.entry.act.opens {
+            guard let record = try target(of: document).flatMap(record(of:))?.unrestricted,
+                record.documents.contains(where: { $0.at == stored.at })
+            else { return false }
+            lists = record.values(after: stored)
+        }
+        return DocumentContent(of: stored, kind: document.kind, wholeLists: document.wholeLists, in: lists)
+            .isRepeated(by: document)
+    }
 
     /// Judges the opening card alone. Steps with other needs are taken at the centre.
     func unmetNeed(
@@ -73,11 +100,22 @@ extension DocumentService {
                 }
             }
         case .partOfProceeding(let document): return try await takePart(document, role: caller.stepRole)
-        case .correction(let document, let target):
-            guard let shown = try await shown(target) else { return .refused([.unknownRecord]) }
-            let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view) }
-            return try await store(corrected, correcting: document)
+        case .amendment(let document):
+            guard let target = try target(of: document) else { return .refused([.unknownRecord]) }
+            return try await store(document, amending: target)
         }
+    }
+
+    /// Registers a sender's correction or cancellation.
+    ///
+    /// - Parameter target: identity of the superseded document.
+    func store(_ document: CheckedDocument, amending target: RecordID) async throws(NodeError) -> SubmissionOutcome {
+        guard document.act == .correction else {
+            return try await store(drafters.using { $0.cancel(document, target: target) }) { document }
+        }
+        guard let shown = try await shown(target) else { return .refused([.unknownRecord]) }
+        let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view) }
+        return try await store(corrected, correcting: document)
     }
 
     /// Registers one drafted document.

@@ -38,8 +38,8 @@ struct Drafter {
         case drafted(Drafted)
         /// Document that takes part in a proceeding. The caller must judge it by the steps before it.
         case partOfProceeding(CheckedDocument)
-        /// Correction without a draft. The caller must read the record `target` and then call `correct`.
-        case correction(CheckedDocument, target: RecordID)
+        /// Correction or cancellation. The caller must find the record, and then call `correct` or `cancel`.
+        case amendment(CheckedDocument)
     }
 
     /// Result of drafting one document.
@@ -130,10 +130,8 @@ struct Drafter {
         if document.takesPartInProceeding { return .partOfProceeding(document) }
         switch document.act {
         case .new, .zero:
-            let act: DocumentAct = document.act == .new ? .register : .zero
-            return .drafted(draft(document, act: act, values: document.valuesByField))
-        case .cancellation: return .drafted(cancel(document, target: Self.target(of: document)))
-        case .correction: return .correction(document, target: Self.target(of: document))
+            return .drafted(draft(document, act: DocumentAct(document.act), values: document.valuesByField))
+        case .correction, .cancellation: return .amendment(document)
         }
     }
 
@@ -161,11 +159,9 @@ struct Drafter {
                         ru: "передайте документ заново под новым номером"))
             ])
         }
-        if let field = document.movedReference { return .refused([.stepMoved(field.path)]) }
-        let values = shown.fields.flatMap { field in
-            (field.isSet ? field.distinctValues : [field.shown]).map { FieldValue(field: field.field, value: $0) }
-        }
-        let document = document.completed(correcting: values)
+        let values = shown.shownValues
+        let document = document.resolvingLists(in: shown).completed(correcting: values)
+        if let field = document.movedReference(from: values) { return .refused([.stepMoved(field.path)]) }
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =
@@ -298,10 +294,6 @@ struct Drafter {
         }
     }
 
-    static func target(of document: CheckedDocument) -> RecordID {
-        identity(sender: document.sender, document: document.supersedes ?? document.document)
-    }
-
     static func identity(sender: String, document: String) -> RecordID {
         let name = RecordName.id(sender: sender, document: document)
         return RecordID(high: name.high, low: name.low)
@@ -322,8 +314,19 @@ extension CheckedDocument {
     }
 }
 
+extension DocumentAct {
+    init(_ act: DocumentKind) {
+        switch act {
+        case .new: self = .register
+        case .correction: self = .correct
+        case .cancellation: self = .cancel
+        case .zero: self = .zero
+        }
+    }
+}
+
 extension Change {
-    fileprivate init(_ change: FieldChange) {
+    init(_ change: FieldChange) {
         switch change {
         case .set(let field, let value): self = .set(field, value)
         case .clear(let field): self = .set(field, nil)

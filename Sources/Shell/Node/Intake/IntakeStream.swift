@@ -11,6 +11,8 @@ protocol DraftStore: Sendable {
     /// Returns id and current state of the record that this document opened or amended, or nil if this node does not
     /// have it.
     func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)?
+    /// Returns the identity of the sender's first document in the record with this number; nil if there is none.
+    func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID?
     /// Returns a drafter for the law that is in force now: the given one, or another if the law has changed.
     func renewed(_ drafter: Drafter) -> Drafter
     /// Compares each document with the records on this node to which it refers. Returns the problems of each document.
@@ -30,6 +32,14 @@ protocol DraftStore: Sendable {
 extension DraftStore {
     /// Does nothing at the centre. Senders hand in their cards at territories.
     func noteRefused(_ count: Int, of sender: String) {}
+
+    /// Returns the identity of the document that a correction or cancellation supersedes. Returns nil if the amendment
+    /// names a number, and this node has no record of the sender with that number.
+    func target(of amendment: CheckedDocument) throws(NodeError) -> RecordID? {
+        let name = amendment.supersedes ?? amendment.document
+        guard name.contains("/") else { return Drafter.identity(sender: amendment.sender, document: name) }
+        return try document(of: amendment.sender, inRecord: WrittenNumbers.record(name))
+    }
 
     /// Returns the outcome of a document that does not fit the records on this node. The document can be registered
     /// already, and the records can have changed since. For example, the record to which it refers is cancelled.
@@ -127,8 +137,13 @@ actor IntakeStream: Intake {
                 try await push(&batch, of: lines, before: index)
                 try await settle()
                 batch.add(try await store.takePart(document, role: role))
-            case .correction(let document, let target):
-                try await correct(document, target: target, &batch, of: lines, at: index)
+            case .amendment(let document):
+                switch try store.target(of: document) {
+                case nil: batch.add(.refused([.unknownRecord]))
+                case let target? where document.act == .cancellation:
+                    try batch.add(drafter.cancel(document, target: target), at: store)
+                case let target?: try await correct(document, target: target, &batch, of: lines, at: index)
+                }
             }
         }
         try await push(&batch, of: lines, before: lines.lines.count)
@@ -308,9 +323,12 @@ extension Problem {
             kk: "осы жіберуші осы нөмірмен мазмұны басқа құжат тапсырған",
             ru: "этот отправитель уже передал под этим номером документ с другим содержанием"),
         remedy: Labels(
-            en: "give the document a new id, or submit a correction of the earlier document",
-            kk: "құжатқа өз нөмірін беріңіз не біріншісінің түзетуін тапсырыңыз",
-            ru: "дайте документу свой номер или передайте исправление первого"))
+            en: "give the document a new id; to correct the earlier one, also write kind COR, the earlier id into "
+                + "supersedes, and correction_reason",
+            kk: "құжатқа жаңа нөмір беріңіз; бұрынғысын түзету үшін kind өрісіне COR, supersedes өрісіне бұрынғы "
+                + "нөмірді және correction_reason жазыңыз",
+            ru: "дайте документу новый номер; чтобы исправить прежний, напишите также COR в kind, прежний номер в "
+                + "supersedes и причину в correction_reason"))
 
     /// Describes another refusal by the turn of the node, which compares a document with stored ones.
     init(refusal code: String, field: String) {
@@ -319,7 +337,7 @@ extension Problem {
             self.init(
                 code: code, path: "supersedes",
                 message: Labels(
-                    en: "this node knows no document of this sender with this id",
+                    en: "this node knows no document of this sender with this id or number",
                     kk: "бұл жіберушінің мұндай нөмірлі құжаты мұнда белгісіз",
                     ru: "документ этого отправителя с таким номером здесь не известен"),
                 remedy: Labels(

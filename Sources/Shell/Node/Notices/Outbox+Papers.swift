@@ -21,6 +21,8 @@ extension Outbox {
         var papers: [OutboxAnswer.Paper] = []
         /// Persons who must not learn of a look yet, by their places among its subjects.
         var waiting: [Int] = []
+        /// Code of the state that a letter of a proceeding reports; empty for other messages.
+        var state = ""
     }
 
     /// Code list with the texts of notices.
@@ -208,6 +210,7 @@ extension Outbox {
         }
         guard !texts.isEmpty else { return nil }
         var draft = Draft(kind: proceeding.code, day: state.last.accepted, until: state.until, subjects: [])
+        draft.state = state.state.code
         // A block of the opening card hides the address.
         guard opening.restrictionsOfPersons.isEmpty else { return draft }
         if let number = opening.confirmed {

@@ -65,7 +65,13 @@ struct SenderBox {
             recipient(of: found) == sender, let draft = try outbox.letter(about: stored.anchor),
             let paper = draft.papers.first
         else { return nil }
-        return BoxAnswer.Letter(number: number, proceeding: draft.kind, day: draft.day.text, text: paper.text)
+        let opening = found.opening.documents[0]
+        let about = BoxAnswer.Opening(
+            kind: opening.entry.kind, sender: opening.entry.sender, docId: opening.entry.document,
+            number: found.opening.provisional(of: opening))
+        return BoxAnswer.Letter(
+            number: number, proceeding: draft.kind, about: about, state: draft.state, day: draft.day.text,
+            text: paper.text)
     }
 
     private func recipient(of found: FoundProceeding) -> String? {

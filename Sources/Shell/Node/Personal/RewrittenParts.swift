@@ -132,7 +132,8 @@ extension DocumentService {
             }
             switch checked {
             case .failure(let refusal): throw .refusedCorrection(refusal.problems)
-            case .success(var document):
+            case .success(let checked):
+                var document = checked.resolvingLists(in: shown)
                 let (changes, slots) = try rewriting.complete(document.changes)
                 document.changes = changes
                 let drafted = drafter.correct(

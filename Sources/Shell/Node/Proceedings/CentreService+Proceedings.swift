@@ -12,6 +12,10 @@ extension CentreService {
             .flatMap(recordQueries.read)
     }
 
+    func record(numbered number: String) throws(NodeError) -> ReadRecord? {
+        try NodeError.translated(store.records.find(number)).flatMap(recordQueries.read)
+    }
+
     func named(_ record: ReadRecord) -> ReadRecord {
         guard store.records.hasSharedNames, let author = record.documents.first?.at.author else { return record }
         func name(_ document: String, _ sender: String) -> String {
@@ -52,8 +56,7 @@ extension CentreService {
                 $0.entry.sender == document.sender && $0.entry.document == document.document
             })
         else { return nil }
-        let held = DocumentContent(of: before.entry, opened: before.openedWrites, kind: document.kind)
-        return held.isRepeated(by: document) ? record.provisional(of: before) : nil
+        return try isRepeat(document, of: before) ? record.provisional(of: before) : nil
     }
 
     // MARK: Answers

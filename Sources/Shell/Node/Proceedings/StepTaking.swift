@@ -47,18 +47,14 @@ extension DocumentService {
 
     /// Corrects or cancels a card of a proceeding for its sender.
     private func change(_ document: CheckedDocument) async throws(NodeError) -> SubmissionOutcome {
-        let target = Drafter.target(of: document)
-        guard let record = try record(of: target) else { return .refused([.unknownRecord]) }
-        if let problem = try problemOfChange(record, bySender: document.sender) {
-            return try outcome(ofRefused: document, [problem])
+        // The turn of the centre does not recognise repeats.
+        if let number = try numberIfRepeated(document) { return .repeated(number: number) }
+        guard let target = try target(of: document), let record = try record(of: target) else {
+            return .refused([.unknownRecord])
         }
-        guard document.act == .correction else {
-            if let problem = try problemOfCancellation(record) { return try outcome(ofRefused: document, [problem]) }
-            return try await store(drafters.using { $0.cancel(document, target: target) })
-        }
-        guard let shown = try await shown(target) else { return .refused([.unknownRecord]) }
-        let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view) }
-        return try await store(corrected, correcting: document)
+        if let problem = try problemOfChange(record, bySender: document.sender) { return .refused([problem]) }
+        if document.act == .cancellation, let problem = try problemOfCancellation(record) { return .refused([problem]) }
+        return try await store(document, amending: target)
     }
 }
 
@@ -94,9 +90,11 @@ extension ProceedingStore {
 }
 
 extension CheckedDocument {
-    /// Field on which a decision depends, if this correction changes it. Role, place and second officer are judged only
-    /// for new steps, so a correction must not change what they decided.
-    var movedReference: Field? {
+    /// Returns a field on which a decision depends, if this correction changes it. Role, place and second officer are
+    /// judged only for new steps, so a correction must not change what they decided.
+    ///
+    /// - Parameter before: values of the record. A card that is sent again states them, too.
+    func movedReference(from before: [FieldValue]) -> Field? {
         let steps = (edition.proceeding(withStep: kind.code)?.steps ?? []).filter { $0.kind == kind.code }
         var deciding = steps.flatMap { step in
             var fields = [step.reference].compactMap(\.self) + step.condition.fields
@@ -105,7 +103,16 @@ extension CheckedDocument {
         }
         // The person who is published.
         deciding += [edition.proceeding(openedBy: kind.code)?.publication?.reference].compactMap(\.self)
-        return changes.first { deciding.contains($0.field) }.flatMap { kind.field($0.field) }
+        let moved = changes.first { change in
+            guard deciding.contains(change.field) else { return false }
+            let held = before.filter { $0.field == change.field }.map(\.value)
+            switch change {
+            case .set(_, let value): return held != [value]
+            case .clear: return !held.isEmpty
+            case .add, .remove: return true
+            }
+        }
+        return moved.flatMap { kind.field($0.field) }
     }
 }
 

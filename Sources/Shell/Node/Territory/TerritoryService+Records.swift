@@ -58,10 +58,8 @@ extension TerritoryService {
             remedy: "Try again when `esep node status` shows the state `serving`.", words: .olderThanRestore)
     }
 
-    /// Returns the record with this number. A record that the caller may not see is answered like one that does not
-    /// exist here, so the request continues to the centre.
-    func found(_ number: String, _ caller: Caller) throws(NodeError) -> ReadRecord {
-        let address = try NodeError.translating { () throws(StorageError) -> LogAddress? in
+    private func address(of number: String) throws(NodeError) -> LogAddress? {
+        try NodeError.translating { () throws(StorageError) -> LogAddress? in
             if let provisional = ProvisionalNumber(number) {
                 if let own = try node.store.address(of: provisional) { return own }
                 return try node.store.held(provisional: provisional)
@@ -72,7 +70,17 @@ extension TerritoryService {
             }
             return nil
         }
-        guard let address, caller.reach.includesShard(of: node.seat.territory) else {
+    }
+
+    func record(numbered number: String) throws(NodeError) -> ReadRecord? {
+        guard let address = try address(of: number) else { return nil }
+        return try read(opening: NodeError.translated(node.store.opening(of: address)))
+    }
+
+    /// Returns the record with this number. A record that the caller may not see is answered like one that does not
+    /// exist here, so the request continues to the centre.
+    func found(_ number: String, _ caller: Caller) throws(NodeError) -> ReadRecord {
+        guard let address = try address(of: number), caller.reach.includesShard(of: node.seat.territory) else {
             throw NodeError(
                 .notFound, "\(node.seat.territory) has no record \(number).",
                 remedy: "Give a number as `esep register` printed it, or ask the centre.", field: "number",

@@ -7,6 +7,7 @@ import Roles
 import ServiceLifecycle
 import Storage
 import Synchronization
+import Vault
 import Wire
 
 /// Running node of a territory: registers documents, shows records and forwards national queries.
@@ -249,9 +250,10 @@ final class TerritoryService: SignalledNode, DocumentService {
             else { return nil }
             return (known, entry)
         }
-        guard let (known, entry) = before, let read = self.document(entry) else { return nil }
-        let held = DocumentContent(of: read.entry, opened: read.openedWrites, kind: document.kind)
-        guard held.isRepeated(by: document) else { return nil }
+        guard let (known, entry) = before else { return nil }
+        if known.content != files.blind.token("content", bytes: Digest.of(document.canonical).bytes) {
+            guard let read = self.document(entry), try isRepeat(document, of: read) else { return nil }
+        }
         return try provisional(of: known)
     }
 
