@@ -15,12 +15,13 @@ import esep
 /// Tests of the portal on a real socket, with a plain client and with the program.
 @Suite(.serialized) struct LivePortalTests {
     private func post(
-        _ socket: String, _ target: String, type: String, _ body: HTTPClientRequest.Body
+        _ socket: String, _ target: String, type: String, coding: String? = nil, _ body: HTTPClientRequest.Body
     ) async throws -> (status: UInt, lines: [String]) {
         let url = try #require(URL(httpURLWithSocketPath: socket, uri: target))
         var request = HTTPClientRequest(url: url.absoluteString)
         request.method = .POST
         request.headers.add(name: "content-type", value: type)
+        if let coding { request.headers.add(name: "content-encoding", value: coding) }
         request.body = body
         let response = try await HTTPClient.shared.execute(request, timeout: .seconds(20))
         let answer = Array(buffer: try await response.body.collect(upTo: 1 << 24))
@@ -218,6 +219,35 @@ import esep
         }
     }
 
+    @Test func aCompressedBodyIsRefusedForItsEncodingAndAPlainOneIsReadUnderAnyName() async throws {
+        let folder = try TemporaryFolder()
+        try await FakeNode(directory: folder.url.path).serve { addresses in
+            let beginnings: [(String, [UInt8])] = [
+                ("gzip", [0x1F, 0x8B, 8, 0]), ("deflate", [0x78, 0x9C]), ("br", [0x5B, 0xFF, 1, 0]),
+            ]
+            let doors = [
+                ("/v1/documents", "application/json"), ("/v1/documents", "application/x-ndjson"),
+                ("/v1/sign-in", "application/json"),
+            ]
+            for (path, type) in doors {
+                for (coding, bytes) in beginnings {
+                    let answer = try await post(addresses.socket, path, type: type, coding: coding, .bytes(bytes))
+                    #expect(answer.status == 415 && answer.lines.joined().contains("Content-Encoding: \(coding)"))
+                }
+            }
+            // The stream arrives in several pieces.
+            let lines = (1...3).map { #"{"a":"\#($0)\#(String(repeating: "x", count: 100_000))"}"# }
+            let stream = try await post(
+                addresses.socket, "/v1/documents", type: "application/x-ndjson", coding: "UTF-8",
+                .bytes(Array(lines.joined(separator: "\n").utf8)))
+            #expect(stream.lines.count { $0.contains("\"number\"") } == 3, "\(stream)")
+            let one = try await post(
+                addresses.socket, "/v1/documents", type: "application/json", coding: "gzip",
+                .bytes(Array(#"{"doc_id":"1"}"#.utf8)))
+            #expect(one.status == 201)
+        }
+    }
+
     @Test func aStreamIsAnsweredLineByLineInOrder() async throws {
         let folder = try TemporaryFolder()
         try await FakeNode(directory: folder.url.path).serve { addresses in
@@ -226,6 +256,7 @@ import esep
             let (status, lines) = try await post(
                 addresses.socket, "/v1/documents", type: "application/x-ndjson", .bytes(Array(text.utf8)))
             #expect(status == 200)
+            #expect(lines.filter { $0.contains("\"repeat\"") }.map { $0.contains("\"number\"") } == [true])
             let answers = try lines.map { try DocumentAnswer(line: Array($0.utf8)) }
             let tooLong = DocumentProblemAnswer(
                 code: "J002", field: "", message: "The document has more than \(Limits.documentBytes) bytes.",

@@ -49,11 +49,31 @@ struct OpenAPITests {
         let schemas = try #require(document["components"]?["schemas"])
         let content = try Self.described(.submitDocuments, in: document)["requestBody"]?["content"]?["application/json"]
         for kind in try Self.edition.get().kinds {
-            #expect(schemas[kind.code]?["$defs"]?["new"]?["properties"]?["doc_id"] != nil, "\(kind.code)")
+            #expect(schemas[kind.code]?["properties"]?["form_code"]?["const"] == .string(kind.code))
+            for field in kind.fields where field.requirement != .computed && field.requirement != .assigned {
+                let described = field.path.split(separator: ".").reduce(schemas[kind.code]) { schema, name in
+                    schema?["properties"]?[String(name)]
+                }
+                #expect(described != nil, "\(kind.code) \(field.path)")
+            }
             #expect(schemas[kind.code]?["$schema"] == nil, "only a whole document may have this member")
             #expect(schemas["Document"]?["discriminator"]?["mapping"]?[kind.code] != nil, "\(kind.code)")
             #expect(content?["examples"]?[kind.code]?["value"]?["form_code"] == .string(kind.code))
         }
+    }
+
+    @Test(arguments: [DocumentKind.correction, .cancellation, .zero])
+    func intakeAcceptsTheExampleOfEachAct(act: DocumentKind) throws {
+        let content = try Self.described(.submitDocuments, in: Self.document())["requestBody"]?["content"]
+        let example = try #require(content?["application/json"]?["examples"]?[act.rawValue]?["value"])
+        var checker = Checker(catalogue: try Catalogue.embedded())
+        // The clock shows 20 December 2026.
+        let context = CheckContext(territory: nil, receivedMilliseconds: 1_797_724_800_000)
+        guard case .accepted(let document) = checker.check(example.bytes(), in: context) else {
+            Issue.record("refused: \(example.line)")
+            return
+        }
+        #expect(document.act == act)
     }
 
     @Test func credentialsAndRolesAreThoseOfTheTableOfRights() throws {

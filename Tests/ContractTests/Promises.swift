@@ -43,13 +43,19 @@ struct Promises {
         }
         // Cards belong to the catalogue, which editions change.
         for (name, schema) in api["components"]["schemas"].members.map({ ($0.name, $0.value) })
-        where schema["$defs"] == nil && schema["discriminator"] == nil {
+        where ["$defs", "x-catalogue", "discriminator", "allOf"].allSatisfy({ schema[$0] == nil }) {
             let isRequest = schema["additionalProperties"] == .bool(false)
-            lines[Line(subject: name, verb: isRequest ? .takes : .gives)] = Set(Self.members(of: schema))
+            // A named choice has the members of its choices, whether or not these have names.
+            let choices = schema["oneOf"].elements.map { choice in
+                api["components"]["schemas"][String(choice["$ref"].text.split(separator: "/").last ?? "")] ?? choice
+            }
+            let members = (choices.isEmpty ? [schema] : choices).flatMap { Self.members(of: $0) }
+            lines[Line(subject: name, verb: isRequest ? .takes : .gives)] = Set(members)
         }
-        let codes = api["components"]["responses"].members.flatMap { problem in
-            problem.value["content"]["application/problem+json"]["schema"]["allOf"].elements
-                .flatMap { $0["properties"]["code"]["enum"].elements.map(\.text) }
+        let codes = api["components"]["responses"].members.flatMap { problem -> [String] in
+            let own = problem.value["content"]["application/problem+json"]["schema"]
+            let schema = api["components"]["schemas"][problem.name] ?? own
+            return schema["allOf"].elements.flatMap { $0["properties"]["code"]["enum"].elements.map(\.text) }
         }
         lines[Line(subject: "Problem.code", verb: .gives)] = Set(codes)
     }

@@ -106,7 +106,55 @@ import Testing
         #expect(
             desk.codes(try correction(desk, "CR-2", [("confidentiality", .text("SECRET"))])) == ["V013 confidentiality"]
         )
-        #expect(desk.codes(try correction(desk, "CR-2", [("marks", .array([]))])) == ["D002 marks"])
+        #expect(desk.codes(try correction(desk, "CR-2", [("marks", .text("ALCO"))])) == ["D002 marks"])
+        #expect(desk.codes(try correction(desk, "CR-2", [("marks", .array([.text("NO")]))])) == ["V010 marks"])
+        #expect(desk.codes(try correction(desk, "CR-2", [("articles", .array([]))])) == ["V009 articles"])
+    }
+
+    @Test func everyCardCanBeSentAgainAsItsOwnCorrection() throws {
+        var desk = try Desk()
+        for kind in desk.catalogue.newest.kinds {
+            let again = try desk.example(kind.code).setting("kind", .text("COR"))
+                .setting("supersedes", .text("old-1")).setting("correction_reason", .text("ERR"))
+            let document = try accepted(&desk, again)
+            for case .add(let list, _) in document.changes {
+                #expect(document.changes.first { $0.field == list } == .clear(list), "\(kind.code)")
+            }
+        }
+    }
+
+    @Test(
+        arguments: [
+            ("KZ-75/2026/CR-1/000123-P", "KZ-75/2026/CR-1/000123-P"), ("2026/00000123", "2026/00000123"),
+            ("№ 2026 / 00000123", "2026/00000123"), ("POL-KZ-39/old-1", nil), ("old 1", nil),
+        ] as [(String, String?)])
+    func aCorrectionNamesTheEarlierCardByItsIDOrItsNumber(written: String, read: String?) throws {
+        var desk = try Desk()
+        let document = try correction(desk, "CR-1", [("supersedes", .text(written))])
+        if read == nil {
+            #expect(desk.codes(document) == ["D003 supersedes"])
+        } else {
+            #expect(try accepted(&desk, document).supersedes == read)
+        }
+    }
+
+    @Test func aRefusalSaysWhatWasSentInPlaceOfACard() throws {
+        var desk = try Desk()
+        let card = try desk.example("CR-1")
+        let cases: [(JSONValue, String, String)] = [
+            (.array([card]), "D002", "this is a list"), (.text("CR-1"), "D002", "a single value"),
+            (.object([("count", .number("1")), ("documents", .array([card]))]), "V001", "member «documents»"),
+            (.object([("none", .array([])), ("card", card)]), "V001", "member «card»"),
+            (card.setting("form_code", nil), "V001", "does not name its kind"),
+            (.object([]), "V001", "does not name its kind"),
+        ]
+        for (sent, code, words) in cases {
+            guard case .refused(let problems) = desk.check(sent) else {
+                Issue.record("accepted: \(words)")
+                continue
+            }
+            #expect(problems.map(\.code) == [code] && problems[0].message.en.contains(words), "\(problems)")
+        }
     }
 
     @Test func aCancellationAndAZeroReportNeedOnlyTheirEnvelope() throws {

@@ -85,6 +85,8 @@ struct IntakeStreamTests {
             return record.map { (RecordID(high: 1, low: 1), $0) }
         }
 
+        func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID? { nil }
+
         func renewed(_ drafter: Drafter) -> Drafter { drafter }
 
         func takePart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {

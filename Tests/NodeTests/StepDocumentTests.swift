@@ -137,7 +137,10 @@ struct StepDocumentTests {
         _ = try cards.addExample(kind, on: Self.today)
         let amendment = Amendment(record: cards.cards[0], body: "KZ-39", officer: "clerk", today: Self.today)
         let document = try amendment.correction(reason: "ERR", changes: Array(changes.utf8))
-        #expect(try ProceedingCards.accepted(document, on: Self.today, catalogue).movedReference?.path == field)
+        let checked = try ProceedingCards.accepted(document, on: Self.today, catalogue)
+        #expect(checked.movedReference(from: [])?.path == field)
+        let stated = checked.changes.compactMap(\.written)
+        #expect(checked.movedReference(from: stated) == nil, "a card that is sent again repeats its decision")
     }
 
     /// Opening card and step have a field of the same name. The officer must fill in the one of the step.

@@ -117,5 +117,9 @@ extension ProblemAnswer: DescribedValue {
             [
                 "type": .string, "title": .string, "status": .count, "detail": .string, "code": .string,
                 "remedy": .string, "definite": .flag,
-            ], optional: ["detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject]))
+            ],
+            optional: [
+                "field": .string, "problems": .list(.reference(DocumentProblemAnswer.self)),
+                "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
+            ]))
 }

@@ -225,6 +225,12 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
 }
 
 extension ClusterStatusAnswer: DescribedValue {
+    /// The choices have names, because a generator of code drops a named choice between objects without names.
     package static let schema = Schema(
-        "ClusterStatus", .either([CentreStatusAnswer.shape, TerritoryStatusAnswer.shape]))
+        "ClusterStatus",
+        .either(
+            [
+                Schema("CentreStatus", CentreStatusAnswer.shape),
+                Schema("TerritoryStatus", TerritoryStatusAnswer.shape),
+            ].map { Shape(json: .members(["$ref": .string("#/components/schemas/" + $0.name)]), uses: [$0]) }))
 }

@@ -156,7 +156,9 @@ private struct SchemaWriter {
             return parts.reference(to: schema, names: ["Code." + list + (field.unknownAllowed ? "_or_unknown" : "")])
         }
         guard field.type == .group else { return schema }
-        return parts.reference(to: schema, names: ["Card." + field.path, kind.code + "." + field.path])
+        // Lower numbers belong to the fields that all cards share.
+        let shared = field.number < 100 ? ["Card." + field.path] : []
+        return parts.reference(to: schema, names: shared + [kind.code + "." + field.path])
     }
 
     private func element(_ field: Field) -> String {
@@ -192,6 +194,9 @@ private struct SchemaWriter {
             }
             body = text(root)
         }
-        return field.unknownAllowed ? #"{"anyOf":[\#(body),{"const":"unknown"}]}"# : body
+        guard field.unknownAllowed else { return body }
+        // Generated code refuses every other value of a choice that has a `const`.
+        let unknown = parts?.reference(to: #"{"type":"string","enum":["unknown"]}"#, names: ["Card.unknown"])
+        return #"{"anyOf":[\#(body),\#(unknown ?? #"{"const":"unknown"}"#)]}"#
     }
 }
