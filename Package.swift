@@ -80,7 +80,7 @@ let package = Package(
         core("Roles", ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"]),
         core("Generator", ["Law"]),
         .systemLibrary(name: "CZlib", path: "Sources/Core/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        core("Sheets", ["CZlib", "Law"]),
+        core("Sheets", ["CZlib", "JSON", "Law"]),
 
         // Shell: disk, network, time, chance, HTTP.
         .target(

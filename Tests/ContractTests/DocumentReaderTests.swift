@@ -2,6 +2,7 @@ import ClientCommands
 import Contract
 import Foundation
 import Law
+import Sheets
 import Terminal
 import TestSupport
 import Testing
@@ -18,10 +19,10 @@ import Testing
         var reader = DocumentReader(tables: tables, language: .en)
         var found: [String] = []
         func take(_ batch: DocumentBatch) {
-            for (range, line) in batch.chunk.lines {
-                found.append("\(line): " + String(decoding: batch.chunk.bytes[range], as: UTF8.self))
+            for (range, source) in batch.chunk.lines {
+                found.append("\(source.line): " + String(decoding: batch.chunk.bytes[range], as: UTF8.self))
             }
-            found += batch.rejects.map { "\($0.line): \($0.problem.code)" }
+            found += batch.rejects.map { "\($0.source.line): \($0.problems[0].code)" }
         }
         for start in stride(from: 0, to: bytes.count, by: size) {
             take(try reader.add(Array(bytes[start..<min(start + size, bytes.count)])))
@@ -58,6 +59,23 @@ import Testing
     @Test(arguments: ["[{\"a\":1}", "[{\"a\":1},5]", "{\n\"a\":\"x\ny\"}", "{\n\"a\":1"])
     func jsonThatDoesNotEndIsRefusedWhole(text: String) {
         #expect(throws: FileProblem.self) { try documents(text) }
+    }
+
+    @Test func aCardThatIsTooLargeIsRefusedAloneAndForItsSize() throws {
+        let large = Array("{\"a\":\"".utf8) + [UInt8](repeating: 0x78, count: (4 << 20) + 1) + Array("\"}".utf8)
+        let array = Array("[\n".utf8) + large + Array(",\n{\"b\":1}]".utf8)
+        #expect(try documents(array, size: 1 << 16).sorted() == ["2: J002", "3: {\"b\":1}"])
+    }
+
+    /// The sender of a stream can wait for the answer to a row before it writes the next.
+    @Test func aCardOfAStreamDoesNotWaitForTheNextRow() throws {
+        var tables = DocumentReader.Tables(catalogue: try Self.catalogue.get(), kind: "CR-1", areCertain: true)
+        tables.isStream = true
+        var reader = DocumentReader(tables: tables, language: .en)
+        #expect(try reader.add(Array("doc_id;case_no;articles\na;1;188\n".utf8)).chunk.lines.count == 1)
+        let late = try reader.add(Array(";;190\n".utf8)).rejects
+        #expect(late.map(\.problems[0].code) == ["CSV-ROWS"])
+        #expect(try reader.finish().chunk.lines.isEmpty)
     }
 
     @Test func correctedRejectsAreReadAsDocuments() throws {
@@ -151,7 +169,7 @@ import Testing
         func run(_ documents: [String]) throws -> String? {
             var file = RejectFile(path)
             try file.start()
-            for document in documents { try file.append(line: 1, [problem], Array(document.utf8)) }
+            for document in documents { try file.append(at: FilePlace(line: 1), [problem], Array(document.utf8)) }
             file.finish(isComplete: true)
             return file.kept
         }
@@ -185,7 +203,7 @@ import Testing
         #expect(try TestFile.bytes(target) == Array("kept".utf8))
         var named = RejectFile(link, followsLinks: true)
         try named.start()
-        try named.append(line: 1, [], Array("{}".utf8))
+        try named.append(at: FilePlace(line: 1), [], Array("{}".utf8))
         #expect(try TestFile.bytes(target) != Array("kept".utf8))
     }
 
@@ -231,6 +249,22 @@ import Testing
     @Test func aNumberOfAnArticleIsNamedWithAndWithoutItsPart() throws {
         let (_, remarks) = try loaded("doc_id;articles.code\na;188\nb;ст. 188 ч. 2\nc;CC-188\n")
         #expect(remarks == ["«188» is read as «theft».", "«ст. 188 ч. 2» is read as «theft»."])
+    }
+
+    @Test func rowsWithOneIdAndOtherValuesAreAllRefused() throws {
+        let tables = DocumentReader.Tables(catalogue: try Self.catalogue.get(), kind: "CR-1", areCertain: false)
+        let text = "doc_id;sender_subject;articles\na;P;188\nb;P;188\na;Q;191\nb;P;188\na;P;190\n"
+        let batches = try LoadedFile(Array(text.utf8), tables, language: .en).batches
+        #expect(batches.flatMap(\.chunk.lines).map(\.source.line) == [3, 4, 5], "another sender, and a repeat")
+        let rejects = batches.flatMap(\.rejects)
+        #expect(rejects.map { "\($0.source.line) \($0.problems[0].code)" } == ["2 V004", "6 V004"])
+        #expect(rejects.first?.problems[0].message.hasPrefix("Row 6 has the id «a»") == true)
+    }
+
+    @Test func aTableWithoutAHeaderShowsWhatWasRead() throws {
+        let problem = try #require(throws: FileProblem.self) { try loaded("Список\nФИО;Дело\u{1B};Дата\n1;2\n") }
+        #expect(problem.message.en.hasSuffix("These headings were read: «ФИО», «Дело », «Дата»"))
+        #expect(problem.isAboutHeader(kind: "CR-1"))
     }
 
     /// Covers a workbook that is small until it is unpacked.

@@ -2,6 +2,7 @@ import ArgumentParser
 @testable import ClientCommands
 @testable import Contract
 import Law
+import Sheets
 import Terminal
 import TestSupport
 import Testing
@@ -286,11 +287,13 @@ import esep
         let sent = SentLines()
         for first in [1, 3] {
             var chunk = DocumentBatch.Chunk()
-            for line in first..<(first + 2) { chunk.add(Array("doc \(line)".utf8), source: line * 10) }
+            for line in first..<(first + 2) {
+                chunk.add(Array("doc \(line)".utf8)[...], source: FilePlace(line: line * 10))
+            }
             sent.add(chunk)
         }
         #expect(sent.line(2).map { String(decoding: $0.document, as: UTF8.self) } == "doc 2")
-        #expect(sent.line(4)?.source == 40)
+        #expect(sent.line(4)?.source.line == 40)
         #expect(sent.line(1) == nil)
     }
 
@@ -298,7 +301,7 @@ import esep
     @Test func linesThatAreOnlyCountedAreNotKept() {
         let sent = SentLines(areKept: false)
         var chunk = DocumentBatch.Chunk()
-        chunk.add(Array("doc 1".utf8), source: 1)
+        chunk.add(Array("doc 1".utf8)[...], source: FilePlace(line: 1))
         sent.add(chunk)
         #expect(sent.line(1) == nil)
     }

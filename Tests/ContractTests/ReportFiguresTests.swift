@@ -51,12 +51,12 @@ struct ReportFiguresTests {
         let bytes = ReportFigures.workbook(report("2026-11", [(nil, .integer(12))]))
         let file = try ZipFile(bytes)
         let sheet = try #require(try Workbook(file)?.sheets.first)
-        #expect(sheet.rows.map(\.cells).contains(["1M.01", "=Registered", "offence", "KZ", "12"]))
+        #expect(sheet.rows.map(\.texts).contains(["1M.01", "=Registered", "offence", "KZ", "12"]))
         let markup = String(
             decoding: try #require(try file.part("xl/worksheets/sheet1.xml", limit: 10_000)), as: UTF8.self)
         let compared = report("2025-11,2026-11", [("2025-11", .integer(9)), ("2026-11", .integer(12))])
         let rows = try #require(try Workbook(ZipFile(ReportFigures.workbook(compared)))?.sheets.first).rows
-        #expect(rows.last?.cells.suffix(3) == ["9", "12", "3"], "the change has no plus sign")
+        #expect(rows.last?.texts.suffix(3) == ["9", "12", "3"], "the change has no plus sign")
         #expect(markup.contains("<v>12</v>") && markup.contains("<t xml:space=\"preserve\">=Registered</t>"))
     }
 
@@ -90,7 +90,7 @@ struct ReportFiguresTests {
         ]
         #expect(report.csv() == complete + lines.map { $0 + "\r\n" }.joined())
         let sheet = try #require(try Workbook(ZipFile(ReportFigures.workbook(report)))?.sheets.first)
-        let heading = sheet.rows.flatMap(\.cells)
+        let heading = sheet.rows.flatMap(\.texts)
         #expect(heading.contains { $0.contains("KZ-10 Abai Region, COURT-75 City court") })
         #expect(heading.contains { $0.contains("2026-11 is not over") })
         #expect(try ReportRunAnswer(json: report.json) == report)

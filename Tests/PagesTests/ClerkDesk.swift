@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 import Synchronization
 
 @testable import Pages
@@ -67,7 +68,7 @@ struct ClerkDesk {
 
     func file(_ documents: [JSONValue]) -> ImportFile {
         let rows = documents.enumerated().map { place, document in
-            ImportFile.Row(place: place, line: place + 2, document: document.bytes())
+            ImportFile.Row(place: place, source: FilePlace(line: place + 2), document: document.bytes())
         }
         return ImportFile(name: "cards.csv", rows: rows)
     }

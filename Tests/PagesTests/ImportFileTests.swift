@@ -23,7 +23,7 @@ struct ImportFileTests {
         guard case .file(_, PageReply.workbookType, let bytes) = reply else {
             throw CardDesk.UnexpectedReply(reply: reply)
         }
-        return try #require(try Workbook(ZipFile(bytes))).sheets[0].rows.map(\.cells)
+        return try #require(try Workbook(ZipFile(bytes))).sheets[0].rows.map(\.texts)
     }
 
     /// Returns the newest import after its end.
@@ -123,6 +123,40 @@ struct ImportFileTests {
         let register = desk.visit("import/" + check.key, names, form: [FormField("do", "register")])
         _ = try await ImportPart().act(register)
         #expect(try await newest(desk).present.registered == 1)
+    }
+
+    /// Each district has a sheet. Row 3 of the second one has a wrong IIN.
+    @Test func aRowIsNamedWithItsSheet() async throws {
+        var desk = try ClerkDesk("sheets", on: Day(year: 2026, month: 12, day: 17))
+        desk.language = .en
+        _ = try await load(SampleFile.named("two-sheets.xlsx").bytes, kind: "MS-1", desk)
+        let run = try await newest(desk)
+        func show(_ query: [String: String]) async throws -> PageReply {
+            try await ImportPart().show(desk.visit("import/" + run.key, ["part": run.key], query: query))
+        }
+        #expect(try CardDesk.content(try await show([:])).text.contains("Line 3 (sheet «Медеу»)"))
+        #expect(try cells(try await show(["file": "refused"]))[1][0].hasSuffix("Line 3 (sheet «Медеу»)"))
+        guard case .file(_, _, let bytes) = try await show(["file": "numbers"]) else {
+            Issue.record("There is no list of numbers.")
+            return
+        }
+        let rows = String(decoding: bytes, as: UTF8.self).split(separator: "\r\n").map { $0.split(separator: ";") }
+        #expect(rows[0].suffix(3) == ["number", "document id", "sheet"])
+        #expect(
+            rows.dropFirst().map { "\($0[3]) \($0[0])" } == ["Алмалы 2", "Алмалы 3", "Алмалы 4", "Медеу 2", "Медеу 4"])
+        #expect(Set(rows.dropFirst().map { $0[2] }).count == 5)
+    }
+
+    /// The workbook of refused rows has no formulas, and must not have their false results instead.
+    @Test func aRefusedCellIsRefusedAgainFromTheDownloadedTable() async throws {
+        let desk = try ClerkDesk("formulas", on: Day(year: 2026, month: 12, day: 17))
+        _ = try await load(SampleFile.named("formula-zero.xlsx").bytes, kind: "CR-1", desk)
+        let run = try await newest(desk)
+        let visit = desk.visit("import/" + run.key, ["part": run.key], query: ["file": "refused"])
+        let table = try cells(try await ImportPart().show(visit))
+        _ = try await load(TextWorkbook.bytes(table, sheet: "1"), kind: "CR-1", desk)
+        let again = try await newest(desk)
+        #expect(again.key != run.key && again.present.refused.count == 3 && desk.node.count == 0)
     }
 
     @Test func aFileThatIsNoTableIsRefusedWithoutRegisteringAnything() async throws {

@@ -18,7 +18,7 @@ struct ImportTests {
         let documents = try (1...100).map { try desk.document("a-\($0)", changing: $0 % 10 == 0 ? Self.wrong : [:]) }
         let run = await desk.run(desk.file(documents))
         #expect(run.present.registered == 90)
-        #expect(run.present.refusedInOrder.map(\.line) == stride(from: 11, through: 101, by: 10).map { $0 })
+        #expect(run.present.refusedInOrder.map(\.source.line) == stride(from: 11, through: 101, by: 10).map { $0 })
         #expect(desk.node.count == 90)
     }
 
@@ -95,7 +95,7 @@ struct ImportTests {
         _ = try await ImportPart().act(desk.visit("import/" + run.key, ["part": run.key], form: form))
         while run.present.isRunning { await Task.yield() }
         #expect(run.present.registered == 5)
-        #expect(run.present.refusedInOrder.map(\.line) == [7], "this row has another value")
+        #expect(run.present.refusedInOrder.map(\.source.line) == [7], "this row has another value")
     }
 
     /// Clerks write one text for all days that they do not know.
@@ -109,7 +109,7 @@ struct ImportTests {
         _ = try await ImportPart().act(desk.visit("import/" + run.key, ["part": run.key], form: form))
         while run.present.isRunning { await Task.yield() }
         #expect(run.present.registered == 1)
-        #expect(run.present.refusedInOrder.map(\.line) == [3, 4], "nobody has said when these events were")
+        #expect(run.present.refusedInOrder.map(\.source.line) == [3, 4], "nobody has said when these events were")
     }
 
     /// In the first days of a month, no date of a file shows whether the day or the month comes first.
@@ -119,14 +119,14 @@ struct ImportTests {
             try desk.document("s-\(isMixed)-\(place)", changing: ["event_date": .string(day)])
         }
         var file = desk.file(rows)
-        if isMixed { file.remarks.note(.mixedDays("02/03/2026", path: "event_date"), line: 2) }
+        if isMixed { file.remarks.note(.mixedDays("02/03/2026", path: "event_date"), at: FilePlace(line: 2)) }
         let run = await desk.run(file)
         #expect(run.present.refused.count == 3)
         let page = try CardDesk.content(try await part(run, desk))
         let form = BrowserForm.fields(of: page).changing("event_date", to: "02.03.2026").pressing("all")
         _ = try await ImportPart().act(desk.visit("import/" + run.key, ["part": run.key], form: form))
         while run.present.isRunning { await Task.yield() }
-        #expect(run.present.refusedInOrder.map(\.line) == (isMixed ? [3, 4] : [4]))
+        #expect(run.present.refusedInOrder.map(\.source.line) == (isMixed ? [3, 4] : [4]))
         let sent = desk.node.checking.questions.compactMap { $0.body?["event_date"] }
         #expect(sent.contains(.string("2026-03-01")) != isMixed)
     }
@@ -188,7 +188,7 @@ struct ImportTests {
             Issue.record("There is no file.")
             return
         }
-        let rows = try #require(try Workbook(ZipFile(bytes))).sheets[0].rows.map(\.cells)
+        let rows = try #require(try Workbook(ZipFile(bytes))).sheets[0].rows.map(\.texts)
         #expect(rows.count == 2 && rows[0].first == "қате" && rows[1][0].hasPrefix("V010 Ауырлығы"))
         let values = Dictionary(zip(rows[0], rows[1])) { first, _ in first }
         #expect(values["Іс нөмірі"] == "263900031000017" && values["Баптар: Бап"] == "CC-188")

@@ -76,7 +76,7 @@ struct SampleFileTests {
     }
 
     /// People type the same cards in a form.
-    @Test(arguments: SampleFile.all.filter { $0.file.hasSuffix(".ndjson") })
+    @Test(arguments: SampleFile.all.filter { $0.file.hasSuffix(".ndjson") && $0.accepted > 0 })
     func aCardTypedInItsFormIsTheSame(sample: SampleFile) async throws {
         for line in try sample.bytes.split(separator: UInt8(ascii: "\n")) {
             let card = try JSONReader.read(Array(line.drop { $0 != UInt8(ascii: "{") }))

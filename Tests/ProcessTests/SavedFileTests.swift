@@ -128,11 +128,24 @@ extension ProcessTests {
             #expect(!FileManager.default.fileExists(atPath: rejects))
         }
 
+        @Test func receiptsAndRejectsNameTheSheet() throws {
+            let cluster = try TestCluster()
+            let seat = try cluster.join("KZ-75")
+            let path = try Self.copy("two-sheets.xlsx", into: cluster.folder)
+            #expect(try seat.run(["register", "--kind", "MS-1", "--file", path]).status == 2)
+            func places(_ suffix: String, _ row: String) throws -> [String] {
+                try TestFile.lines(path + suffix).map { try Reading($0) }
+                    .map { "\($0["sheet"].text ?? "") \($0[row].integer ?? 0)" }
+            }
+            #expect(try places(".receipts", "row") == ["Алмалы 2", "Алмалы 3", "Алмалы 4", "Медеу 2", "Медеу 4"])
+            #expect(try places(".rejected.ndjson", "line") == ["Медеу 3"])
+        }
+
         @Test func aBodyWithoutANodeChecksItsCards() throws {
             let folder = try TemporaryFolder()
             let path = folder.path("cards.ndjson")
             let card = try Program.run(["catalogue", "show", "WN-1", "--example"]).output
-            try TestFile.write((card + "{\"form_code\":\"WN-1\"}\n").utf8, to: path)
+            try TestFile.write((card + "\n{\"form_code\":\"WN-1\"}\n").utf8, to: path)
             let check = ["register", "--check", "--file", path, "--json", "--kind"]
             let result = try Program.run(check + ["auto"])
             #expect(result.status == 2, "\(result)")

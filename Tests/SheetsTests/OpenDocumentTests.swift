@@ -18,7 +18,7 @@ import Testing
     }
 
     private func cells(_ rows: String) throws -> [[String]] {
-        try sheets("<table:table table:name=\"1\">\(rows)</table:table>")[0].rows.map(\.cells)
+        try sheets("<table:table table:name=\"1\">\(rows)</table:table>")[0].rows.map(\.texts)
     }
 
     private func cell(_ text: String, _ attributes: String = "office:value-type=\"string\"") -> String {
@@ -42,10 +42,25 @@ import Testing
         #expect(
             try cells("<table:table-row>\(row)</table:table-row>") == [
                 [
-                    "2026-12-02", "2026-12-02 18:40:00", "2026-12-02 00:00:00", "2026-12-02", "039911225", "185000.5",
+                    "2026-12-02", "2026-12-02 18:40:00", "2026-12-02 00:00:00", "2026-12-02", "39911225", "185000.5",
                     "267500031000017", "1.23456789012346E+16", "25:30:00", "0.15", "true",
                 ]
             ])
+    }
+
+    @Test(arguments: [
+        ("date", "1985-01-01", "1985", SheetCell.Content.partOfDate), ("date", "2026-12-01", "Dec-26", .partOfDate),
+        ("date", "2026-03-12", "12.мар", .partOfDate), ("date", "1985-07-01", "07.1985 года", .partOfDate),
+        ("date", "2026-03-12T10:00:00", "12.03 10:00", .partOfDate), ("date", "1905-06-07", "07.06.05", .numberAsDate),
+        ("date", "2026-03-12", "12 мая 26", .day), ("date", "2026-03-12", "20260312", .day),
+        ("boolean", "yes", "yes", .unreadable), ("time", "PT12H30M00S", "12:30", .clock),
+        ("float", "123456", "FA0123456", .formattedNumber(shown: "FA0123456")), ("float", "NaN", "", .unreadable),
+    ])
+    func aCellKeepsItsType(type: String, value: String, shown: String, content: SheetCell.Content) throws {
+        let name = type == "float" ? "value" : type + "-value"
+        let one = cell(shown, "office:value-type=\"\(type)\" office:\(name)=\"\(value)\"")
+        let read = try sheets("<table:table><table:table-row>\(one)</table:table-row></table:table>")
+        #expect(read[0].rows[0].cells[0].content == content)
     }
 
     @Test func textsAreReadWithoutTheNotesOfTheirCells() throws {
@@ -58,7 +73,7 @@ import Testing
         let row = first + error + empty + cell("Err:502", "table:formula=\"x\" office:value-type=\"string\"") + lost
         #expect(
             try cells("<table:table-row>\(row)</table:table-row>") == [
-                ["Ә &  Б\ntwo", "#N/A", "", "#VALUE!", "#CALC!"]
+                ["Ә &  Б\ntwo", "#N/A", "", "Err:502", "#CALC!"]
             ])
     }
 
@@ -71,7 +86,7 @@ import Testing
             <table:table-row>\(cell("end"))</table:table-row>
             """
         let read = try sheets("<table:table>\(rows)</table:table>")[0].rows
-        #expect(read.map(\.cells) == [["", "7", "7"], ["", "7", "7"], ["end"]])
+        #expect(read.map(\.texts) == [["", "7", "7"], ["", "7", "7"], ["end"]])
         #expect(read.map(\.line) == [1, 2, 1_048_576])
     }
 
@@ -102,8 +117,7 @@ import Testing
             """, styles: styles)
         #expect(read.map(\.name) == ["Лист1", "2"] && read.map(\.isHidden) == [false, true])
         #expect(read[0].rows.map(\.isHidden) == [false, true])
-        #expect(
-            read[0].shownRows[0].cells == ["1", "", "", "4"] && read[1].shownRows[0].cells == ["1", "2", "3", "4"])
+        #expect(read.map { $0.shown($0.rows[0]).texts } == [["1", "", "", "4"], ["1", "2", "3", "4"]])
     }
 
     /// LibreOffice saves the lists of an empty table as an ordinary hidden sheet.
@@ -134,16 +148,13 @@ import Testing
             let path = Repository.root.appendingPathComponent("Tests/Samples/\(name)").path
             return try #require(try Workbook(ZipFile(TestFile.bytes(path)))).sheets[0].rows
         }
-        var march = try rows("march.xlsx")
-        for place in march.indices {
-            march[place].cells = march[place].cells.map { $0.replacing("q7wx0001", with: "q7wx0002") }
-        }
-        #expect(try rows("april.ods") == march)
+        let (march, april) = (try rows("march.xlsx"), try rows("april.ods"))
+        #expect(april.map(\.texts) == march.map { $0.texts.map { $0.replacing("q7wx0001", with: "q7wx0002") } })
     }
 
     @Test func aSmallFileWithMoreCellsThanTheLimitIsRefused() throws {
         let many = "<table:table-row table:number-rows-repeated=\"2147483647\">\(cell("1"))</table:table-row>"
-        #expect(throws: FileProblem.largeWorkbook(.cells(64 << 20))) { try cells(many) }
+        #expect(throws: FileProblem.largeWorkbook(.bytes(Workbook.byteLimit))) { try cells(many) }
         let far = "<table:table-row><table:table-cell table:number-columns-repeated=\"2000\"/>\(cell("1"))"
         #expect(throws: FileProblem.largeWorkbook(.columns(2000))) { try cells(far + "</table:table-row>") }
         #expect(try Workbook(ZipFile(Self.file("<office:body><office:text/></office:body>"))) == nil)

@@ -1,6 +1,7 @@
 import Law
-import Sheets
 import Testing
+
+@testable import Sheets
 
 @Suite struct TableTests {
     private static let catalogue = Result { try Catalogue.embedded() }
@@ -17,7 +18,7 @@ import Testing
             rows += try reader.add(bytes[start..<min(start + size, bytes.count)])
         }
         if let row = try reader.finish() { rows.append(row) }
-        return rows.map(\.cells)
+        return rows.map(\.texts)
     }
 
     @Test(arguments: [1, 2, 3, 7, 1000])
@@ -45,17 +46,21 @@ import Testing
         guard let (separator, head) = try Separator.find(in: bytes, headings(kind)) else { return ["no header"] }
         var rows = DelimitedReader(separator: separator)
         var table = TableReader(head: head, kind: kind, leavesOutEmptyCells: false)
-        var cards: [String] = []
-        for row in try rows.add(bytes) + [rows.finish()].compactMap({ $0 }) {
-            switch try table.read(row) {
-            case .nothing: continue
-            case .leftOut(let reason): cards.append("\(reason)")
-            case .shifted: cards.append("shifted")
+        var read: [TableReader.Read] = []
+        for row in try rows.add(bytes[...]) + [rows.finish()].compactMap({ $0 }) { read += try table.read(row) }
+        return (read + table.release()).compactMap { read in
+            switch read {
+            case .leftOut(.title, _): return nil
+            case .leftOut(let reason, _): return "\(reason)"
+            case .unnamedCell(let column, _): return "unnamed \(column)"
+            case .refused: return "shifted"
             case .card(let card):
-                cards.append(([card.kind] + card.cells.map { "\($0.path)=\($0.text)" }).joined(separator: " "))
+                let cells = card.rows.flatMap { zip(card.columns.all, $0) }.filter { !$0.1.isEmpty }
+                let values = cells.compactMap { column, cell in column.map { "\($0.path)=\(cell.text)" } }
+                let problems = TableDocument(card, dayOrders: [:]).problems.map { "\($0.code) \($0.path)" }
+                return ([card.kind] + (problems.isEmpty ? values : problems)).joined(separator: " ")
             }
         }
-        return cards
     }
 
     @Test(arguments: [
@@ -160,6 +165,27 @@ import Testing
             try cards("doc_id;unit;Номер делa\nx;2;3", kind: "CR-1")
         }
         #expect(problem.message.en.contains("номер дела"))
+    }
+
+    @Test func aCellWithoutAHeadingIsNamed() throws {
+        #expect(try cards("doc_id;;case_no\na;late;2", kind: "CR-1") == ["unnamed B", "CR-1 doc_id=a case_no=2"])
+    }
+
+    private static let register = "doc_id;case_no;articles;unit;region;fabula_ru\na;1;188;U;R;\"x\ny\"\n"
+    private static let first = "CR-1 doc_id=a case_no=1 articles=188 unit=U region=R fabula_ru=x\ny"
+
+    @Test(arguments: [
+        (";;190;;;\n;;191;;;", [first + " articles=190 articles=191"]),
+        (";1;190;;;", [first + " case_no=1 articles=190"]),
+        // The second row may be the rest of the card, so the first is no whole card.
+        (";;;;;and fled", ["CR-1 CSV-ROWS fabula_ru"]), (";2;190;;;", ["CR-1 CSV-ROWS case_no CSV-ROWS articles"]),
+        (";;;;;\n;;190;;;", ["CR-1 CSV-ROWS articles"]),
+        // These rows are something else.
+        ("Checked;;;;;", [first, "note"]), ("\n;;;;;Омаров", [first, "note"]), (";Итого;2;;;", [first, "total"]),
+        (";2;190;V;S;", [first, "CR-1 case_no=2 articles=190 unit=V region=S"]),
+    ])
+    func aCardInSeveralRowsIsReadWholeOrNotAtAll(rows: String, read: [String]) throws {
+        #expect(try cards(Self.register + rows, kind: "CR-1") == read)
     }
 
     @Test func aRowWithMissingCellsIsRefusedAlone() throws {

@@ -11,7 +11,7 @@ import Testing
         built.sheets = ["<sheetData>\(rows)</sheetData>"]
         change(&built)
         let workbook = try #require(try Workbook(ZipFile(built.bytes)))
-        return workbook.sheets[0].rows.map(\.cells)
+        return workbook.sheets[0].rows.map { $0.cells.map(\.shown) }
     }
 
     @Test func aWrittenWorkbookIsReadAsItWasWritten() throws {
@@ -23,7 +23,7 @@ import Testing
         let sheet = try #require(try Workbook(ZipFile(bytes))?.sheets.first)
         #expect(sheet.name == "Есеп")
         #expect(
-            sheet.rows.map(\.cells).filter { !$0.isEmpty } == [
+            sheet.rows.map(\.texts).filter { !$0.isEmpty } == [
                 ["Ұ & <б> \"в\"", "=1+1", "-12.5"], ["a b", "7", "_x0041_ _x\r\n1"],
             ])
         #expect(writer.bytes(sheet: "Есеп") == bytes, "equal reports give equal files")
@@ -37,7 +37,7 @@ import Testing
         let file = try ZipFile(writer.bytes(sheet: "CR-1"))
         let sheets = try #require(try Workbook(file)).sheets
         #expect(sheets.map(\.name) == ["CR-1"], "the lists are no sheet for people")
-        #expect(sheets[0].rows.map(\.cells) == [["ИИН", "Причина"], ["060417104117", "қате"]])
+        #expect(sheets[0].rows.map(\.texts) == [["ИИН", "Причина"], ["060417104117", "қате"]])
         func part(_ name: String) throws -> String {
             String(decoding: try #require(try file.part(name, limit: 1 << 20)), as: UTF8.self)
         }
@@ -77,7 +77,7 @@ import Testing
         #expect(
             read == [
                 [
-                    "2026-12-02", "2026-12-02 18:40:00", "2026-12-02", "039911225", "185000.5", "267500031000017",
+                    "2026-12-02", "2026-12-02 18:40:00", "2026-12-02", "039911225", "185000.50", "267500031000017",
                     "0.3",
                     "0.015", "1900-01-01", "1.23456789012346E+16", "25:30:00",
                 ]
@@ -91,7 +91,7 @@ import Testing
             #"<cols><col min="1" max="1"/><col min="2" max="3" hidden="1"/><col min="9" max="5" hidden="1"/></cols>"#
         built.sheets = ["\(columns)<sheetData>\(row)</sheetData>"]
         let sheet = try #require(try Workbook(ZipFile(built.bytes))?.sheets.first)
-        #expect(sheet.shownRows.map(\.cells) == [["1", "", "", "4"]])
+        #expect(sheet.rows.map(sheet.shown).map(\.texts) == [["1", "", "", "4"]])
         #expect(sheet.hiddenHeadings(inLine: 1) == ["2", "3"])
     }
 
@@ -102,7 +102,7 @@ import Testing
         let columns = "<cols>" + String(repeating: range, count: 3_000) + "</cols>"
         built.sheets = ["\(columns)<sheetData><row><c><v>1</v></c><c><v>2</v></c></row></sheetData>"]
         let sheet = try #require(try Workbook(ZipFile(built.bytes))?.sheets.first)
-        #expect(sheet.shownRows.map(\.cells) == [["1", ""]])
+        #expect(sheet.rows.map(sheet.shown).map(\.texts) == [["1", ""]])
         #expect(sheet.hiddenColumns == Set(1..<2_000))
     }
 
@@ -115,8 +115,30 @@ import Testing
     }
 
     @Test func flagsErrorsAndLostResultsAreDistinguished() throws {
-        let row = #"<c t="b"><v>1</v></c><c t="e"><v>#N/A</v></c><c><f>A1+1</f></c><c/><c t="s"><v>7</v></c>"#
-        #expect(try cells("<row>\(row)</row>") == [["true", "#N/A", "#CALC!", "", "#REF!"]])
+        let row = #"<c t="b"><v>1</v></c><c t="e"><v>#N/A</v></c><c><f>A1+1</f></c><c/><c t="b"><v>true</v></c>"#
+        #expect(try cells("<row>\(row)</row>") == [["true", "#N/A", "#CALC!", "", "true"]])
+    }
+
+    @Test(arguments: [#"fullCalcOnLoad="1""#, #"calcMode="manual" calcOnSave="0""#, #"calcCompleted="false""#])
+    func resultsThatTheWorkbookCallsOutdatedAreNoValues(mark: String) throws {
+        let first = #"<row r="1"><c><f>1+1</f><v>0</v></c><c><f t="array" ref="B1:B2">X</f><v>0</v></c></row>"#
+        let rows = first + #"<row r="2"><c><v>0</v></c><c><v>0</v></c></row>"#
+        #expect(try cells(rows) { $0.workbook += "<calcPr \(mark)/>" } == [["#CALC!", "#CALC!"], ["0", "#CALC!"]])
+        #expect(try cells(rows) { $0.workbook += #"<calcPr calcId="191029"/>"# } == [["0", "0"], ["0", "0"]])
+    }
+
+    @Test func anInlineTextIsReadOnce() throws {
+        let both = #"<c t="inlineStr"><v>Ким</v><is><t>Ким</t><rPh><t>x</t></rPh></is></c>"#
+        #expect(try cells("<row>\(both)<c t='inlineStr'><v>Ли</v></c></row>") == [["Ким", "Ли"]])
+    }
+
+    /// A part is unpacked in pieces of 128 KiB. The blanks move the end of a piece through each byte of a cell.
+    @Test func aCellIsReadAtEveryBorderOfTwoPieces() throws {
+        let row = #"<row><c t="str"><!-- x --><v>Ә&amp;<![CDATA[<]]></v></c></row>"#
+        for shift in 0...row.utf8.count {
+            let blanks = String(repeating: " ", count: (128 << 10) - "<worksheet><sheetData>".count - shift)
+            #expect(try cells(blanks + row) == [["Ә&<"]], "\(shift)")
+        }
     }
 
     @Test func aFormulaCanGiveAnEmptyCell() throws {
@@ -133,12 +155,13 @@ import Testing
 
     /// A cell far to the right creates all cells in front of it.
     @Test func cellsThatAMergedRangeFillsCountAgainstTheLimit() throws {
-        let rows = (1...34_000).map { "<row r=\"\($0)\"><c><v>1</v></c></row>" }
-        let top = #"<row r="1"><c r="BXW1"><v>5</v></c></row>"#
-        #expect(throws: FileProblem.largeWorkbook(.cells(64 << 20))) {
-            try cells(top + rows.dropFirst().joined()) {
-                $0.sheets[0] += #"<mergeCells><mergeCell ref="BXW1:BXW34000"/></mergeCells>"#
-            }
+        var built = BuiltWorkbook()
+        let rows = (2...40).map { "<row r=\"\($0)\"><c><v>1</v></c></row>" }.joined()
+        built.sheets = [#"<sheetData><row r="1"><c r="ALL1"><v>5</v></c></row>\#(rows)</sheetData>"#]
+        #expect(try Workbook(ZipFile(built.bytes), byteLimit: 1 << 20) != nil)
+        built.sheets[0] += #"<mergeCells><mergeCell ref="ALL1:ALL40"/></mergeCells>"#
+        #expect(throws: FileProblem.largeWorkbook(.bytes(1 << 20))) {
+            try Workbook(ZipFile(built.bytes), byteLimit: 1 << 20)
         }
     }
 
@@ -153,8 +176,8 @@ import Testing
         let workbook = try #require(try Workbook(ZipFile([UInt8](try Data(contentsOf: url)))))
         let rows = workbook.sheets[0].rows
         #expect(rows.count == 6)
-        #expect(rows[3].cells[26] == "На улице отобран телефон \"Apple\", подозреваемый скрылся.")
-        #expect(rows[4].cells[23] == "")
+        #expect(rows[3].texts[26] == "На улице отобран телефон \"Apple\", подозреваемый скрылся.")
+        #expect(rows[4].texts[23] == "")
     }
 
     /// Covers a changed byte, an incomplete file, a document type that could declare entities, and too many columns.
@@ -168,6 +191,8 @@ import Testing
         #expect(throws: FileProblem.self) { try ZipFile(Array(built.bytes.dropLast(30))) }
         for sheet in [
             "<!DOCTYPE x [<!ENTITY a \"b\">]><sheetData/>", "<sheetData><row><c><v>&a;</v></c></row></sheetData>",
+            "<sheetData><row><c><v>5</v></c>", #"<sheetData><row><c t="s"><v>7</v></c></row></sheetData>"#,
+            #"<sheetData><row><c r="A1"><v>5</v></c><c r="A1"><v>6</v></c></row></sheetData>"#,
             #"<sheetData><row><c r="XFD1"><v>5</v></c></row></sheetData>"#,
         ] {
             built.sheets = [sheet]

@@ -12,7 +12,7 @@ enum Arrows {
         "Wire": ["Records", "Law", "Vault", "Consensus", "Uplink"],
         "Roles": ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"],
         "Generator": ["Law"],
-        "Sheets": ["Law", "CZlib"],
+        "Sheets": ["Law", "JSON", "CZlib"],
     ]
 
     static let everyCore: Set<String> = Set(core.keys).subtracting(["Generator", "Sheets"])

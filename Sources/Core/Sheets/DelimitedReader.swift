@@ -1,23 +1,5 @@
 package import Law
 
-/// A row of a table, from any kind of file.
-package struct SheetRow: Hashable, Sendable {
-    /// Line or row of the file at which this row begins, counted from 1.
-    package var line: Int
-    package var cells: [String]
-    /// False if bytes of the row are not valid text. Other rows of the stream can still be read.
-    package var isText = true
-    /// True if the spreadsheet does not show the row, for example because of a filter.
-    package var isHidden = false
-
-    package init(line: Int, cells: [String]) {
-        self.line = line
-        self.cells = cells
-    }
-
-    var isBlank: Bool { cells.allSatisfy { $0.unicodeScalars.allSatisfy(Blanks.isBlank) } }
-}
-
 /// Reads text with a separator between the cells (RFC 4180). The text can arrive in pieces of any size. A cell in
 /// quotes can contain separators, line ends and doubled quotes. Lines can end as on Windows, Unix and old Macs.
 package struct DelimitedReader: Sendable {
@@ -45,12 +27,24 @@ package struct DelimitedReader: Sendable {
     }
 
     /// - Throws: if a quote is misplaced or a row is too long. The reader cannot continue after an error.
-    package mutating func add(_ bytes: some Sequence<UInt8>) throws(FileProblem) -> [SheetRow] {
+    package mutating func add(_ bytes: ArraySlice<UInt8>) throws(FileProblem) -> [SheetRow] {
         var rows: [SheetRow] = []
-        for byte in bytes {
-            rowBytes += 1
+        var at = bytes.startIndex
+        while at < bytes.endIndex {
+            // Most bytes mean nothing to the reader, and are copied together.
+            var end = at
+            if place != .afterQuote {
+                while end < bytes.endIndex, bytes[end] > 0x0D, bytes[end] != 0x22, bytes[end] != separator { end += 1 }
+            }
+            rowBytes += max(1, end - at)
             guard rowBytes <= Self.rowByteLimit else { throw .brokenRow(row.line, .tooLong) }
-            if let row = try take(byte) { rows.append(row) }
+            if end > at {
+                cell += bytes[at..<end]
+                followsReturn = false
+            } else if let row = try take(bytes[at]) {
+                rows.append(row)
+            }
+            at = max(at + 1, end)
         }
         return rows
     }
@@ -96,7 +90,7 @@ package struct DelimitedReader: Sendable {
 
     private mutating func endCell() {
         let text = String(validating: cell, as: UTF8.self)
-        row.cells.append(text ?? "")
+        row.cells.append(SheetCell(text ?? ""))
         if text == nil { row.isText = false }
         cell.removeAll(keepingCapacity: true)
         place = .plain
@@ -107,7 +101,9 @@ package struct DelimitedReader: Sendable {
         let isEmpty = row.cells.isEmpty && cell.isEmpty && place == .plain
         endCell()
         defer {
+            let width = row.cells.count
             row = SheetRow(line: line, cells: [])
+            row.cells.reserveCapacity(width)
             rowBytes = 0
         }
         return isEmpty ? nil : row

@@ -9,7 +9,7 @@ struct FieldNames: Sendable {
     private var labelled: [String: [String]] = [:]
 
     init(of kind: CardKind) {
-        let fields = kind.fields.filter { $0.requirement != .computed && $0.requirement != .assigned }
+        let fields = kind.writableFields
         for field in fields {
             paths[Self.folded(field.path)] = field.path
             for member in field.members {
@@ -48,18 +48,24 @@ struct FieldNames: Sendable {
     /// Returns the field with this path. Ignores labels.
     func path(_ heading: String) -> String? { paths[Self.folded(heading)] }
 
-    /// Returns the name or label of a field that differs from a heading by one letter. Short names differ too little.
-    func nearName(of heading: String) -> String? {
-        let name = Array(Self.folded(heading))
-        guard name.count > 4 else { return nil }
-        return (Array(paths.keys) + Array(labelled.keys)).filter { other in
-            let (left, right) = LookAlikes.difference(name, Array(other))
-            return max(left.count, right.count) <= 1
-        }.min()
+    static func folded(_ heading: String) -> String {
+        var name = String.UnicodeScalarView()
+        var hasGap = false
+        for scalar in heading.lowercased().unicodeScalars {
+            if scalar == "_" || scalar.properties.isWhitespace {
+                hasGap = !name.isEmpty
+                continue
+            }
+            if hasGap { name.append(" ") }
+            name.append(scalar == "ё" ? "е" : scalar)
+            hasGap = false
+        }
+        while let last = name.last, last == ":" || last == "*" || last == "." { name.removeLast() }
+        return String(name)
     }
+}
 
-    private static func folded(_ heading: String) -> String {
-        let words = heading.lowercased().replacing("ё", with: "е").split { $0.isWhitespace || $0 == "_" }
-        return String(words.joined(separator: " ").reversed().drop { ":*.".contains($0) }.reversed())
-    }
+extension CardKind {
+    /// The fields that a table can have as columns.
+    var writableFields: [Field] { fields.filter { $0.requirement != .computed && $0.requirement != .assigned } }
 }

@@ -1,14 +1,12 @@
 import Law
 
 /// Reads the sheets of an OpenDocument spreadsheet (.ods, ISO/IEC 26300), which LibreOffice saves by default. A cell
-/// gives the same text as in an Excel workbook.
+/// gives the same value as in an Excel workbook.
 struct OpenDocument {
-    private(set) var sheets: [Workbook.Sheet] = []
+    private var sheets: [Workbook.Sheet] = []
     /// False for texts, drawings and other documents.
-    private(set) var isSpreadsheet = false
-
-    private let cellLimit: Int
-    private var cells = 0
+    private var isSpreadsheet = false
+    private var budget: MemoryBudget
     private var style = ""
     /// Styles of sheets that the spreadsheet does not show.
     private var hiddenStyles: Set<String> = []
@@ -18,50 +16,47 @@ struct OpenDocument {
     private var row = SheetRow(line: 1, cells: [])
     /// Number of equal rows below each other, which are stored once.
     private var rowCount = 1
-    private var cell: OpenDocumentCell?
-    /// Texts of cells that are merged down a column, by column, with the last row of each.
-    private var merged: [Int: (text: String, last: Int)] = [:]
+    /// Cells that are merged down a column, by column, with the first and last row of each.
+    private var merged: [Int: (cell: SheetCell, first: Int, last: Int)] = [:]
 
-    /// - Parameters:
-    ///   - content: the part `content.xml`.
-    ///   - cellLimit: limit for the cells of all sheets, with the empty ones between full ones.
-    init(_ content: [UInt8], cellLimit: Int) throws(FileProblem) {
-        self.cellLimit = cellLimit
-        var markup = try MarkupReader(content)
+    private init(_ budget: MemoryBudget) { self.budget = budget }
+
+    /// Returns nil if the file is no OpenDocument spreadsheet.
+    static func sheets(of file: ZipFile, _ budget: MemoryBudget) throws(FileProblem) -> [Workbook.Sheet]? {
+        let manifest = try file.part("META-INF/manifest.xml", limit: 1 << 20) ?? []
+        guard manifest.firstRange(of: Array("encryption-data".utf8)) == nil else { throw .lockedWorkbook }
+        var document = OpenDocument(budget)
+        guard var markup = try MarkupReader("content.xml", in: file, &document.budget) else { return nil }
         while let event = try markup.next() {
-            switch event {
-            case .text: cell?.add(markup.text)
-            case .open: if cell == nil { try open(markup) } else { try cell?.open(markup) }
-            case .close:
-                if let read = cell {
-                    if read.isClosing { try add(read) } else { cell?.close() }
-                } else if markup.isNamed("table-row") {
-                    try endRow()
-                }
+            if event == .close, markup.isNamed("table-row") { try document.endRow() }
+            guard event == .open else { continue }
+            if markup.isNamed("table-cell") || markup.isNamed("covered-table-cell") {
+                try document.addCell(&markup)
+            } else {
+                try document.open(markup)
             }
         }
+        return document.isSpreadsheet ? document.sheets : nil
     }
 
     private mutating func open(_ tag: MarkupReader) throws(FileProblem) {
-        if tag.isNamed("table-cell") || tag.isNamed("covered-table-cell") {
-            let count = try Self.count("number-columns-repeated", tag)
-            cell = try OpenDocumentCell(tag, column: column, count: count, rows: Self.count("number-rows-spanned", tag))
-            column += count
-        } else if tag.isNamed("table-row") {
+        if tag.isNamed("table-row") {
             row = SheetRow(line: line, cells: [])
+            row.cells.reserveCapacity(sheets.last?.rows.last?.cells.count ?? 0)
             row.isHidden = try Self.isHidden(tag)
             rowCount = try Self.count("number-rows-repeated", tag)
             (line, column) = (line + rowCount, 0)
         } else if tag.isNamed("table-column") {
             let next = try column + Self.count("number-columns-repeated", tag)
-            if try Self.isHidden(tag), let sheet = sheets.indices.last, column < SheetReading.columnLimit {
-                sheets[sheet].hiddenColumns.formUnion(column..<min(next, SheetReading.columnLimit))
+            if try Self.isHidden(tag), let sheet = sheets.indices.last, column < Workbook.columnLimit {
+                sheets[sheet].hiddenColumns.formUnion(column..<min(next, Workbook.columnLimit))
             }
             column = next
         } else if tag.isNamed("table") {
             let isHidden = try hiddenStyles.contains(tag.attribute("style-name") ?? "")
             let name = try tag.attribute("name") ?? ""
-            sheets.append(Workbook.Sheet(name: name, isHidden: isHidden, rows: [], hiddenColumns: []))
+            try budget.spend(128 + name.utf8.count)
+            sheets.append(Workbook.Sheet(name: name, isHidden: isHidden))
             (line, column, merged) = (1, 0, [:])
         } else if tag.isNamed("style") {
             style = try tag.attribute("name") ?? ""
@@ -82,29 +77,26 @@ struct OpenDocument {
         try ["collapse", "filter"].contains(tag.attribute("visibility") ?? "")
     }
 
-    private mutating func add(_ read: OpenDocumentCell) throws(FileProblem) {
-        cell = nil
-        let text = read.shown
-        if text.isEmpty { return }
-        guard read.column + read.count <= SheetReading.columnLimit else {
-            throw .largeWorkbook(.columns(SheetReading.columnLimit))
-        }
-        while row.cells.count < read.column { row.cells.append("") }
-        row.cells += Array(repeating: text, count: read.count)
-        if read.rows > 1 { merged[read.column] = (text, row.line + read.rows - 1) }
+    /// Reads a cell up to its closing tag. Equal cells side by side are stored once.
+    private mutating func addCell(_ markup: inout MarkupReader) throws(FileProblem) {
+        let (first, rows) = (column, try Self.count("number-rows-spanned", markup))
+        column += try Self.count("number-columns-repeated", markup)
+        var cell = try OpenDocumentCell(&markup).cell
+        if cell.isEmpty { return }
+        for place in first..<column { try row.set(cell, at: place, &budget) }
+        cell.isMerged = true
+        if rows > 1 { merged[first] = (cell, row.line, row.line + rows - 1) }
     }
 
     private mutating func endRow() throws(FileProblem) {
         guard let sheet = sheets.indices.last, !row.cells.isEmpty else { return }
         if !merged.isEmpty {
             merged = merged.filter { $0.value.last >= row.line }
-            for (column, value) in merged {
-                while row.cells.count <= column { row.cells.append("") }
-                row.cells[column] = value.text
-            }
+            for (column, range) in merged where range.first < row.line { try row.set(range.cell, at: column, &budget) }
         }
-        cells += row.cells.count * rowCount
-        guard cells <= cellLimit else { throw .largeWorkbook(.cells(cellLimit)) }
+        let stride = MemoryLayout<SheetCell>.stride
+        try budget.spend(128 + (row.cells.capacity - row.cells.count) * stride)
+        if rowCount > 1 { try budget.spend((rowCount - 1) * row.cells.reduce(128) { $0 + stride + $1.extraBytes }) }
         for _ in 0..<rowCount {
             sheets[sheet].rows.append(row)
             row.line += 1
@@ -113,29 +105,20 @@ struct OpenDocument {
     }
 }
 
-/// A cell whose parts are still being read.
+/// A cell as the file stores it: its value, and the text that the spreadsheet showed for it.
 private struct OpenDocumentCell {
-    let column: Int
-    /// Number of equal cells side by side, which are stored once.
-    let count: Int
-    /// Number of rows that the cell covers.
-    let rows: Int
     private let type: String
     private let value: String
-    private let hasFormula: Bool
-    private var text: [UInt8] = []
-    private var hasParagraph = false
-    /// True within a paragraph of the cell itself. Notes and drawings in the cell have paragraphs, too.
-    private var isInParagraph = false
-    /// Number of open tags in the cell.
-    private var depth = 0
+    private let isFormula: Bool
+    /// Nil if the program that wrote the file has stored no text.
+    private var shown: String?
 
     /// Number of spaces that one tag can stand for.
     private static let spacesMost = 1000
 
-    init(_ tag: MarkupReader, column: Int, count: Int, rows: Int) throws(FileProblem) {
-        (self.column, self.count, self.rows) = (column, count, rows)
-        type = try tag.attribute("value-type") ?? ""
+    /// Reads a cell up to its closing tag.
+    init(_ markup: inout MarkupReader) throws(FileProblem) {
+        type = try markup.attribute("value-type") ?? ""
         let name: StaticString =
             switch type {
             case "date": "date-value"
@@ -144,59 +127,86 @@ private struct OpenDocumentCell {
             case "string", "": "string-value"
             default: "value"
             }
-        value = try tag.attribute(name) ?? ""
-        hasFormula = try tag.attribute("formula") != nil
+        value = try markup.attribute(name) ?? ""
+        isFormula = try markup.attribute("formula") != nil
+        shown = try Self.paragraphs(&markup)
     }
 
-    /// True if the next closing tag is that of the cell.
-    var isClosing: Bool { depth == 0 }
-
-    mutating func add(_ piece: [UInt8]) {
-        if isInParagraph { text += piece }
-    }
-
-    mutating func open(_ tag: MarkupReader) throws(FileProblem) {
-        depth += 1
-        if depth == 1, tag.isNamed("p") {
-            if hasParagraph { text.append(0x0A) }
-            (hasParagraph, isInParagraph) = (true, true)
-        } else if isInParagraph, tag.isNamed("s") {
-            let count = try tag.attribute("c").flatMap { Int($0) } ?? 1
-            text += Array(repeating: 0x20, count: min(max(count, 1), Self.spacesMost))
-        } else if isInParagraph, tag.isNamed("tab") || tag.isNamed("line-break") {
-            text.append(tag.isNamed("tab") ? 0x09 : 0x0A)
+    /// Returns the paragraphs of the cell itself. Notes and drawings in the cell have paragraphs, too.
+    private static func paragraphs(_ markup: inout MarkupReader) throws(FileProblem) -> String? {
+        var text: [UInt8] = []
+        var (depth, hasParagraph, isInParagraph) = (0, false, false)
+        while depth >= 0, let event = try markup.next() {
+            switch event {
+            case .text: if isInParagraph { try markup.appendText(to: &text) }
+            case .close:
+                depth -= 1
+                if depth == 0 { isInParagraph = false }
+            case .open:
+                depth += 1
+                if depth == 1, markup.isNamed("p") {
+                    if hasParagraph { text.append(0x0A) }
+                    (hasParagraph, isInParagraph) = (true, true)
+                } else if isInParagraph, markup.isNamed("s") {
+                    let count = try markup.attribute("c").flatMap { Int($0) } ?? 1
+                    text += Array(repeating: 0x20, count: min(max(count, 1), spacesMost))
+                } else if isInParagraph, markup.isNamed("tab") || markup.isNamed("line-break") {
+                    text.append(markup.isNamed("tab") ? 0x09 : 0x0A)
+                }
+                guard text.count <= MarkupReader.textByteLimit else { throw .cutWorkbook }
+            }
         }
+        return hasParagraph ? String(decoding: text, as: UTF8.self) : nil
     }
 
-    mutating func close() {
-        depth -= 1
-        if depth == 0 { isInParagraph = false }
+    var cell: SheetCell {
+        var cell = value.isEmpty || type == "string" || type.isEmpty ? textCell : typedCell
+        cell.isFormula = isFormula
+        return cell
     }
 
-    /// The text that the cell shows, in the form that `CellNumber` gives to the numbers of an Excel workbook.
-    var shown: String {
-        let text = String(decoding: text, as: UTF8.self)
-        if value.isEmpty || type == "string" || type.isEmpty {
-            if hasFormula, text.hasPrefix("Err:") { return "#VALUE!" }
-            // The program that wrote the formula did not store its result.
-            if hasFormula, type.isEmpty, !hasParagraph { return "#CALC!" }
-            return text.isEmpty ? value : text
+    private var textCell: SheetCell {
+        let text = shown ?? ""
+        if isFormula, value.isEmpty {
+            if text.hasPrefix("Err:") || text.hasPrefix("#") { return SheetCell(text, .error) }
+            if shown == nil, type != "string" { return .uncalculated }
         }
+        return SheetCell(text.isEmpty ? value : text)
+    }
+
+    private var typedCell: SheetCell {
         switch type {
         case "date":
-            let clock = value.dropFirst(11).prefix(8)
-            // Some programs write midnight for a day without time.
-            guard text.contains(":") || !clock.isEmpty && clock != "00:00:00" else { return String(value.prefix(10)) }
-            return "\(value.prefix(10)) \(clock.isEmpty ? "00:00:00" : clock)"
+            var cell = SheetCell(iso: value, showing: shown.map(Self.dateParts) ?? .date)
+            if cell.content == .partOfDate, let shown, !shown.isEmpty { cell.text = shown }
+            return cell
         case "time":
             // `PT25H30M00S`
             let parts = value.dropFirst(2).split { "HMS".contains($0) }.map { part in part.prefix { $0 != "." } }
-            return parts.count == 3 ? parts.joined(separator: ":") : text
-        case "boolean": return value
-        default:
-            let plain = CellNumber.plain(value)
-            // The format of the cell can fill the front with zeros.
-            return text.hasSuffix(plain) && text.utf8.allSatisfy { $0 &- 48 <= 9 } ? text : plain
+            return SheetCell(parts.count == 3 ? parts.joined(separator: ":") : value, .clock)
+        case "boolean": return SheetCell(flag: value)
+        case "float", "currency", "percentage":
+            guard let number = CellNumber(value) else { return SheetCell(value, .unreadable) }
+            // A program that stores no text for a formula has not calculated it.
+            if isFormula, shown == nil, number.isZero { return .uncalculated }
+            let plain = type == "percentage" ? number.shifted(by: 2).text + "%" : number.text
+            return SheetCell(number, shown: shown.flatMap { $0.hasPrefix("##") ? nil : Blanks.trimmed($0) } ?? plain)
+        default: return SheetCell(value, .unreadable)
         }
+    }
+
+    /// Finds the parts of a date in its text. A whole date has three numbers, two beside the name of a month, or eight
+    /// digits in a row.
+    private static func dateParts(_ shown: String) -> DateParts {
+        if shown.isEmpty || shown.hasPrefix("##") { return .date }
+        let words = shown.utf8.split { $0 == 0x20 || $0 == UInt8(ascii: "T") }
+        let hasClock = shown.utf8.contains(UInt8(ascii: ":"))
+        let numbers = words.filter { !$0.contains(UInt8(ascii: ":")) }.flatMap { $0.split { $0 &- 48 > 9 } }
+        var isWhole = numbers.count >= 3 || numbers.first?.count == 8
+        if numbers.count == 2 {
+            let names = shown.lowercased().split { !$0.isLetter }
+            isWhole = isWhole || names.contains { $0.count >= 3 && !$0.hasPrefix("год") && !$0.hasPrefix("жыл") }
+        }
+        return (isWhole ? DateParts.date : .year).union(hasClock ? .clock : [])
     }
 }

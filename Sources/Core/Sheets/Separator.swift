@@ -9,7 +9,7 @@ package enum Separator {
     package static func find(in text: [UInt8], _ known: Headings) throws(FileProblem) -> (UInt8, TableHead)? {
         var best: (separator: UInt8, head: TableHead, width: Int)?
         var failure: FileProblem?
-        for separator in [UInt8(ascii: ";"), UInt8(ascii: ","), 0x09, UInt8(ascii: "|")] {
+        for separator in separators {
             do throws(FileProblem) {
                 guard let head = try TableHead(in: rows(of: text, separator), known) else { continue }
                 let width = head.headings.count { !$0.isEmpty }
@@ -22,6 +22,13 @@ package enum Separator {
         if let failure { throw failure }
         return nil
     }
+
+    /// Returns the first rows of a text without a header, by the separator that gives the most cells.
+    package static func firstRows(of text: [UInt8]) -> [SheetRow] {
+        separators.map { rows(of: text, $0) }.max { $0.flatMap(\.cells).count < $1.flatMap(\.cells).count } ?? []
+    }
+
+    private static let separators = [UInt8(ascii: ";"), UInt8(ascii: ","), 0x09, UInt8(ascii: "|")]
 
     /// Returns the first rows, up to a broken one. With another separator the same row can be valid.
     private static func rows(of text: [UInt8], _ separator: UInt8) -> [SheetRow] {

@@ -1,59 +1,5 @@
 package import Law
 
-/// The known headings of one card kind, or of all kinds if each row names its own.
-package struct Headings: Sendable {
-    let catalogue: Catalogue
-    /// Kind of every row; nil if each row names its kind under `form_code`.
-    let kind: String?
-    private let names: [String: FieldNames]
-
-    package init(catalogue: Catalogue, kind: String?) {
-        self.catalogue = catalogue
-        self.kind = kind
-        let kinds = catalogue.newest.kinds.filter { kind == nil || $0.code == kind }
-        names = Dictionary(uniqueKeysWithValues: kinds.map { ($0.code, FieldNames(of: $0)) })
-    }
-
-    /// Returns a label if the reader finds the field by it as a heading, else the path of the field.
-    package func heading(_ label: String, of path: String, in kind: String) -> String {
-        paths(of: label, in: kind) == [path] ? label : path
-    }
-
-    fileprivate func isField(_ heading: String) -> Bool {
-        names.values.contains { !$0.paths(of: heading).isEmpty }
-    }
-
-    /// True for a column of the office's own. A name such as `person.colour` is a wrong path, which the node refuses.
-    fileprivate func isOwn(_ heading: String) -> Bool {
-        let isPath = heading.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 &- 48 <= 9 || "_.".utf8.contains($0) }
-        return !heading.isEmpty && !isField(heading) && !(isPath && heading.utf8.contains { "_.".utf8.contains($0) })
-    }
-
-    /// Returns the name of a field that differs from a heading by one letter.
-    fileprivate func nearName(of heading: String) -> String? {
-        names.values.compactMap { $0.nearName(of: heading) }.min()
-    }
-
-    fileprivate func isKind(_ heading: String) -> Bool {
-        names.values.contains { $0.paths(of: heading) == ["form_code"] }
-    }
-
-    fileprivate func paths(of heading: String, in kind: String) -> [String] {
-        names[kind]?.paths(of: heading) ?? []
-    }
-
-    /// Returns the path of each column if all headings are capitalised paths; else nil.
-    ///
-    /// So `Kind` beside `Doc_id` is a path. Beside `doc_id` it can be a label.
-    fileprivate func paths(ofAll headings: [String], in kind: String) -> [String]? {
-        guard let names = names[kind], headings.allSatisfy({ $0.first?.isUppercase == true }),
-            headings.contains(where: { $0.contains("_") || $0.contains(".") })
-        else { return nil }
-        let paths = headings.compactMap(names.path)
-        return paths.count == headings.count ? paths : nil
-    }
-}
-
 /// The header of a table: the row that names the columns.
 package struct TableHead: Sendable {
     package let line: Int
@@ -65,7 +11,7 @@ package struct TableHead: Sendable {
     let ownColumns: [String]
     /// Column in which each row names its card kind.
     let kindColumn: Int?
-    private let known: Headings
+    let known: Headings
 
     /// Number of rows in which the header is searched. A few rows with titles can be above it.
     package static let searchedRows = 50
@@ -74,12 +20,12 @@ package struct TableHead: Sendable {
     ///
     /// - Throws: if the header is not Unicode, if a row above it looks like a card, or if no column names the kind of
     ///   each row.
-    package init?(in rows: some Sequence<SheetRow>, _ known: Headings) throws(FileProblem) {
+    package init?(in rows: [SheetRow], _ known: Headings) throws(FileProblem) {
         var best: (row: SheetRow, count: Int)?
         var above: [SheetRow] = []
         var passed: [SheetRow] = []
         for row in rows.prefix(Self.searchedRows) {
-            let count = row.cells.count { !$0.isEmpty && known.isField($0) }
+            let count = row.cells.count { !$0.isEmpty && known.isField($0.text) }
             if count >= 2, count > best?.count ?? 0 {
                 best = (row, count)
                 above = passed
@@ -89,7 +35,7 @@ package struct TableHead: Sendable {
         guard let (row, _) = best else { return nil }
         // Headings in another encoding are lost, so every later message would name a wrong cause.
         guard row.isText else { throw FileProblem(TextDecoder.Fault(line: row.line, reason: .notUnicode)) }
-        headings = row.cells.map(Blanks.trimmed)
+        headings = row.texts.map(Blanks.trimmed)
         line = row.line
         self.known = known
         filled = headings.filter { !$0.isEmpty }
@@ -101,8 +47,8 @@ package struct TableHead: Sendable {
         }
         kindColumn = headings.firstIndex(where: known.isKind)
         if known.kind == nil, kindColumn == nil { throw .noKindColumn }
-        for heading in ownColumns {
-            if let name = known.nearName(of: heading), !filled.contains(where: { $0.lowercased() == name }) {
+        for (heading, name) in zip(ownColumns, known.nearNames(of: ownColumns)) {
+            if let name, !filled.contains(where: { $0.lowercased() == name }) {
                 throw .misspelt(heading: heading, name)
             }
         }
@@ -121,9 +67,10 @@ package struct TableHead: Sendable {
     /// - Throws: if a heading can mean several fields, or if two columns mean the same field.
     func columns(ofKind kind: String) throws(FileProblem) -> [String?] {
         var columns: [String?] = []
-        let named = known.paths(ofAll: headings, in: kind)
+        let names = known.names(of: kind)
+        let named = names.flatMap(capitalisedPaths)
         for (column, heading) in headings.enumerated() {
-            let paths = named.map { [$0[column]] } ?? known.paths(of: heading, in: kind)
+            let paths = named.map { [$0[column]] } ?? names?.paths(of: heading) ?? []
             guard paths.count < 2 else { throw .ambiguous(heading: heading, paths) }
             let isField = !heading.isEmpty && !Self.isAboutRow(heading) && !ownColumns.contains(heading)
             let path = paths.first ?? (isField ? heading : nil)
@@ -131,6 +78,17 @@ package struct TableHead: Sendable {
             columns.append(path)
         }
         return columns
+    }
+
+    /// Returns the path of each column if all headings are capitalised paths; else nil.
+    ///
+    /// So `Kind` beside `Doc_id` is a path. Beside `doc_id` it can be a label.
+    private func capitalisedPaths(_ names: FieldNames) -> [String]? {
+        guard headings.allSatisfy({ $0.first?.isUppercase == true }),
+            headings.contains(where: { $0.contains("_") || $0.contains(".") })
+        else { return nil }
+        let paths = headings.compactMap(names.path)
+        return paths.count == headings.count ? paths : nil
     }
 
     /// True for columns that are no field: `№`, `№ п/п`, `р/с №` and the like, which most tables have, and the errors
@@ -142,13 +100,20 @@ package struct TableHead: Sendable {
 }
 
 extension FileProblem {
-    package static func noHeader(kind: String?) -> FileProblem {
+    /// - Parameter rows: the first rows of the file. The message quotes the fullest one, so that a person sees what the
+    ///   program has read.
+    package static func noHeader(kind: String?, in rows: [SheetRow]) -> FileProblem {
         let card = kind ?? "KIND"
+        let filled = rows.prefix(TableHead.searchedRows).map { $0.texts.filter { !$0.isEmpty } }
+        let fullest = filled.max { $0.count < $1.count } ?? []
+        let seen = fullest.prefix(5).map { "«\($0.excerpt)»" }.joined(separator: ", ") + (fullest.count > 5 ? " …" : "")
+        func quoting(_ words: String) -> String { seen.isEmpty ? "" : " \(words): \(seen)" }
         return FileProblem(
             Labels(
-                en: "No row names the fields of a card, so nothing was sent.",
-                kk: "Ешбір жол карточка өрістерін атамайды, сондықтан ештеңе жіберілмеді.",
-                ru: "Ни одна строка не называет поля карточки, поэтому ничего не отправлено."),
+                en: "No row names the fields of a card, so nothing was sent." + quoting("These headings were read"),
+                kk: "Ешбір жол карточка өрістерін атамайды, сондықтан ештеңе жіберілмеді." + quoting("Оқылған атаулар"),
+                ru: "Ни одна строка не называет поля карточки, поэтому ничего не отправлено."
+                    + quoting("Прочитаны заголовки")),
             remedy: Labels(
                 en: "Put field names or their labels above the cards: esep catalogue show \(card) lists them.",
                 kk: "Карточкалардың үстіне өріс атауларын жазыңыз: тізімі – esep catalogue show \(card).",

@@ -2,24 +2,19 @@ package import Law
 
 /// Turns the rows of a table into cards: each cell belongs to the field that the header names above it.
 package struct TableReader: Sendable {
-    package struct Card: Sendable {
-        package var line: Int
-        package var kind: String
-        /// Cells that are not empty, in the order of the columns, without blanks at their ends.
-        package var cells: [(path: String, text: String)]
-    }
-
     package enum Read: Sendable {
-        case card(Card)
-        /// The row is empty, a title or a repeated header.
-        case nothing
-        case leftOut(LeftOut)
-        /// The row has more or fewer cells than the header, so no cell can be assigned to a field for certain.
-        case shifted(FileProblem)
+        case card(TableCard)
+        case leftOut(LeftOut, line: Int)
+        /// A cell has content, but its column has no heading. The column is named by its letters.
+        case unnamedCell(column: String, line: Int)
+        /// The row is refused as a whole, with a code for programs.
+        case refused(SheetRow, code: String, FileProblem)
     }
 
     /// Row that has content and is no card to send. People should know of it.
     package enum LeftOut: Hashable, Sendable {
+        /// The row is above the header.
+        case title
         /// The spreadsheet does not show the row.
         case hidden
         /// The row sums up others.
@@ -39,9 +34,14 @@ package struct TableReader: Sendable {
     private let kind: String?
     /// True for a workbook. It stores no empty cells, so a short row is complete.
     private let leavesOutEmptyCells: Bool
-    private var columns: [String: [String?]] = [:]
+    /// Columns by card kind. All unknown kinds share one entry.
+    private var columns: [String: CardColumns] = [:]
     private var isAtFirstRow = true
     private var isInOtherTable = false
+    /// The last card. The next row can continue it.
+    private var lastCard: TableCard?
+    /// True if `release()` has returned the last card.
+    private var isReleased = false
 
     package init(head: TableHead, kind: String?, leavesOutEmptyCells: Bool) {
         self.head = head
@@ -49,31 +49,67 @@ package struct TableReader: Sendable {
         self.leavesOutEmptyCells = leavesOutEmptyCells
     }
 
-    /// Reads one row.
+    /// Reads one row. A card is returned with the next row that does not continue it, or by `release()`.
     ///
     /// - Throws: if the header does not fit the kind of the row.
-    package mutating func read(_ row: SheetRow) throws(FileProblem) -> Read {
-        guard row.line > head.line, !row.isBlank else { return .nothing }
-        var cells = row.cells.map(Blanks.trimmed)
+    package mutating func read(_ row: SheetRow) throws(FileProblem) -> [Read] {
+        var row = row
+        for column in row.cells.indices where row.cells[column].hasOuterBlanks { row.cells[column].trim() }
+        guard row.line != head.line, row.cells.contains(where: { !$0.isEmpty }) else { return [] }
+        guard row.line > head.line else { return [.leftOut(.title, line: row.line)] }
         let isFirst = isAtFirstRow
         isAtFirstRow = false
-        if isFirst, Self.isColumnCount(cells) { return .nothing }
-        if let reason = reasonToLeaveOut(cells, isHidden: row.isHidden) { return .leftOut(reason) }
-        while cells.count > head.headings.count, cells.last == "" { cells.removeLast() }
-        if leavesOutEmptyCells { while cells.count < head.headings.count { cells.append("") } }
-        guard cells.count == head.headings.count else {
-            return .shifted(.cells(cells.count, header: head.headings.count))
+        let filled = row.cells.compactMap { $0.isEmpty ? nil : $0.text }
+        if isFirst, Self.isColumnCount(filled) { return [] }
+        let width = head.headings.count
+        while row.cells.count > width, row.cells.last?.isEmpty == true { row.cells.removeLast() }
+        if leavesOutEmptyCells { while row.cells.count < width { row.cells.append(.empty) } }
+        // Printed tables repeat their header on each page, also between the rows of one card.
+        if filled == head.filled {
+            isInOtherTable = false
+            return row.isHidden || row.texts == head.headings ? [] : close() + [.leftOut(.note, line: row.line)]
         }
-        // Printed tables repeat their header on each page.
-        if cells == head.headings { return .nothing }
-        let kind = head.kindColumn.map { cells[$0] } ?? kind ?? ""
-        let paths = try columns(ofKind: kind)
-        var card = Card(line: row.line, kind: kind, cells: [])
-        for (path, text) in zip(paths, cells) where !text.isEmpty {
-            if let path { card.cells.append((path, text)) }
+        if head.isHeader(filled) { isInOtherTable = true }
+        if isInOtherTable { return close() + [.leftOut(.otherTable, line: row.line)] }
+        let summary = summary(filled)
+        if summary == nil, row.cells.count == width, let read = continueCard(with: row) { return read }
+        // Every card has more than one value.
+        let reason = summary ?? (head.filled.count > 3 && filled.count == 1 ? .note : nil)
+        if let reason { return close() + [.leftOut(row.isHidden ? .hidden : reason, line: row.line)] }
+        guard row.cells.count == width else {
+            let refusal = Read.refused(row, code: "CSV-CELLS", .cells(row.cells.count, header: width))
+            return close() + [row.isHidden ? .leftOut(.hidden, line: row.line) : refusal]
         }
-        let isExample = card.cells.contains { $0.path == "doc_id" && $0.text.hasPrefix(Self.exampleMark) }
-        return isExample ? .leftOut(.example) : .card(card)
+        let read = close() + unnamedCells(of: row)
+        let kind = head.kindColumn.map { row.cells[$0].text } ?? kind ?? ""
+        lastCard = TableCard(row, kind: kind, try columns(ofKind: kind), isOfText: !leavesOutEmptyCells)
+        return read
+    }
+
+    /// Returns the last card without waiting for the next row: at the end of a table, or if a stream pauses.
+    package mutating func release() -> [Read] {
+        guard let card = lastCard, !isReleased else { return [] }
+        isReleased = true
+        let reason: LeftOut? = card.isHidden ? .hidden : card.isExample ? .example : nil
+        guard let reason else { return [.card(card)] }
+        return card.lines.map { .leftOut(reason, line: $0) }
+    }
+
+    private mutating func close() -> [Read] {
+        defer { (lastCard, isReleased) = (nil, false) }
+        return release()
+    }
+
+    /// Returns nil if the row does not belong to the card above it.
+    private mutating func continueCard(with row: SheetRow) -> [Read]? {
+        guard let line = lastCard?.line, lastCard?.add(row) == true else { return nil }
+        return isReleased ? [.refused(row, code: "CSV-ROWS", .lateRow(ofCard: line))] : unnamedCells(of: row)
+    }
+
+    private func unnamedCells(of row: SheetRow) -> [Read] {
+        guard head.filled.count < head.headings.count, !row.isHidden else { return [] }
+        return row.cells.indices.filter { head.headings[$0].isEmpty && !row.cells[$0].isEmpty }
+            .map { .unnamedCell(column: SheetCell.letters(ofColumn: $0), line: row.line) }
     }
 
     /// Returns how many cells a row has less than the header; 0 in a workbook, which stores no empty cells.
@@ -84,15 +120,11 @@ package struct TableReader: Sendable {
     /// Headings of columns that are no field of a card.
     package var ownColumns: [String] { head.ownColumns }
 
-    private mutating func reasonToLeaveOut(_ cells: [String], isHidden: Bool) -> LeftOut? {
-        let filled = cells.filter { !$0.isEmpty }
-        if head.isHeader(filled) { isInOtherTable = filled != head.filled }
-        if isInOtherTable { return .otherTable }
-        if isHidden { return .hidden }
-        // Every card has more than one value.
+    /// Recognises totals and signatures by their first word.
+    private func summary(_ filled: [String]) -> LeftOut? {
         let width = head.filled.count
         if width > 3, filled.count * 2 <= width, Self.isTotal(filled[0]) { return .total }
-        return width > 3 && (filled.count == 1 || filled.count <= 3 && Self.isSignature(filled[0])) ? .note : nil
+        return width > 3 && filled.count <= 3 && Self.isSignature(filled[0]) ? .note : nil
     }
 
     /// True for `Итого:`, and for what spreadsheets write themselves: `Итог`, `Общий итог`, `Алматы Итог`.
@@ -115,21 +147,35 @@ package struct TableReader: Sendable {
         "басшы", "басшысы", "жауапты",
     ]
 
-    private mutating func columns(ofKind kind: String) throws(FileProblem) -> [String?] {
-        if let known = columns[kind] { return known }
-        let found = try head.columns(ofKind: kind)
-        columns[kind] = found
+    private mutating func columns(ofKind code: String) throws(FileProblem) -> CardColumns {
+        if let known = columns[code] { return known }
+        let edition = head.known.catalogue.newest
+        let kind = edition.kind(code)
+        if kind == nil, let known = columns[""] { return known }
+        let found = CardColumns(try head.columns(ofKind: code), of: kind, in: edition)
+        columns[kind?.code ?? ""] = found
         return found
     }
 
     /// True for the row 1, 2, 3, … that official tables have under their header.
-    private static func isColumnCount(_ cells: [String]) -> Bool {
-        let filled = cells.filter { !$0.isEmpty }
-        return filled.count > 2 && filled.enumerated().allSatisfy { $0.element == String($0.offset + 1) }
+    private static func isColumnCount(_ filled: [String]) -> Bool {
+        filled.count > 2 && filled.enumerated().allSatisfy { $0.element == String($0.offset + 1) }
     }
 }
 
 extension FileProblem {
+    fileprivate static func lateRow(ofCard line: Int) -> FileProblem {
+        FileProblem(
+            Labels(
+                en: "The row may continue the card in line \(line), which was already sent without it.",
+                kk: "Бұл жол \(line)-жолдағы карточканың жалғасы болар, ал карточка онсыз жіберіліп қойды.",
+                ru: "Строка похожа на продолжение карточки из строки \(line), которая уже отправлена без неё."),
+            remedy: Labels(
+                en: "Correct that card with esep record correct. In a stream, write each card in one row.",
+                kk: "Ол карточканы esep record correct арқылы түзетіңіз. Ағында әр карточканы бір жолға жазыңыз.",
+                ru: "Исправьте ту карточку через esep record correct. В потоке пишите каждую карточку в одну строку."))
+    }
+
     fileprivate static func cells(_ count: Int, header: Int) -> FileProblem {
         FileProblem(
             Labels(

@@ -1,9 +1,12 @@
 import CZlib
 package import Law
 
-/// A zip file, read by the directory at its end (PKWARE's APPNOTE, 4.3). Workbooks are zip files.
+/// A zip file, read by the directory at its end (PKWARE's APPNOTE, 4.3, with Zip64). Workbooks are zip files.
+///
+/// Parts are found as ECMA-376, part 2 demands: letter case and percent-encoding do not count, and a part can be stored
+/// in pieces.
 package struct ZipFile: Sendable {
-    private struct Part {
+    fileprivate struct Item {
         var isEncrypted: Bool
         var method: Int
         var packedSize: Int
@@ -13,10 +16,13 @@ package struct ZipFile: Sendable {
     }
 
     private let bytes: [UInt8]
-    private var parts: [String: Part] = [:]
+    /// Items by their normalised names. A valid workbook has one item for each name.
+    private var items: [String: [Item]] = [:]
 
-    /// Limit for the number of parts. No workbook has so many.
-    private static let partLimit = 10_000
+    /// Limit for the number of items. No workbook has so many.
+    private static let itemLimit = 10_000
+    /// A field with this value has its true value in a Zip64 record.
+    private static let overflow = 0xFFFF_FFFF
 
     /// - Throws: if the file is incomplete or no zip file.
     package init(_ bytes: [UInt8]) throws(FileProblem) {
@@ -26,121 +32,210 @@ package struct ZipFile: Sendable {
         guard bytes.count >= 22,
             let end = (earliest...(bytes.count - 22)).last(where: { bytes[$0...].starts(with: [0x50, 0x4B, 5, 6]) })
         else { throw .cutWorkbook }
-        let count = number(end + 10, 2)
-        var at = number(end + 16, 4)
-        guard count <= Self.partLimit else { throw .cutWorkbook }
-        for _ in 0..<count {
-            guard at + 46 <= bytes.count, number(at, 4) == 0x0201_4B50 else { throw .cutWorkbook }
-            let name = number(at + 28, 2)
-            guard at + 46 + name <= bytes.count else { throw .cutWorkbook }
-            parts[String(decoding: bytes[(at + 46)..<(at + 46 + name)], as: UTF8.self)] = Part(
-                isEncrypted: number(at + 8, 2) & 1 == 1, method: number(at + 10, 2), packedSize: number(at + 20, 4),
-                size: number(at + 24, 4), checksum: UInt32(number(at + 16, 4)), offset: number(at + 42, 4))
-            at += 46 + name + number(at + 30, 2) + number(at + 32, 2)
+        var (count, at) = (try number(end + 10, 2), try number(end + 16, 4))
+        if end >= 20, try number(end - 20, 4) == 0x0706_4B50 {
+            let record = try number(end - 12, 8)
+            guard try number(record, 4) == 0x0606_4B50 else { throw .cutWorkbook }
+            (count, at) = (try number(record + 32, 8), try number(record + 48, 8))
         }
+        guard count <= Self.itemLimit else { throw .cutWorkbook }
+        for _ in 0..<count { at = try addItem(at: at) }
     }
 
-    package var names: [String] { parts.keys.sorted() }
+    /// Reads an entry of the directory, and returns the position of the next one.
+    private mutating func addItem(at: Int) throws(FileProblem) -> Int {
+        guard try number(at, 4) == 0x0201_4B50 else { throw .cutWorkbook }
+        let nameEnd = try at + 46 + number(at + 28, 2)
+        let extraEnd = try nameEnd + number(at + 30, 2)
+        guard extraEnd <= bytes.count else { throw .cutWorkbook }
+        var sizes = [try number(at + 24, 4), try number(at + 20, 4), try number(at + 42, 4)]
+        var extra = nameEnd
+        while extra + 4 <= extraEnd {
+            if try number(extra, 2) == 1 {
+                let large = sizes.indices.filter { sizes[$0] == Self.overflow }
+                for (place, field) in large.enumerated() { sizes[field] = try number(extra + 4 + 8 * place, 8) }
+            }
+            extra += try 4 + number(extra + 2, 2)
+        }
+        let item = Item(
+            isEncrypted: try number(at + 8, 2) & 1 == 1, method: try number(at + 10, 2), packedSize: sizes[1],
+            size: sizes[0], checksum: UInt32(try number(at + 16, 4)), offset: sizes[2])
+        items[Self.normalised(bytes[(at + 46)..<nameEnd]), default: []].append(item)
+        return try extraEnd + number(at + 32, 2)
+    }
+
+    /// Names of all items, in small letters.
+    package var names: [String] { items.keys.sorted() }
 
     /// Returns the bytes of a part, or nil if there is no part of this name.
     ///
-    /// - Parameters:
-    ///   - limit: limit for the unpacked bytes.
-    ///   - whole: limit for all parts together, of which `limit` is the rest.
-    package func part(_ name: String, limit: Int, of whole: Int? = nil) throws(FileProblem) -> [UInt8]? {
-        guard let part = parts[name] else { return nil }
-        guard part.size <= limit else { throw .largeWorkbook(.bytes(whole ?? limit)) }
-        guard !part.isEncrypted, part.offset + 30 <= bytes.count, number(part.offset, 4) == 0x0403_4B50 else {
+    /// - Parameter limit: limit for the unpacked bytes.
+    package func part(_ name: String, limit: Int) throws(FileProblem) -> [UInt8]? {
+        guard let reader = try reader(of: name) else { return nil }
+        guard reader.size <= limit else { throw .largeWorkbook(.unpacked(limit)) }
+        var whole: [UInt8] = []
+        while let piece = try reader.next() { whole += piece }
+        return whole
+    }
+
+    /// Returns nil if there is no part of this name.
+    func reader(of name: String) throws(FileProblem) -> PartReader? {
+        let name = Self.normalised(Array(name.utf8)[...])
+        var found = items[name].map { [$0] } ?? []
+        if found.isEmpty {
+            while let piece = items["\(name)/[\(found.count)].piece"] { found.append(piece) }
+            if let last = items["\(name)/[\(found.count)].last.piece"] {
+                found.append(last)
+            } else {
+                guard found.isEmpty else { throw .missingPart(name) }
+                return nil
+            }
+        }
+        var pieces: [(item: Item, packed: ArraySlice<UInt8>)] = []
+        for candidates in found {
+            guard candidates.count == 1 else { throw .cutWorkbook }
+            pieces.append((candidates[0], try packed(candidates[0])))
+        }
+        return try PartReader(pieces)
+    }
+
+    private func packed(_ item: Item) throws(FileProblem) -> ArraySlice<UInt8> {
+        guard !item.isEncrypted else { throw .lockedWorkbook }
+        guard item.method == 0 || item.method == 8 else { throw .unknownCompression }
+        guard try number(item.offset, 4) == 0x0403_4B50 else { throw .cutWorkbook }
+        let start = try item.offset + 30 + number(item.offset + 26, 2) + number(item.offset + 28, 2)
+        guard start + item.packedSize <= bytes.count else { throw .cutWorkbook }
+        return bytes[start..<(start + item.packedSize)]
+    }
+
+    /// Returns a little-endian number. No size or position in a workbook needs more than 40 bits.
+    private func number(_ at: Int, _ width: Int) throws(FileProblem) -> Int {
+        guard at + width <= bytes.count else { throw .cutWorkbook }
+        let value = (0..<width).reduce(UInt64(0)) { $0 | UInt64(bytes[at + $1]) << (8 * $1) }
+        guard value < 1 << 40 else { throw .cutWorkbook }
+        return Int(value)
+    }
+
+    /// Returns the form in which names are compared. Some programs write backslashes, or a slash in front.
+    private static func normalised(_ name: ArraySlice<UInt8>) -> String {
+        var plain: [UInt8] = []
+        var rest = name
+        while var byte = rest.popFirst() {
+            if byte == UInt8(ascii: "%"), rest.count >= 2,
+                let encoded = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
+            {
+                byte = encoded
+                rest.removeFirst(2)
+            }
+            plain.append(byte == UInt8(ascii: "\\") ? UInt8(ascii: "/") : (65...90).contains(byte) ? byte + 32 : byte)
+        }
+        return String(decoding: plain.drop { $0 == UInt8(ascii: "/") }, as: UTF8.self)
+    }
+}
+
+/// Unpacks a part of a zip file in pieces, so that a large sheet is never in memory as a whole.
+final class PartReader {
+    /// Number of unpacked bytes that the directory states.
+    let size: Int
+    private var items: ArraySlice<(item: ZipFile.Item, packed: ArraySlice<UInt8>)>
+    /// zlib keeps the address of its stream, so the stream must not move.
+    private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
+    /// Progress in the first of `items`.
+    private var done: (packed: Int, plain: Int, checksum: uLong) = (0, 0, 0)
+
+    private static let pieceBytes = 128 * 1024
+
+    fileprivate init(_ items: [(item: ZipFile.Item, packed: ArraySlice<UInt8>)]) throws(FileProblem) {
+        self.items = items[...]
+        size = items.reduce(0) { $0 + $1.item.size }
+        stream.initialize(to: z_stream())
+        // A negative window size means data without zlib's own header.
+        guard inflateInit2_(stream, -15, zlibVersion(), Int32(MemoryLayout<z_stream>.size)) == Z_OK else {
             throw .cutWorkbook
         }
-        let start = part.offset + 30 + number(part.offset + 26, 2) + number(part.offset + 28, 2)
-        guard start + part.packedSize <= bytes.count else { throw .cutWorkbook }
-        let packed = bytes[start..<(start + part.packedSize)]
-        let plain: [UInt8]? =
-            switch part.method {
-            case 0: Array(packed)
-            case 8: part.size == 0 ? [] : Self.inflated(packed, size: part.size)
-            default: nil
-            }
-        guard let plain, plain.count == part.size, Self.checksum(plain) == part.checksum else { throw .cutWorkbook }
+    }
+
+    deinit {
+        inflateEnd(stream)
+        stream.deallocate()
+    }
+
+    /// Returns the next bytes, or nil at the end.
+    ///
+    /// - Throws: if the bytes are not those that the directory describes.
+    func next() throws(FileProblem) -> [UInt8]? {
+        guard let (item, packed) = items.first else { return nil }
+        let rest = packed.dropFirst(done.packed)
+        let (plain, used, isEnd) = item.method == 8 && item.size > 0 ? try inflated(rest) : stored(rest, of: item)
+        done.packed += used
+        done.plain += plain.count
+        if !plain.isEmpty { done.checksum = crc32_z(done.checksum, plain, plain.count) }
+        guard done.plain <= item.size else { throw .cutWorkbook }
+        if isEnd {
+            guard done.plain == item.size, done.checksum == item.checksum else { throw .cutWorkbook }
+            items.removeFirst()
+            done = (0, 0, 0)
+            inflateReset(stream)
+        }
         return plain
     }
 
-    /// Returns a little-endian number. Its bytes must lie within the file.
-    private func number(_ at: Int, _ width: Int) -> Int {
-        (0..<width).reduce(0) { $0 | Int(bytes[at + $1]) << (8 * $1) }
+    private func stored(_ rest: ArraySlice<UInt8>, of item: ZipFile.Item) -> ([UInt8], Int, Bool) {
+        guard item.size > 0 else { return ([], 0, true) }
+        let piece = rest.prefix(Self.pieceBytes)
+        return (Array(piece), piece.count, piece.count == rest.count)
     }
 
-    private static func checksum(_ bytes: [UInt8]) -> UInt32 {
-        UInt32(truncatingIfNeeded: bytes.withUnsafeBufferPointer { crc32_z(0, $0.baseAddress, $0.count) })
-    }
-
-    /// Returns nil if the bytes are not valid deflate data, or if the result is longer than `size`.
-    private static func inflated(_ packed: ArraySlice<UInt8>, size: Int) -> [UInt8]? {
-        var stream = z_stream()
-        // A negative window size means data without zlib's own header.
-        guard inflateInit2_(&stream, -15, zlibVersion(), Int32(MemoryLayout<z_stream>.size)) == Z_OK else { return nil }
-        defer { inflateEnd(&stream) }
-        // zlib declares its input as mutable, but does not change it.
-        var input = Array(packed)
-        return input.withUnsafeMutableBufferPointer { input in
-            var isWhole = false
-            let plain = [UInt8](unsafeUninitializedCapacity: size) { room, count in
-                stream.next_in = input.baseAddress
-                stream.avail_in = UInt32(clamping: input.count)
-                stream.next_out = room.baseAddress
-                stream.avail_out = UInt32(clamping: size)
-                isWhole = inflate(&stream, Z_FINISH) == Z_STREAM_END
-                count = size - Int(stream.avail_out)
+    private func inflated(_ rest: ArraySlice<UInt8>) throws(FileProblem) -> ([UInt8], Int, Bool) {
+        var status = Z_OK
+        let offered = UInt32(clamping: rest.count)
+        let plain = [UInt8](unsafeUninitializedCapacity: Self.pieceBytes) { room, count in
+            rest.withUnsafeBufferPointer { input in
+                // zlib declares its input as mutable, but does not change it.
+                stream.pointee.next_in = UnsafeMutablePointer(mutating: input.baseAddress)
+                stream.pointee.avail_in = offered
+                stream.pointee.next_out = room.baseAddress
+                stream.pointee.avail_out = UInt32(Self.pieceBytes)
+                status = inflate(stream, Z_NO_FLUSH)
             }
-            return isWhole ? plain : nil
+            count = Self.pieceBytes - Int(stream.pointee.avail_out)
         }
+        // zlib reports an error if it cannot make progress.
+        guard status == Z_OK || status == Z_STREAM_END else { throw .cutWorkbook }
+        return (plain, Int(offered - stream.pointee.avail_in), status == Z_STREAM_END)
     }
 }
 
 extension FileProblem {
+    private static let savingAgain = Labels(
+        en: "Open it in Excel, save it again and submit the new file.",
+        kk: "Excel-де ашып, қайта сақтап, жаңа файлды тапсырыңыз.",
+        ru: "Откройте её в Excel, сохраните заново и передайте новый файл.")
+
     static let cutWorkbook = FileProblem(
         Labels(
             en: "The workbook is damaged or incomplete.", kk: "Excel кітабы бүлінген не толық емес.",
-            ru: "Книга повреждена или неполна."),
-        remedy: Labels(
-            en: "Open it in Excel, save it again and submit the new file.",
-            kk: "Excel-де ашып, қайта сақтап, жаңа файлды тапсырыңыз.",
-            ru: "Откройте её в Excel, сохраните заново и передайте новый файл."))
+            ru: "Книга повреждена или неполна."), remedy: savingAgain)
 
-    /// Limit that a workbook can pass.
-    package enum WorkbookLimit {
-        /// Bytes in memory.
-        case bytes(Int)
-        /// Cells of one sheet, with the empty ones between full ones.
-        case cells(Int)
-        case columns(Int)
-    }
+    static let unknownCompression = FileProblem(
+        Labels(
+            en: "The workbook is packed by a method that its standard does not allow.",
+            kk: "Excel кітабы стандарты рұқсат етпейтін әдіспен сығылған.",
+            ru: "Книга сжата способом, которого её стандарт не допускает."), remedy: savingAgain)
 
-    package static func largeWorkbook(_ limit: WorkbookLimit) -> FileProblem {
-        let message: Labels =
-            switch limit {
-            case .bytes(let count):
-                Labels(
-                    en: "The workbook takes more than \(count >> 20) MiB of memory.",
-                    kk: "Excel кітабы жадтан \(count >> 20) МиБ-тан көп орын алады.",
-                    ru: "Книга занимает больше \(count >> 20) МиБ памяти.")
-            case .cells(let count):
-                Labels(
-                    en: "A sheet has more than \(count) cells. Empty cells between full ones count, too.",
-                    kk: "Парақта \(count) ұяшықтан көп. Толтырылғандардың арасындағы бос ұяшықтар да саналады.",
-                    ru: "На листе больше \(count) ячеек. Пустые между заполненными тоже считаются.")
-            case .columns(let count):
-                Labels(
-                    en: "A sheet has text to the right of column \(count).",
-                    kk: "Парақта \(count)-бағанның оң жағында мәтін бар.",
-                    ru: "На листе есть текст правее столбца \(count).")
-            }
+    static func missingPart(_ name: String) -> FileProblem {
+        let name = name.excerpt
         return FileProblem(
-            message,
+            Labels(
+                en: "The workbook is damaged: its part «\(name)» is missing.",
+                kk: "Excel кітабы бүлінген: оның «\(name)» бөлігі жоқ.",
+                ru: "Книга повреждена: в ней нет части «\(name)»."),
             remedy: Labels(
-                en: "Split it into several workbooks, or save the sheet as \"CSV UTF-8\".",
-                kk: "Бірнешеге бөліңіз не парақты «CSV UTF-8» түрінде сақтаңыз.",
-                ru: "Разделите её на несколько или сохраните лист как «CSV UTF-8»."))
+                en: "Make the file again with the program that wrote it.",
+                kk: "Файлды оны жазған бағдарламамен қайта жасаңыз.",
+                ru: "Создайте файл заново в программе, которая его записала."))
     }
+
+    static let lockedWorkbook = FileProblem.named(
+        en: "a workbook with a password", kk: "құпиясөзі бар кітап", ru: "книга с паролем")
 }

@@ -18,6 +18,8 @@ package struct SampleFile: CustomStringConvertible, Sendable {
     /// Expected exit status of the command if no document is accepted or refused.
     package var emptyStatus: Int32 = 1
 
+    package static func named(_ file: String) -> SampleFile { SampleFile(file: file) }
+
     package var description: String { file }
 
     package var bytes: [UInt8] {
@@ -30,6 +32,7 @@ package struct SampleFile: CustomStringConvertible, Sendable {
     private static let person = [
         "person.surname": "Әбдірахманов", "person.name": "Қайрат", "settlement": "1526384",
     ]
+    private static let missing = ["person.surname": "Оңғарбаев", "person.birth_date": "1981-01-13"]
 
     package static let all: [SampleFile] = [
         SampleFile(file: "00-clean-cr1.csv", kind: "CR-1", read: offence),
@@ -75,6 +78,37 @@ package struct SampleFile: CustomStringConvertible, Sendable {
         SampleFile(
             file: "april.ods", kind: "CR-1", accepted: 5, read: ["damage.amount": "185000.00", "region": "KZ-75"]),
         SampleFile(file: "march.csv.zip", kind: "CR-1", accepted: 0, words: ["archive", "Unpack"]),
+        SampleFile(file: "from-1c.xlsx", kind: "MS-1", accepted: 3, read: missing),
+        SampleFile(file: "backslashes.xlsx", kind: "MS-1", accepted: 3, read: missing),
+        // Types and formats of cells.
+        SampleFile(
+            file: "formula-zero.xlsx", kind: "CR-1", accepted: 0,
+            refused: ["D006 victims_count", "D006 damage.amount"],
+            words: ["formula that no spreadsheet has calculated"]),
+        SampleFile(file: "true-in-words.xlsx", kind: "RA-1", accepted: 3, read: ["alcohol": "1"]),
+        SampleFile(
+            file: "number-became-date.xlsx", kind: "AD-1", accepted: 0, refused: ["D006 case_no"],
+            words: ["has made a date"]),
+        SampleFile(
+            file: "year-only.xlsx", kind: "MS-1", accepted: 0, refused: ["D006 person.birth_date"],
+            words: ["makes such a date of a year"]),
+        SampleFile(file: "masks.xlsx", kind: "MS-1", accepted: 2, read: ["person.id_document.number": "FA0123456"]),
+        SampleFile(file: "inline-and-value.xlsx", kind: "MS-1", accepted: 3, read: missing),
+        SampleFile(
+            file: "sums.xlsx", kind: "CR-1", accepted: 3, read: ["damage.amount": "185000.33"],
+            refused: ["D006 damage.amount"], words: ["«$1200.00»", "KZT"]),
+        // Values from programs.
+        SampleFile(
+            file: "birthdays-in-utc.ndjson", kind: "auto", accepted: 0, refused: ["D002 person.birth_date"],
+            words: ["1985-07-06 or 1985-07-07"]),
+        SampleFile(
+            file: "through-pandas.csv", kind: "AD-1", accepted: 2, read: ["case_no": "267500031000910"],
+            refused: ["V009 case_no"]),
+        // Cards in several rows, sheets and columns.
+        SampleFile(file: "merged-card.xlsx", kind: "CR-1", accepted: 2, words: ["part of the card above them: 3."]),
+        SampleFile(file: "continued-card.xlsx", kind: "CR-1", accepted: 2, words: ["part of the card above them: 3."]),
+        SampleFile(file: "two-sheets.xlsx", kind: "MS-1", accepted: 5, refused: ["V102 person.iin"]),
+        SampleFile(file: "own-columns.csv", kind: "auto", words: ["«Столбец19» is left out"]),
         // A program exports a file every day, also if there are no cards.
         SampleFile(file: "empty.csv", accepted: 0, words: ["no cards"], emptyStatus: 0),
         SampleFile(file: "header-only.csv", accepted: 0, words: ["no cards"], emptyStatus: 0),

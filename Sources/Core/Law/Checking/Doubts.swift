@@ -49,13 +49,14 @@ extension DocumentCheck {
     /// Finds D006 in texts that an earlier release accepted.
     fileprivate func damages(_ values: Values, _ problems: inout [Problem]) {
         for (field, path, manner) in plan.writtenTexts
-        where field.contains(in: values, where: { Self.isDamaged($0, manner) }) {
+        where field.contains(in: values, where: { isDamaged($0, manner) }) {
             problems.append(edition.problem(Edition.damageCode, path: path))
         }
     }
 
-    private static func isDamaged(_ value: Value, _ manner: Damage.Manner) -> Bool {
+    private func isDamaged(_ value: Value, _ manner: Damage.Manner) -> Bool {
         guard case .text(var text) = value else { return false }
-        return text.withUTF8 { Damage.found(in: $0, TextSigns(of: $0), manner) != nil }
+        let find = edition.level >= 5 ? Damage.found : Damage.foundBelowLevel5
+        return text.withUTF8 { find($0, TextSigns(of: $0), manner) != nil }
     }
 }

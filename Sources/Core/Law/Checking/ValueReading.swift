@@ -99,7 +99,7 @@ struct ValueReader {
     }
 
     private func text(_ whole: UnsafeBufferPointer<UInt8>, _ entry: KindPlan.Entry) throws(ValueProblem) -> Value? {
-        let text = Spelling.unwrapped(Blanks.trimmed(whole))
+        let text = try Self.withoutFraction(Spelling.unwrapped(Blanks.trimmed(whole)), entry.form)
         if text.isEmpty { return nil }
         if entry.unknownAllowed ? Spelling.isUnknown(text) : Self.isUnknown(text) {
             guard entry.unknownAllowed else { throw ValueProblem(.unknownNotAllowed) }
@@ -133,6 +133,24 @@ struct ValueReader {
             }
             return try settlement(spelled(text, Spelling.integer))
         case .text, .group: throw ValueProblem(.wrongType)
+        }
+    }
+
+    /// Returns `2` for `2.0` in a field that has a number, key or code. Programs write a column of whole numbers so if
+    /// one of its cells is empty.
+    private static func withoutFraction(
+        _ text: UnsafeBufferPointer<UInt8>, _ form: KindPlan.Entry.Form
+    ) throws(ValueProblem) -> UnsafeBufferPointer<UInt8> {
+        guard let digits = Spelling.wholeDigits(text) else { return text }
+        switch form {
+        // A document keeps the id that its sender wrote. Otherwise a stored document would be registered again.
+        case .identifier, .decimal, .integer: return text
+        case .text(let limit, .free) where limit > 100: return text
+        case .reference: throw ValueProblem(.damaged, .damage(.becameFraction))
+        default:
+            // A floating-point number keeps 15 digits.
+            guard digits.count <= 15 else { throw ValueProblem(.damaged, .damage(.becameFraction)) }
+            return digits
         }
     }
 

@@ -15,6 +15,12 @@ package enum Damage: Hashable, Sendable {
     case noName
     /// `б/н` instead of the number of a case.
     case noNumber
+    /// `NaN`, `<NA>` or `undefined`: a program's word for a missing value.
+    case missingValue
+    /// `Dec-26` instead of the number `12-2026`.
+    case becameDate
+    /// `17.0` instead of the id `17`. Both are valid ids, so the digits alone could name another document.
+    case becameFraction
 
     /// The kind of a text. Names and numbers contain no question mark; a sentence can.
     package enum Manner: Hashable, Sendable {
@@ -25,6 +31,19 @@ package enum Damage: Hashable, Sendable {
     ///
     /// - Precondition: valid UTF-8 without blanks at its ends.
     static func found(in text: UnsafeBufferPointer<UInt8>, _ signs: TextSigns, _ manner: Manner) -> Damage? {
+        if let damage = foundBelowLevel5(in: text, signs, manner) { return damage }
+        if isMissingValue(text, manner) { return .missingValue }
+        guard manner == .number, (5...19).contains(text.count),
+            text.contains(where: { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: ".") }),
+            text.count(where: { $0 &- 48 <= 9 }) <= 2 || text.count == 10 || text.count == 19
+        else { return nil }
+        return Spelling.isDateOfSpreadsheet(String(decoding: text, as: UTF8.self)) ? .becameDate : nil
+    }
+
+    /// Returns the damage that voters below level 5 find in a stored text.
+    static func foundBelowLevel5(
+        in text: UnsafeBufferPointer<UInt8>, _ signs: TextSigns, _ manner: Manner
+    ) -> Damage? {
         guard let first = text.first else { return nil }
         if first == UInt8(ascii: "#"), let damage = errorCell(text) { return damage }
         if first &- 48 <= 9 || first == UInt8(ascii: "-"), isShortened(text) { return .shortened }
@@ -97,6 +116,20 @@ package enum Damage: Hashable, Sendable {
         }
         return placeholders.contains(word) || placeholderWords.contains(word.lowercased())
     }
+
+    /// Recognises what Python, R, JavaScript and databases print for a missing value.
+    private static func isMissingValue(_ text: UnsafeBufferPointer<UInt8>, _ manner: Manner) -> Bool {
+        guard text.count <= 15, text.allSatisfy({ $0 < 0x80 && $0 &- 48 > 9 }) else { return false }
+        let word = String(decoding: text, as: UTF8.self)
+        return missingValues.contains(word) || manner != .free && missingExactValues.contains(word)
+    }
+
+    private static let missingValues: Set = [
+        "NaN", "nan", "NaT", "<NA>", "undefined", "(null)", "<null>", "<nil>", "[NULL]", "\\N", "[object Object]",
+        "Invalid Date", "System.DBNull",
+    ]
+    /// In free text, a person can mean these words.
+    private static let missingExactValues: Set = ["NA", "N/A", "n/a", "None", "nil"]
 
     private static let placeholders = ["NULL", "null", "None", "NaN", "nan", "N/A", "n/a"]
     private static let placeholderWords = ["нет", "жоқ", "отсутствует", "б/о", "н/д"]

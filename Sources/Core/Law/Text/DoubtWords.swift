@@ -7,6 +7,11 @@ extension Spelling.Doubt {
             Labels(
                 en: "which may be \(one.text) or \(other.text)", kk: "бұл \(one.text) не \(other.text) болуы мүмкін",
                 ru: "это может быть \(one.text) или \(other.text)")
+        case .twoDays(let one, let other):
+            Labels(
+                en: "a moment that is \(one.text) or \(other.text), depending on the time zone",
+                kk: "бұл сәт уақыт белдеуіне қарай \(one.text) не \(other.text) болады",
+                ru: "этот момент приходится на \(one.text) или \(other.text), смотря по часовому поясу")
         case .shortYear:
             Labels(en: "whose year has two digits", kk: "жылы екі цифрмен жазылған", ru: "год записан двумя цифрами")
         case .serialDay(let day):
@@ -31,7 +36,7 @@ extension Spelling.Doubt {
     package var remedy: Labels {
         switch self {
         case .damage(let damage): damage.remedy
-        case .dayOrMonth(let one, let other):
+        case .dayOrMonth(let one, let other), .twoDays(let one, let other):
             Labels(
                 en: "write \(one.text) or \(other.text)", kk: "\(one.text) не \(other.text) деп жазыңыз",
                 ru: "напишите \(one.text) или \(other.text)")
@@ -83,12 +88,34 @@ extension Damage {
                 en: "some of whose letters are lost", kk: "кейбір әріптері жоғалған", ru: "часть его букв потеряна")
         case .noName: Labels(en: "which is no name", kk: "бұл ат емес", ru: "это не имя")
         case .noNumber: Labels(en: "which is no number", kk: "бұл нөмір емес", ru: "это не номер")
+        case .missingValue:
+            Labels(
+                en: "a program's word for a missing value", kk: "бағдарлама жоқ мәнді осылай жазады",
+                ru: "так программа пишет отсутствующее значение")
+        case .becameDate:
+            Labels(
+                en: "a date that a spreadsheet has made of a number", kk: "кесте нөмірді күнге айналдырған",
+                ru: "таблица превратила номер в дату")
+        case .becameFraction:
+            Labels(
+                en: "a number that a program has written as a fraction", kk: "бағдарлама нөмірді бөлшек етіп жазған",
+                ru: "программа записала номер как дробь")
         }
     }
 
     package var remedy: Labels {
         switch self {
-        case .shortened, .lostZeros:
+        case .missingValue:
+            Labels(
+                en: "leave it empty, or write the value; write a name that reads so as Na or Nan",
+                kk: "бос қалдырыңыз не мәнін жазыңыз; осылай оқылатын есімді Na не Nan деп жазыңыз",
+                ru: "оставьте пустым или впишите значение; имя, которое так читается, пишите как Na или Nan")
+        case .becameDate:
+            Labels(
+                en: "format the column as text and type the number again; if it is right, put № in front of it",
+                kk: "бағанды мәтін пішіміне келтіріп, нөмірді қайта теріңіз; ол дұрыс болса, алдына № қойыңыз",
+                ru: "задайте столбцу текстовый формат и введите номер снова; если он верен, поставьте перед ним №")
+        case .shortened, .lostZeros, .becameFraction:
             Labels(
                 en: "take the number from its source; in the spreadsheet, format the column as text first",
                 kk: "нөмірді түпнұсқадан алыңыз; кестеде алдымен бағанды мәтін пішіміне келтіріңіз",

@@ -34,6 +34,10 @@ package enum RegionTime {
         return moments.count == 1 ? shown - moments[0] * hour : nil
     }
 
+    /// Returns the least and the greatest offset, in hours, at which a program in the country can have written a day.
+    /// Programs with old time zone data still use UTC+6.
+    static func possibleHours(on day: Day) -> ClosedRange<Int> { day >= knownSince ? 5...6 : 4...7 }
+
     /// From this day on, `hours(at:in:)` agrees with the tz database. Before, clocks changed twice a year.
     private static let knownSince = Day(year: 2004, month: 11, day: 1)
 }

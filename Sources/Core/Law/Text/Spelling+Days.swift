@@ -14,10 +14,14 @@ extension Spelling {
         if rest.isEmpty { return day }
         guard let (milliseconds, offset) = clock(rest) else { return nil }
         guard let offset else { return day }
-        // Midnight at another offset can belong to the day before in Kazakhstan. Until 2024 most of the country was at
-        // UTC+6.
-        let minutes = milliseconds / 60_000 - Int64(offset) + countryOffset
-        return minutes >= 0 && minutes + 60 < 1440 ? day : nil
+        // Programs write a day as its midnight at the country's present offset, also for earlier years.
+        if milliseconds == 0, offset == countryOffset { return day }
+        // They also write local midnight in UTC. So the written day counts only if all clocks of the country showed it.
+        let minutes = Int(milliseconds / 60_000) - offset
+        let hours = RegionTime.possibleHours(on: day)
+        if minutes + hours.lowerBound * 60 < 0 { throw .twoDays(day.adding(days: -1), day) }
+        if minutes + hours.upperBound * 60 >= 1440 { throw .twoDays(day, day.adding(days: 1)) }
+        return day
     }
 
     /// Reads a moment as milliseconds since 1970. A time without an offset is by the clocks of a region on that day.
@@ -33,7 +37,7 @@ extension Spelling {
 
     /// The day since which the whole country is at UTC+5.
     package static let oneOffsetSince = Day(year: 2024, month: 3, day: 1)
-    private static let countryOffset: Int64 = 300
+    private static let countryOffset = 300
 
     /// Splits a text into the date and the time of day. The clock can have a point, as in `02.12.2026 18.40`.
     private static func parted(_ text: String) -> (date: String, clock: String) {
@@ -233,6 +237,22 @@ extension Spelling {
         }
         // A comma can stand before the time of day.
         return mark.allSatisfy { $0 == "." || $0 == "," } ? parts : nil
+    }
+
+    /// True for a date as spreadsheets write it: `Dec-26`, `12.мар`, `01.12.2026`, `2026-12-01 00:00:00`.
+    static func isDateOfSpreadsheet(_ text: String) -> Bool {
+        let parts = text.unicodeScalars.split { $0 == "-" || $0 == "." }.map { String($0) }
+        if parts.count == 2 {
+            let (word, number) = digits(parts[0]) == nil ? (parts[0], parts[1]) : (parts[1], parts[0])
+            // Series of numbers have capitals: `MAR-12`.
+            return digits(number) != nil && number.utf8.count <= 2 && word != word.uppercased()
+                && months[word.lowercased()] != nil
+        }
+        guard parts.count == 3, parts[1].utf8.count == 2 else { return false }
+        let written = text.hasSuffix(" 00:00:00") ? String(text.dropLast(9)) : text
+        let hasPoints = parts[0].utf8.count == 2 && written.utf8.count == 10 && !written.contains("-")
+        guard let day = hasPoints ? Day(written: written) : Day(text: written) else { return false }
+        return (1900...2100).contains(day.civil.year)
     }
 
     /// Returns a month by its first three letters in English, Russian or Kazakh. Programs write such short names.

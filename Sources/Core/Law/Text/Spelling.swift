@@ -5,6 +5,8 @@ package enum Spelling {
         case damage(Damage)
         /// `02/12/2026`, with the two possible days.
         case dayOrMonth(Day, Day)
+        /// `1985-07-06T17:00:00Z` instead of a day, with the days that clocks showed at this moment.
+        case twoDays(Day, Day)
         /// `02.12.26`.
         case shortYear
         /// `46358`: a day as spreadsheets store it.
@@ -32,6 +34,20 @@ package enum Spelling {
             return UnsafeBufferPointer(rebasing: text[2..<(text.count - 1)])
         }
         return text
+    }
+
+    /// Returns the digits of a whole number that a program has written as a fraction: `2` for `2.0`. Returns nil for
+    /// any other text.
+    static func wholeDigits(_ text: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8>? {
+        guard text.last == UInt8(ascii: "0"), let point = text.firstIndex(where: { $0 &- 48 > 9 }), point > 0,
+            text[point] == UInt8(ascii: ".") || text[point] == UInt8(ascii: ",")
+        else { return nil }
+        // `18.00` can be a time of day, and `1.000` a thousand.
+        let zeros = text[(point + 1)...]
+        guard zeros.count == 1 || zeros.count == 2 && point > 2, zeros.allSatisfy({ $0 == UInt8(ascii: "0") }) else {
+            return nil
+        }
+        return UnsafeBufferPointer(rebasing: text[..<point])
     }
 
     /// Recognises the word that a database writes for an empty cell.
@@ -77,12 +93,14 @@ package enum Spelling {
         guard let first = text.firstIndex(where: \.isNumber), let last = text.lastIndex(where: \.isNumber) else {
             return nil
         }
-        func code(for word: Substring) -> String? {
-            currencies[Blanks.trimmed(String(word)).lowercased().filter { $0 != "." }]
-        }
-        if let behind = code(for: text[last...].dropFirst()) { return (String(text[...last]), behind) }
-        guard let before = code(for: text[..<first]) else { return nil }
+        if let behind = currency(text[last...].dropFirst()) { return (String(text[...last]), behind) }
+        guard let before = currency(text[..<first]) else { return nil }
         return (String(text[first...]), before)
+    }
+
+    /// Returns the code of the currency that a sign or word names.
+    package static func currency(_ word: Substring) -> String? {
+        currencies[Blanks.trimmed(String(word)).lowercased().filter { $0 != "." }]
     }
 
     private static let currencies = [

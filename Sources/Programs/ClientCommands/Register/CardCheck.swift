@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+import Sheets
 import Terminal
 
 /// Check of a file by the catalogue alone, so that a body without a node can correct its cards before they leave. Only
@@ -29,9 +30,11 @@ struct CardCheck {
             territory: nil, receivedMilliseconds: UInt64(Date().timeIntervalSince1970 * 1_000))
         while let batch = try rest.next({ _ in }) {
             remarks.add(batch.remarks)
-            for reject in batch.rejects { try self.reject(reject.line, [reject.problem], reject.document) }
+            for reject in batch.rejects { try self.reject(reject.source, reject.problems, reject.document) }
             for line in batch.chunk.lines {
                 let document = Array(batch.chunk.bytes[line.range])
+                // The node skips blank lines, too.
+                guard document.contains(where: { $0 > 0x20 }) else { continue }
                 let found = problems(of: document, kind: kind, in: context).map { problem in
                     DocumentProblemAnswer(
                         code: problem.code, field: problem.path, message: problem.message[language],
@@ -52,10 +55,10 @@ struct CardCheck {
         }
     }
 
-    private mutating func reject(_ line: Int, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws {
+    private mutating func reject(_ source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws {
         rejected += 1
         reasons.add(problems)
-        try rejects.append(line: line, problems, document)
+        try rejects.append(at: source, problems, document)
     }
 
     var json: JSONValue { .members(["accepted": .count(accepted), "rejected": .count(rejected)]) }

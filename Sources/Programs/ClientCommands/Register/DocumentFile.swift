@@ -13,9 +13,6 @@ struct DocumentFile {
     let size: UInt64?
     private let head: [UInt8]
 
-    /// Largest workbook, because a workbook is kept in memory as a whole.
-    private static let workbookBytesMost: UInt64 = 256 * 1024 * 1024
-
     init(path: String) throws {
         self.path = path
         descriptor = path == "-" ? STDIN_FILENO : open(path, O_RDONLY)
@@ -55,9 +52,7 @@ struct DocumentFile {
         guard kind == .zip, let tables else {
             return .text(descriptor, DocumentReader(tables: tables, language: language))
         }
-        guard let size, size <= Self.workbookBytesMost else {
-            throw FileProblem.largeWorkbook(.bytes(Int(Self.workbookBytesMost)))
-        }
+        guard let size, size <= Workbook.byteLimit else { throw FileProblem.largeWorkbook(.bytes(Workbook.byteLimit)) }
         let bytes = [UInt8](try Data(contentsOf: URL(fileURLWithPath: path)))
         return .workbook(try WorkbookDocuments(bytes, tables, language: language))
     }

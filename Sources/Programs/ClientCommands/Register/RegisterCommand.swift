@@ -14,7 +14,8 @@ package struct RegisterCommand: NodeCommand {
             connection to the centre. Rejected documents are written to FILE.rejected.ndjson with line, code, field, \
             message and remedy. The other documents are still registered. All numbers are written to FILE.receipts, \
             unless the documents come from stdin or --json is given. There "line" counts the documents. A "row" is \
-            added if the file has the document in another line or row.
+            added if the file has the document in another line or row. In both files, "sheet" names the sheet of a \
+            workbook.
 
             After an interruption, run the same command again. Documents that are registered already count as \
             duplicates and keep their numbers.
@@ -95,10 +96,12 @@ package struct RegisterCommand: NodeCommand {
         var tables = try await tables(of: opened)
         var input = try opened.documents(tables, language: words)
         if !opened.isStream {
-            let dayOrders = try check(input)
+            let findings = try check(input)
             try opened.rewind()
-            if !dayOrders.isEmpty {
-                tables?.dayOrders = dayOrders
+            if !findings.isEmpty {
+                tables?.findings = findings
+                // The first workbook leaves the memory before the second is read.
+                input = .end
                 input = try opened.documents(tables, language: words)
             }
             if case .workbook(let documents) = input { reportSkippedSheets(documents) }
@@ -167,8 +170,8 @@ package struct RegisterCommand: NodeCommand {
     /// Reads the whole file. Throws if it cannot be read to its end. A text without cards gives only a warning, because
     /// a program can export a file every day, and some days have no cards.
     ///
-    /// - Returns: the order of day and month in columns with doubtful dates.
-    private func check(_ input: DocumentInput) throws -> [String: Spelling.Order] {
+    /// - Returns: the findings with which a table must be read again.
+    private func check(_ input: DocumentInput) throws -> FileCheck.Findings {
         var rest = input
         var check = FileCheck()
         while let batch = try rest.next({ _ in }) { try check.add(batch) }
@@ -179,13 +182,15 @@ package struct RegisterCommand: NodeCommand {
             guard case .text = input else { throw problem }
             Console.complain(Failure(problem.message[words], remedy: problem.remedy[words]).description)
         }
-        return check.dayOrders
+        return check.findings
     }
 
     /// Loads the catalogue for a file that can contain tables; otherwise returns nil.
     private func tables(of file: DocumentFile) async throws -> DocumentReader.Tables? {
         guard csv || file.mayBeTable else { return nil }
-        return DocumentReader.Tables(catalogue: try await catalogue(), kind: only, areCertain: csv)
+        var tables = DocumentReader.Tables(catalogue: try await catalogue(), kind: only, areCertain: csv)
+        tables.isStream = file.isStream
+        return tables
     }
 
     /// Returns the editions of the node, or of this program. An agency's token cannot read editions. The node judges

@@ -1,6 +1,8 @@
 import Contract
 import Foundation
+import Law
 import NIOCore
+import Sheets
 import Terminal
 
 /// Run of `register`: reads the answers as they arrive, counts them and writes the files of rejects and receipts.
@@ -89,7 +91,7 @@ struct RegisterRun {
             case .refused(let position, let problems):
                 answered = position
                 let origin = sent.line(position)
-                try reject(line: origin?.source ?? position, problems, origin?.document ?? [])
+                try reject(at: origin?.source ?? FilePlace(line: position), problems, origin?.document ?? [])
             case .sound(let position, _):
                 answered = position
             case .totals(let counted):
@@ -112,24 +114,27 @@ struct RegisterRun {
     }
 
     /// Line of the file from which the last answered document came.
-    private var lastLine: Int { sent.source(of: answered) ?? answered }
+    private var lastLine: String { (sent.source(of: answered) ?? FilePlace(line: answered)).words.en }
 
     /// Returns the answer of the node as a line of the receipts. There `line` counts the sent documents. In a table the
-    /// header is not sent, so the member `row` names the row, by the same count as the file of rejects.
+    /// header is not sent, so the members `row` and `sheet` name the row, by the same count as the file of rejects.
     private func receipt(_ answer: ArraySlice<UInt8>, _ position: Int) -> [UInt8] {
-        let row = sent.source(of: position) ?? position
-        guard row != position, answer.last == UInt8(ascii: "}") else { return answer + [UInt8(ascii: "\n")] }
-        return answer.dropLast() + Array(",\"row\":\(row)}\n".utf8)
+        guard let source = sent.source(of: position), source != FilePlace(line: position),
+            answer.last == UInt8(ascii: "}")
+        else { return answer + [UInt8(ascii: "\n")] }
+        let sheet = source.sheet.map { ",\"sheet\":" + JSONValue.string($0).line } ?? ""
+        return answer.dropLast() + Array(",\"row\":\(source.line)\(sheet)}\n".utf8)
     }
 
     private mutating func takeLocalRejects() throws {
-        for reject in sent.takeRejects() { try self.reject(line: reject.line, [reject.problem], reject.document) }
+        for reject in sent.takeRejects() { try self.reject(at: reject.source, reject.problems, reject.document) }
     }
 
-    private mutating func reject(line: Int, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws {
+    private mutating func reject(at source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws
+    {
         rejected += 1
         reasons.add(problems)
-        try rejects.append(line: line, problems, document)
+        try rejects.append(at: source, problems, document)
     }
 
     /// Closes the files.

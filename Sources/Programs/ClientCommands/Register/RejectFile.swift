@@ -1,5 +1,6 @@
 package import Contract
 import Foundation
+package import Sheets
 import Terminal
 
 /// File of rejected documents, one a line. A clerk can correct the documents in this file and register it, so an edited
@@ -48,9 +49,10 @@ package struct RejectFile {
         kept = place
     }
 
-    package mutating func append(line: Int, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws {
+    package mutating func append(at source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws
+    {
         hasRejects = true
-        try file.append(Self.line(line, problems, document))
+        try file.append(Self.line(source, problems, document))
     }
 
     /// Closes the file. After a complete run without rejects, deletes the outdated file of an earlier run.
@@ -63,12 +65,14 @@ package struct RejectFile {
 
     /// Returns the line of a reject. The member `check` is a checksum of the rest of the line, by which a later run
     /// detects edits.
-    private static func line(_ line: Int, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) -> [UInt8] {
+    private static func line(_ source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) -> [UInt8] {
         let main = problems.first
         var members: [JSONValue.Member] = [
-            .init("line", .integer(Int64(line))), .init("code", .text(main?.code)), .init("field", .text(main?.field)),
+            .init("line", .integer(Int64(source.line))), .init("code", .text(main?.code)),
+            .init("field", .text(main?.field)),
             .init("message", .text(main?.message)), .init("remedy", .text(main?.remedy)),
         ]
+        if let sheet = source.sheet { members.insert(.init("sheet", .string(sheet)), at: 1) }
         if problems.count > 1 { members.append(.init("problems", .values(problems))) }
         var rest = Array("\"document\":".utf8)
         // Valid JSON is stored unchanged, any other document as a string.

@@ -1,5 +1,6 @@
 package import Contract
 package import Law
+package import Sheets
 import Synchronization
 
 /// Lines that were sent and not answered yet. They are kept so that a rejected document can be written to the reject
@@ -65,7 +66,7 @@ package final class SentLines: Sendable {
     }
 
     /// Returns the sent line with this number, and removes earlier chunks.
-    package func line(_ line: Int) -> (source: Int, document: [UInt8])? {
+    package func line(_ line: Int) -> (source: FilePlace, document: [UInt8])? {
         state.withLock { state in
             guard let head = state.chunk(of: line) else { return nil }
             let (range, source) = head.chunk.lines[line - head.first]
@@ -73,8 +74,8 @@ package final class SentLines: Sendable {
         }
     }
 
-    /// Returns the line of the file from which the sent line with this number came, and removes earlier chunks.
-    package func source(of line: Int) -> Int? {
+    /// Returns the place in the file from which the sent line with this number came, and removes earlier chunks.
+    package func source(of line: Int) -> FilePlace? {
         state.withLock { state in
             state.chunk(of: line).map { head in head.chunk.lines[line - head.first].source }
         }

@@ -1,12 +1,14 @@
+package import Sheets
+
 /// Documents to send, in this order, documents that are refused without sending, and remarks about their table.
 package struct DocumentBatch: Sendable {
     /// Consecutive documents, each with its line end.
     package struct Chunk: Sendable {
         package var bytes: [UInt8] = []
-        /// Range of each document in `bytes`, and its line number in the file.
-        package var lines: [(range: Range<Int>, source: Int)] = []
+        /// Range of each document in `bytes`, and its place in the file.
+        package var lines: [(range: Range<Int>, source: FilePlace)] = []
 
-        package mutating func add(_ line: some Collection<UInt8>, source: Int) {
+        package mutating func add(_ line: ArraySlice<UInt8>, source: FilePlace) {
             let start = bytes.count
             bytes.append(contentsOf: line)
             lines.append((start..<bytes.count, source))
@@ -16,8 +18,8 @@ package struct DocumentBatch: Sendable {
 
     /// Document that is refused without sending.
     package struct Reject: Sendable {
-        package var line: Int
-        package var problem: DocumentProblemAnswer
+        package var source: FilePlace
+        package var problems: [DocumentProblemAnswer]
         package var document: [UInt8]
     }
 
@@ -25,4 +27,6 @@ package struct DocumentBatch: Sendable {
     package var rejects: [Reject] = []
     package var remarks = TableRemarks()
     package var days = ColumnDays()
+    /// Each card of a table that has a document id: hashes of that id and of the whole document.
+    var cards: [(id: Int, content: Int, source: FilePlace)] = []
 }

@@ -11,8 +11,10 @@ package struct DocumentReader: Sendable {
         package var kind: String?
         /// True if the user declared that the file is a table. The format is then not detected.
         package var areCertain: Bool
-        /// Order of day and month by column, if a first reading of the file has found it.
-        package var dayOrders: [String: Spelling.Order] = [:]
+        /// Findings of a first reading of the file.
+        package var findings = FileCheck.Findings()
+        /// True for a stream. Its sender may wait for an answer, so a card does not wait for the next row.
+        package var isStream = false
 
         package init(catalogue: Catalogue, kind: String?, areCertain: Bool) {
             self.catalogue = catalogue
@@ -79,7 +81,8 @@ package struct DocumentReader: Sendable {
         var batch = DocumentBatch()
         lines?.add(text, to: &batch)
         try json?.add(text, to: &batch)
-        for row in try table?.rows.add(text) ?? [] { try table?.documents.add(row, to: &batch) }
+        for row in try table?.rows.add(text[...]) ?? [] { try table?.documents.add(row, to: &batch) }
+        if tables?.isStream == true { table?.documents.release(to: &batch) }
         return batch
     }
 
@@ -90,8 +93,8 @@ package struct DocumentReader: Sendable {
             return false
         }
         switch form {
-        case .lines(let areRejects): lines = LineCutter(areRejects: areRejects)
-        case .json: json = JSONCutter()
+        case .lines(let areRejects): lines = LineCutter(areRejects: areRejects, language: language)
+        case .json: json = JSONCutter(language: language)
         case .table:
             // The header can be anywhere in the first 64 KiB. A stream that is declared as a table may send one row at
             // a time, so the search starts with the rows that have arrived.
@@ -104,7 +107,7 @@ package struct DocumentReader: Sendable {
                 guard text.allSatisfy({ $0 <= 0x20 }) else {
                     // In another encoding, all headings of a Russian table are lost.
                     _ = try decoded { _ throws(TextDecoder.Fault) in try TextDecoder.text(of: Array(text[..<rows])) }
-                    throw .noHeader(kind: tables.kind)
+                    throw .noHeader(kind: tables.kind, in: Separator.firstRows(of: Array(text[..<rows])))
                 }
                 // A blank table has no documents. It needs no parser.
                 guard isLast else { throw .noCards }

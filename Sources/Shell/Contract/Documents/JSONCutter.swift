@@ -1,4 +1,5 @@
 import Law
+import Sheets
 
 /// Splitter for documents that extend over several lines or are elements of an array.
 struct JSONCutter {
@@ -19,6 +20,11 @@ struct JSONCutter {
     private var documentLine = 1
     private var isInArray = false
     private var hasBegun = false
+    /// True if the present document has passed the limit. Its bytes are then dropped.
+    private var isTooLarge = false
+    private let language: Language
+
+    init(language: Language) { self.language = language }
 
     mutating func add(_ piece: [UInt8], to batch: inout DocumentBatch) throws(FileProblem) {
         for byte in piece {
@@ -43,7 +49,7 @@ struct JSONCutter {
                 document.append(byte)
                 place = .text
             }
-            guard document.count <= LineCutter.lineBytesMost else { throw .brokenJSON(line: documentLine) }
+            if document.count > LineCutter.lineBytesMost { (document, isTooLarge) = ([], true) }
         }
     }
 
@@ -72,8 +78,13 @@ struct JSONCutter {
     }
 
     private mutating func end(_ batch: inout DocumentBatch) {
-        batch.chunk.add(document, source: documentLine)
-        document = []
+        let source = FilePlace(line: documentLine)
+        if isTooLarge {
+            batch.rejects.append(.tooLarge(at: source, in: language))
+        } else {
+            batch.chunk.add(document[...], source: source)
+        }
+        (document, isTooLarge) = ([], false)
         place = .between
     }
 }

@@ -1,3 +1,6 @@
+import Law
+import Sheets
+
 /// Splitter for text with one document a line.
 struct LineCutter {
     /// Maximum bytes of a document. No valid document is as long.
@@ -6,12 +9,14 @@ struct LineCutter {
     /// True if the input is the reject file of an earlier run. Each line then contains the corrected document and its
     /// former problems.
     let areRejects: Bool
+    private let language: Language
     private var carry: [UInt8] = []
     private var isTooLong = false
     private var line = 1
 
-    init(areRejects: Bool) {
+    init(areRejects: Bool, language: Language) {
         self.areRejects = areRejects
+        self.language = language
     }
 
     mutating func add(_ piece: [UInt8], to batch: inout DocumentBatch) {
@@ -41,17 +46,13 @@ struct LineCutter {
     /// Adds a line to the batch. An overlong line is refused here and sent empty, so that the node's line numbers match
     /// the file.
     private mutating func endLine(_ bytes: ArraySlice<UInt8>, _ batch: inout DocumentBatch) {
+        let source = FilePlace(line: line)
         if isTooLong {
             isTooLong = false
-            batch.rejects.append(
-                .init(
-                    line: line,
-                    problem: DocumentProblemAnswer(
-                        code: "J002", field: "", message: "The line has more than \(Self.lineBytesMost) bytes.",
-                        remedy: "Put each document on its own line."), document: []))
-            batch.chunk.add([], source: line)
+            batch.rejects.append(.tooLarge(at: source, in: language))
+            batch.chunk.add([], source: source)
         } else {
-            batch.chunk.add(areRejects ? Self.document(in: bytes)[...] : bytes, source: line)
+            batch.chunk.add(areRejects ? Self.document(in: bytes)[...] : bytes, source: source)
         }
         line += 1
     }
@@ -63,5 +64,22 @@ struct LineCutter {
         }
         if case .string(let text) = document { return Array(text.utf8).filter { $0 != UInt8(ascii: "\n") } }
         return document.bytes()
+    }
+}
+
+extension DocumentBatch.Reject {
+    /// Returns the refusal of a document that is too large to be kept.
+    static func tooLarge(at source: FilePlace, in language: Language) -> Self {
+        let size = LineCutter.lineBytesMost >> 20
+        let message = Labels(
+            en: "The document has more than \(size) MiB.", kk: "Құжат \(size) МиБ-тан үлкен.",
+            ru: "Документ больше \(size) МиБ.")
+        let remedy = Labels(
+            en: "A card has at most 256 KiB. Put each card on its own line, and leave attached files out.",
+            kk: "Карточка ең көбі 256 КиБ болады. Әр карточканы жеке жолға жазып, тіркелген файлдарды қоспаңыз.",
+            ru: "В карточке не больше 256 КиБ. Пишите каждую карточку в своей строке, без вложенных файлов.")
+        let problem = DocumentProblemAnswer(
+            code: "J002", field: "", message: message[language], remedy: remedy[language])
+        return Self(source: source, problems: [problem], document: [])
     }
 }

@@ -10,10 +10,11 @@ package struct LoadedFile: Sendable {
 
     private static let pieceBytes = 64 * 1024
 
-    /// - Parameter byteLimit: limit for the documents in memory. The node needs its memory for other work, too.
+    /// - Parameter byteLimit: limit for a workbook in memory, and for the documents. The node needs its memory for other
+    ///   work, too.
     /// - Throws: `FileProblem` if the file cannot contain cards, or is damaged.
     package init(
-        _ file: [UInt8], _ tables: DocumentReader.Tables, language: Language, byteLimit: Int = 128 * 1024 * 1024
+        _ file: [UInt8], _ tables: DocumentReader.Tables, language: Language, byteLimit: Int = Workbook.byteLimit
     ) throws(FileProblem) {
         let kind = FileKind(head: Array(file.prefix(4096)))
         if let problem = kind.problem { throw problem }
@@ -21,8 +22,8 @@ package struct LoadedFile: Sendable {
         try read(file, kind, tables, language, byteLimit)
         var check = try FileCheck(of: batches)
         remarks = check.remarks
-        if !check.dayOrders.isEmpty {
-            tables.dayOrders = check.dayOrders
+        if !check.findings.isEmpty {
+            tables.findings = check.findings
             try read(file, kind, tables, language, byteLimit)
             check = try FileCheck(of: batches)
         }
@@ -89,5 +90,7 @@ extension FileProblem {
     /// True if the header of a table does not say which fields or which card its columns belong to.
     ///
     /// - Parameter kind: card kind of all rows; nil if each row names its own.
-    package func isAboutHeader(kind: String?) -> Bool { self == .noKindColumn || self == .noHeader(kind: kind) }
+    package func isAboutHeader(kind: String?) -> Bool {
+        [FileProblem.noKindColumn, .noHeader(kind: kind, in: [])].contains { $0.remedy == remedy }
+    }
 }

@@ -6,6 +6,10 @@ package import Sheets
 package struct TableRemarks: Sendable {
     package enum Matter: Hashable, Sendable {
         case rows(TableReader.LeftOut)
+        /// Rows that add elements to the lists of the card above them.
+        case joinedRows
+        /// Cells in a column without a heading, which is named by its letters.
+        case unnamedColumn(String)
         /// Column that is no field of a card.
         case column(String)
         /// Column that the spreadsheet does not show.
@@ -24,9 +28,15 @@ package struct TableRemarks: Sendable {
         var count: Int
     }
 
-    private var found: [Matter: Lines] = [:]
-    /// Order in which the matters were found.
-    private var order: [Matter] = []
+    private struct Remark: Hashable {
+        var matter: Matter
+        /// Nil in a text file, and for a matter that names no rows or columns.
+        var sheet: String?
+    }
+
+    private var found: [Remark: Lines] = [:]
+    /// Order in which the remarks were found.
+    private var order: [Remark] = []
 
     private static let linesMost = 10
 
@@ -36,69 +46,61 @@ package struct TableRemarks: Sendable {
 
     /// True if rows or columns are left out.
     package var haveOmissions: Bool {
-        order.contains { matter in
-            switch matter {
-            case .rows(.example), .number, .day, .mixedDays: false
-            case .rows, .column, .hiddenColumn: true
+        order.contains { remark in
+            switch remark.matter {
+            case .rows(.example), .rows(.title), .joinedRows, .number, .day, .mixedDays: false
+            case .rows, .column, .hiddenColumn, .unnamedColumn: true
             }
         }
     }
 
     /// True if the column of a field has dates with the day first, and others with the month first.
     package func hasMixedDays(at path: String) -> Bool {
-        order.contains { if case .mixedDays(_, let column) = $0 { column == path } else { false } }
+        order.contains { if case .mixedDays(_, let column) = $0.matter { column == path } else { false } }
     }
 
-    package mutating func note(_ matter: Matter, line: Int) {
-        add(matter, Lines(first: [line], count: 1))
+    package mutating func note(_ matter: Matter, at place: FilePlace) {
+        var remark = Remark(matter: matter, sheet: place.sheet)
+        if case .number = matter { remark.sheet = nil }
+        add(remark, Lines(first: [place.line], count: 1))
     }
 
     package mutating func add(_ other: TableRemarks) {
-        for matter in other.order { if let lines = other.found[matter] { add(matter, lines) } }
+        for remark in other.order { if let lines = other.found[remark] { add(remark, lines) } }
     }
 
-    private mutating func add(_ matter: Matter, _ lines: Lines) {
-        guard var known = found[matter] else {
-            order.append(matter)
-            found[matter] = lines
+    private mutating func add(_ remark: Remark, _ lines: Lines) {
+        guard var known = found[remark] else {
+            order.append(remark)
+            found[remark] = lines
             return
         }
         known.first += lines.first.prefix(Self.linesMost - known.first.count)
         known.count += lines.count
-        found[matter] = known
+        found[remark] = known
     }
 
     /// Returns a sentence for each remark.
     package func sentences(in language: Language) -> [String] {
-        order.compactMap { matter in found[matter].map { Self.text(of: matter, $0)[language] } }
+        order.compactMap { remark in
+            found[remark].map { Self.text(of: remark.matter, $0).inSheet(remark.sheet)[language] }
+        }
     }
 
     private static func text(of matter: Matter, _ lines: Lines) -> Labels {
         let list = lines.first.map(String.init).joined(separator: ", ") + (lines.count > lines.first.count ? " …" : "")
         switch matter {
-        case .rows(.hidden):
+        case .rows(let reason): return text(of: reason, list)
+        case .joinedRows:
             return Labels(
-                en: "Hidden rows are left out: \(list). To register them, show them in the spreadsheet first.",
-                kk: "Жасырын жолдар алынбайды: \(list). Оларды тіркеу үшін алдымен кестеде көрсетіңіз.",
-                ru: "Скрытые строки пропускаются: \(list). Чтобы их зарегистрировать, сначала покажите их в таблице.")
-        case .rows(.total):
+                en: "These rows are read as a part of the card above them: \(list).",
+                kk: "Мына жолдар үстіндегі карточканың жалғасы ретінде оқылады: \(list).",
+                ru: "Эти строки читаются как продолжение карточки над ними: \(list).")
+        case .unnamedColumn(let letters):
             return Labels(
-                en: "Rows with totals are left out: \(list).", kk: "Қорытынды жолдар алынбайды: \(list).",
-                ru: "Строки с итогами пропускаются: \(list).")
-        case .rows(.note):
-            return Labels(
-                en: "Rows with notes and signatures are left out: \(list).",
-                kk: "Ескертпелер мен қол қойылған жолдар алынбайды: \(list).",
-                ru: "Строки с примечаниями и подписями пропускаются: \(list).")
-        case .rows(.otherTable):
-            return Labels(
-                en: "Another table is left out. It has the rows \(list).",
-                kk: "Басқа кесте алынбайды. Оның жолдары: \(list).",
-                ru: "Другая таблица пропускается. Её строки: \(list).")
-        case .rows(.example):
-            return Labels(
-                en: "The example is left out: row \(list).", kk: "Мысал алынбайды: \(list)-жол.",
-                ru: "Пример пропускается: строка \(list).")
+                en: "The column \(letters) is left out: it has no heading. Its filled rows are \(list).",
+                kk: "\(letters) бағаны алынбайды: оның атауы жоқ. Толтырылған жолдары: \(list).",
+                ru: "Столбец \(letters) пропускается: у него нет заголовка. Заполнены строки: \(list).")
         case .column(let heading):
             return Labels(
                 en: "The column «\(heading)» is left out: no field of the card has this name.",
@@ -124,6 +126,39 @@ package struct TableRemarks: Sendable {
                 kk:
                     "«\(text)» екі күн болуы мүмкін, ал бағандағы күндер реті әртүрлі. Әрқайсысын қағазынан қараңыз.",
                 ru: "«\(text)» может быть двумя днями, а в столбце есть оба порядка. Сверьте каждую дату с документом.")
+        }
+    }
+
+    private static func text(of reason: TableReader.LeftOut, _ list: String) -> Labels {
+        switch reason {
+        case .title:
+            return Labels(
+                en: "Rows above the header are left out: \(list).",
+                kk: "Баған атауларының үстіндегі жолдар алынбайды: \(list).",
+                ru: "Строки над заголовком пропускаются: \(list).")
+        case .hidden:
+            return Labels(
+                en: "Hidden rows are left out: \(list). To register them, show them in the spreadsheet first.",
+                kk: "Жасырын жолдар алынбайды: \(list). Оларды тіркеу үшін алдымен кестеде көрсетіңіз.",
+                ru: "Скрытые строки пропускаются: \(list). Чтобы их зарегистрировать, сначала покажите их в таблице.")
+        case .total:
+            return Labels(
+                en: "Rows with totals are left out: \(list).", kk: "Қорытынды жолдар алынбайды: \(list).",
+                ru: "Строки с итогами пропускаются: \(list).")
+        case .note:
+            return Labels(
+                en: "Rows with notes and signatures are left out: \(list).",
+                kk: "Ескертпелер мен қол қойылған жолдар алынбайды: \(list).",
+                ru: "Строки с примечаниями и подписями пропускаются: \(list).")
+        case .otherTable:
+            return Labels(
+                en: "Another table is left out. It has the rows \(list).",
+                kk: "Басқа кесте алынбайды. Оның жолдары: \(list).",
+                ru: "Другая таблица пропускается. Её строки: \(list).")
+        case .example:
+            return Labels(
+                en: "The example is left out: row \(list).", kk: "Мысал алынбайды: \(list)-жол.",
+                ru: "Пример пропускается: строка \(list).")
         }
     }
 }

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 
 /// Writer of a table that spreadsheets open with all values unchanged.
 ///
@@ -33,7 +34,7 @@ struct CardTable {
     }
 }
 
-/// Workbook of refused rows. Its first column names the error, and the others hold the values as they were loaded.
+/// Workbook of refused rows. Its first column names error and place, and the others hold the values as they were loaded.
 struct RefusedTable {
     let rows: [ImportFile.Row]
     /// Card kind of all rows; nil if each row names its own.
@@ -59,7 +60,8 @@ struct RefusedTable {
                 let text = CardRemarks.sentence(problem.message) + " " + CardRemarks.sentence(problem.remedy)
                 return [problem.code, heading(of: problem.field), text].filter { !$0.isEmpty }.joined(separator: " ")
             }
-            table.append([problems.joined(separator: " | ")] + cells)
+            let place = visit(Self.line) + " " + visit(row.source.words)
+            table.append([(problems + [place]).joined(separator: " | ")] + cells)
         }
         let bytes = TextWorkbook.bytes(table, sheet: visit(ImportReport.refused))
         return .workbook(name: "refused.xlsx", bytes)
@@ -105,6 +107,7 @@ struct RefusedTable {
         return String(decoding: row.document, as: UTF8.self)
     }
 
+    private static let line = Labels(en: "Line", kk: "Жол", ru: "Строка")
     /// The reader of tables leaves out a column with one of these names.
     static let error = Labels(en: "error", kk: "қате", ru: "ошибка")
 }

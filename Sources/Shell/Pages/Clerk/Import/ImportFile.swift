@@ -1,14 +1,14 @@
 import Contract
 import Law
+import Sheets
 
 /// Documents of a file that an officer has loaded.
 struct ImportFile: Sendable {
     /// Document of the file, or a part of the file that cannot be read as a document.
     struct Row: Hashable, Sendable {
-        /// Place in the file, from 0. Rows of different sheets can have the same line.
+        /// Position among the rows of the file, from 0.
         var place: Int
-        /// Number of the line, or of the row in the sheet.
-        var line: Int
+        var source: FilePlace
         /// JSON of the document; any text if the file is damaged there.
         var document: [UInt8]
         /// False for text that the reader of the file could not turn into a document.
@@ -32,13 +32,15 @@ struct ImportFile: Sendable {
 
     /// Adds the documents of a batch in the order of their lines. Empty lines are left out.
     mutating func add(_ batch: DocumentBatch) {
-        var found = batch.chunk.lines.map { range, line in
-            Row(place: 0, line: line, document: Array(batch.chunk.bytes[range]))
+        var found = batch.chunk.lines.map { range, source in
+            Row(place: 0, source: source, document: Array(batch.chunk.bytes[range]))
         }
         found += batch.rejects.map { reject in
-            Row(place: 0, line: reject.line, document: reject.document, isDocument: false, problems: [reject.problem])
+            Row(
+                place: 0, source: reject.source, document: reject.document, isDocument: false, problems: reject.problems
+            )
         }
-        for var row in found.sorted(by: { $0.line < $1.line }) {
+        for var row in found.sorted(by: { $0.source.line < $1.source.line }) {
             guard !row.isDocument || row.document.contains(where: { $0 > 0x20 }) else { continue }
             row.place = rows.count
             rows.append(row)

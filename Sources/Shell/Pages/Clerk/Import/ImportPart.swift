@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 
 /// Page of one import: its progress, its result, and the repair of refused rows.
 struct ImportPart: Page {
@@ -79,11 +80,15 @@ struct ImportPart: Page {
         return ImportReport(visit: visit, run: run, present: run.present, repair: form).reply()
     }
 
-    /// Returns the number of each registered row.
+    /// Returns the number of each registered row, in the order of the file.
     private func numbers(_ present: ImportRun.Progress, _ visit: Visit) -> PageReply {
         var table = CardTable()
-        table.add([visit(Self.line), visit(Self.number)])
-        for one in present.numbers.sorted(by: { $0.line < $1.line }) { table.add([String(one.line), one.number]) }
+        let headings = [Self.line, Self.number, Self.documentID, Self.sheet]
+        let width = present.numbers.contains { $0.source.sheet != nil } ? 4 : 3
+        table.add(headings.prefix(width).map { visit($0) })
+        for one in present.numbers.sorted(by: { $0.place < $1.place }) {
+            table.add(Array([String(one.source.line), one.number, one.id, one.source.sheet ?? ""].prefix(width)))
+        }
         return table.reply(name: "numbers.csv")
     }
 
@@ -99,6 +104,8 @@ struct ImportPart: Page {
 
     private static let line = Labels(en: "line", kk: "жол", ru: "строка")
     private static let number = Labels(en: "number", kk: "нөмір", ru: "номер")
+    private static let documentID = Labels(en: "document id", kk: "құжат нөмірі", ru: "номер документа")
+    private static let sheet = Labels(en: "sheet", kk: "парақ", ru: "лист")
     private static let isGone = Labels(
         en: "This import is no longer here", kk: "Бұл енгізу енді мұнда жоқ", ru: "Этой загрузки здесь больше нет")
     private static let loadAgain = Labels(

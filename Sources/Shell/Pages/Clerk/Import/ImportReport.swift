@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 
 /// Content of an import's page: progress, result, and reasons for refused rows.
 struct ImportReport {
@@ -167,10 +168,11 @@ extension ImportReport {
             return "<li>\(name) \(CardRemarks.sentence(problem.message)) <code>\(problem.code)</code></li>"
         }
         let address = visit.link(ClerkWords.path(visit.path, ["row": String(row.place)])) + "#repair"
-        let about: HTML = "<span class=\"hidden\">: \(visit(Self.line)) \(row.line)</span>"
+        let line = visit(row.source.words)
+        let about: HTML = "<span class=\"hidden\">: \(visit(Self.line)) \(line)</span>"
         let link: HTML = "<a href=\"\(address)\">\(visit(Self.repairRow))\(about)</a>"
         let act: HTML = "<td>\(link, if: !run.isCheck)</td>"
-        return "<tr><th scope=\"row\">\(row.line)</th><td><ul class=\"plain\">\(texts)</ul></td>\(act)</tr>"
+        return "<tr><th scope=\"row\">\(line)</th><td><ul class=\"plain\">\(texts)</ul></td>\(act)</tr>"
     }
 }
 

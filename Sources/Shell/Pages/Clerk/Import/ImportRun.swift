@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 import Synchronization
 
 /// Import of one file. It continues after the officer leaves its page.
@@ -24,8 +25,8 @@ final class ImportRun: Sendable {
         fileprivate(set) var sound = 0
         /// Refused rows by their place in the file.
         fileprivate(set) var refused: [Int: ImportFile.Row] = [:]
-        /// Number of each registered row, with its line in the file.
-        fileprivate(set) var numbers: [(line: Int, number: String)] = []
+        /// Number of each registered row, with its places and its document id.
+        fileprivate(set) var numbers: [(place: Int, source: FilePlace, id: String, number: String)] = []
 
         var answered: Int { registered + repeated + sound + refused.count }
         var refusedInOrder: [ImportFile.Row] { refused.values.sorted { $0.place < $1.place } }
@@ -36,7 +37,7 @@ final class ImportRun: Sendable {
             isAnswered = Array(repeating: false, count: file.rows.count)
         }
 
-        fileprivate mutating func note(_ outcome: ImportSender.Outcome, of row: ImportFile.Row) {
+        fileprivate mutating func note(_ outcome: ImportSender.Outcome, of row: ImportFile.Row, id: String) {
             if case .stopped(let problem) = outcome {
                 trouble = problem
                 return
@@ -50,12 +51,12 @@ final class ImportRun: Sendable {
                 rows[row.place] = nil
                 byteCount -= loaded.document.count
                 registered += 1
-                numbers.append((row.line, number))
+                numbers.append((row.place, row.source, id, number))
             case .repeated(let number):
                 rows[row.place] = nil
                 byteCount -= loaded.document.count
                 repeated += 1
-                numbers.append((row.line, number))
+                numbers.append((row.place, row.source, id, number))
             case .sound: sound += 1
             case .refused(let problems):
                 refused[row.place] = row
@@ -142,9 +143,10 @@ final class ImportRun: Sendable {
     /// Sends one row and notes the answer.
     func send(_ row: ImportFile.Row, by sender: ImportSender) async -> ImportSender.Outcome {
         let outcome = await sender.send(row, isCheck: isCheck)
+        let id = isCheck ? "" : sender.documentID(of: row)
         let loaded = progress.withLock { progress in
             let loaded = progress.rows[row.place]
-            progress.note(outcome, of: row)
+            progress.note(outcome, of: row, id: id)
             return loaded
         }
         if let loaded, loaded.document != row.document {

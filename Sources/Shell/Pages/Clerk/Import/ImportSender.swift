@@ -49,6 +49,11 @@ struct ImportSender: Sendable {
         return rows.count
     }
 
+    /// Returns the id that the sender has given to a row's document; empty if it has none.
+    func documentID(of row: ImportFile.Row) -> String {
+        if case .string(let id)? = (try? JSONReader.read(row.document))?[idPath] { id } else { "" }
+    }
+
     func send(_ row: ImportFile.Row, isCheck: Bool) async -> Outcome {
         if let number = CorrectedRows.shared.number(of: row, by: login) { return isCheck ? .sound : .repeated(number) }
         guard row.isDocument else { return .refused(row.problems) }

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Sheets
 
 /// Form for one refused row: the fields that the errors are about, or the whole card.
 struct RowRepair {
@@ -170,6 +171,8 @@ struct RowRepair {
     private static func isCommon(
         _ field: Field, _ wrong: JSONValue?, _ right: JSONValue?, in draft: CardDraft
     ) -> Bool {
+        // An error of a spreadsheet, and the placeholder of a refused cell, stand for any value.
+        if wrong?.line.contains("\"#") == true { return false }
         let isOfPerson = draft.kind.fields.contains { other in
             other.group == field.group && other.placement != .clear && other.placement != .text
         }
@@ -233,7 +236,7 @@ struct RowRepair {
 extension RowRepair {
     /// - Parameter hasSimilarRows: true if other rows have the same error.
     func section(hasSimilarRows: Bool) -> HTML {
-        let title: HTML = "<h2>\(visit(Self.line)) \(row.line)\(known)</h2>"
+        let title: HTML = "<h2>\(visit(Self.line)) \(visit(row.source.words))\(known)</h2>"
         guard let draft else { return "<section class=\"panel part\" id=\"repair\">\(title)\(hopeless)</section>" }
         let form = CardForm(
             draft.kind, edition: draft.edition, visit: visit, typed: draft.typed, problems: row.problems)
