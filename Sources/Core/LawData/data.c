@@ -411,12 +411,44 @@ static const unsigned char o_1_likeness[] = {
 static const unsigned char o_1_rules[] = {
 #embed "Former/1/rules.json"
 };
+static const unsigned char o_4_account_types[] = {
+#embed "Former/4/account_types.json"
+};
+static const unsigned char o_4_blocks[] = {
+#embed "Former/4/blocks.json"
+};
+static const unsigned char o_4_code_lists[] = {
+#embed "Former/4/code_lists.json"
+};
+static const unsigned char o_4_cr_1[] = {
+#embed "Former/4/CR-1.json"
+};
+static const unsigned char o_4_cr_2[] = {
+#embed "Former/4/CR-2.json"
+};
+static const unsigned char o_4_ct_1[] = {
+#embed "Former/4/CT-1.json"
+};
 static const unsigned char o_4_envelope[] = {
 #embed "Former/4/envelope.json"
 };
+static const unsigned char o_4_forms[] = {
+#embed "Former/4/forms.json"
+};
+static const unsigned char o_4_rules[] = {
+#embed "Former/4/rules.json"
+};
 
 static const struct esep_law_file former[] = {
+    {"4", "account_types.json", o_4_account_types, sizeof o_4_account_types},
+    {"4", "blocks.json", o_4_blocks, sizeof o_4_blocks},
+    {"4", "code_lists.json", o_4_code_lists, sizeof o_4_code_lists},
+    {"4", "CR-1.json", o_4_cr_1, sizeof o_4_cr_1},
+    {"4", "CR-2.json", o_4_cr_2, sizeof o_4_cr_2},
+    {"4", "CT-1.json", o_4_ct_1, sizeof o_4_ct_1},
     {"4", "envelope.json", o_4_envelope, sizeof o_4_envelope},
+    {"4", "forms.json", o_4_forms, sizeof o_4_forms},
+    {"4", "rules.json", o_4_rules, sizeof o_4_rules},
     {"3", "AD-1.json", o_ad_1, sizeof o_ad_1},
     {"3", "blocks.json", o_blocks, sizeof o_blocks},
     {"3", "BREACH.json", o_account_types, 0},
