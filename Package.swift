@@ -182,16 +182,17 @@ let package = Package(
 )
 
 // `ops/test --filter` names the test modules that it needs, so that no others are compiled and linked.
-if let wanted = Context.environment["ESEP_TESTS"]?.split(separator: " ").map({ "\($0)Tests" }) {
-    package.targets.removeAll { $0.type == .test && !wanted.contains($0.name) }
-}
+let wantedTests = Context.environment["ESEP_TESTS"]?.split(separator: " ").map { "\($0)Tests" }
+if let wantedTests { package.targets.removeAll { $0.type == .test && !wantedTests.contains($0.name) } }
 
-let strictness: [SwiftSetting] = [
+var strictness: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
     .treatAllWarnings(as: .error),
 ]
+// A struct of the C library, such as `stat`, belongs to the first system module that the compiler reads. File by file
+// that is any of several, so no import satisfies this check. Builds of whole modules make it.
+if wantedTests == nil { strictness.append(.enableUpcomingFeature("MemberImportVisibility")) }
 for target in package.targets where target.type != .system && !["LawData", "PageData"].contains(target.name) {
     target.swiftSettings = (target.swiftSettings ?? []) + strictness
 }
@@ -205,12 +206,4 @@ let calculating: Set<String> = [
 ]
 for target in package.targets where calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
-}
-
-// The C library's structs, such as `stat`, belong to the first system module that the compiler reads. File by file that
-// is any of several, so no import satisfies this check. The build of whole modules makes it.
-if Context.environment["ESEP_TESTS"] != nil {
-    for target in package.targets where target.type == .test || ["Node", "Bench"].contains(target.name) {
-        target.swiftSettings?.remove(at: 2)
-    }
 }
