@@ -209,11 +209,10 @@ package struct TableDocument {
             name = column.field?.firstRequired?.path
             texts = text.split { $0 == ";" || $0.isNewline }.flatMap { part -> [Substring] in
                 let pieces = part.split { $0 == "," }
-                // `ст. 188, ч. 2` is one article, and many titles have commas.
-                let isOne =
-                    pieces.count > 1 && !pieces.allSatisfy { column.article(reading: $0) != nil }
-                    && (WrittenArticle(String(part), prefix: prefix) != nil || column.article(reading: part) != nil)
-                return isOne ? [part] : pieces
+                // `ст. 188, ч. 2` is one article. So is `убийство, совершенное в состоянии аффекта`, although each
+                // piece names an article, too.
+                guard pieces.count > 1, WrittenArticle(String(part), prefix: prefix) == nil else { return [part] }
+                return column.article(reading: part) == nil ? pieces : [part]
             }
         } else if !isJSON(text), column.field?.codeList != nil {
             // Codes contain no separators.

@@ -21,7 +21,7 @@ struct WordSearch {
         let rest = words.filter { $0 != own && (isExact || !own.starts(with: $0 + [Self.dash])) }
         if rest.isEmpty { return !words.isEmpty }
         // Titles have no numbers of articles, so most searches end here.
-        if rest.count == 1, Self.isNumber(rest[0]) { return false }
+        if rest.contains(where: Self.isNumber) { return false }
         return names.contains { name in
             let known = Self.words(of: name)
             return rest.allSatisfy { word in known.contains { isExact ? $0 == word : $0.starts(with: word) } }
