@@ -104,6 +104,15 @@ import Testing
             ])
     }
 
+    @Test func aTitleWithACommaIsOneArticle() throws {
+        let title = "Убийство, совершенное в состоянии аффекта"
+        let start = #"{"form_code":"CR-1","doc_id":"7","articles":"#
+        #expect(
+            try documents("doc_id;Статьи\n7;\(title)\n7;кража, разбой\n", kind: "CR-1") == [
+                "2: " + start + #"[{"code":"\#(title)"}]}"#, "3: " + start + #"[{"code":"кража"},{"code":"разбой"}]}"#,
+            ])
+    }
+
     @Test func aTextMayBeginWithABracket() throws {
         let text = "doc_id;fabula_ru;case_no\n7;[неразборчиво] нож;{1}\n"
         #expect(

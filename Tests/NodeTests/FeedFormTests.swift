@@ -30,7 +30,7 @@ struct FeedFormTests {
         }
     }
 
-    /// Earlier releases accepted `0001-01-01T00:00:00+05:00`, which is in the year 0 in UTC. PostgreSQL has no such year.
+    /// Earlier releases accepted `0001-01-01T00:00:00+05:00`, which is in the year 0 in UTC. PostgreSQL lacks it.
     @Test func aStoredTimeOfTheYearOneStopsNoFeed() {
         let midnight = Int64(Day(year: 1, month: 1, day: 1).number) * 86_400_000
         #expect(FeedForm.hour.text(.integer(midnight - 5 * 3_600_000), numbering) == nil)

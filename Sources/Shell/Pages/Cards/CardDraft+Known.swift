@@ -6,7 +6,7 @@ extension CardDraft {
     /// Returns texts for controls that are still empty, by the names of the controls.
     func known() -> [(name: String, text: String)] {
         let codes = kind.fields.compactMap { field -> (name: String, text: String)? in
-            // A control with an answer would keep it when the clerk changes the part, so the node fills such a field in.
+            // A control with an answer would keep it after a change of the part, so the node fills such a field in.
             guard !field.isSet, field.filling == nil, CardLayout.isWritable(field), !typed.hasValue(field),
                 let list = field.codeList, let code = code(of: list)
             else { return nil }
