@@ -48,7 +48,9 @@ struct SectionTests {
         let articles = try #require(try PeriodTests.edition.get().codeList("article")).codes.map(\.code)
         #expect(codes.filter { $0.hasPrefix("CC-") }.sorted() == articles.sorted())
         #expect(
-            codes.prefix(9) == ["ALL", "MISD", "CRIME", "MINOR", "MEDIUM", "GRAVE", "ESPGRAVE", "chapter 1", "CC-99"])
+            codes.prefix(10) == [
+                "ALL", "MISD", "CRIME", "MINOR", "MEDIUM", "GRAVE", "ESPGRAVE", "UNRATED", "chapter 1", "CC-99",
+            ])
         #expect(codes.drop { $0 != "chapter 6" }.prefix(5) == ["chapter 6", "CC-187", "CC-188", "CC-188-1", "CC-189"])
         #expect(codes.suffix(3) == ["OTHER", "CC-000", "CC-001"])
         let chapters = table.rows.filter { $0.code.hasPrefix("chapter") }
@@ -77,6 +79,12 @@ struct SectionTests {
                 "CC-187": 1, "CC-188": 1, "CC-190": 1, "OTHER": 1,
             ])
         #expect(try Self.column(2, rows, in: "KZ-10") == ["ALL": 1, "MISD": 1, "chapter 6": 1, "CC-187": 1])
+    }
+
+    @Test func anOffenceWithoutASeverityIsNeitherCrimeNorMisdemeanour() throws {
+        let rows = [Self.offence("a", ["severity": .absent])]
+        #expect(try Self.column(2, rows) == ["ALL": 1, "UNRATED": 1, "chapter 6": 1, "CC-188": 1])
+        #expect(HandMadeMonthTests.figure(try HandMadeMonthTests.report("1-M", rows: rows), "1M.02") == "0")
     }
 
     @Test func aDisappearanceIsACaseButCountsBesideTheOffencesOfEveryForm() throws {
