@@ -108,7 +108,13 @@ extension ProcessTests {
                 try seat.waitForEmptyBacklog()
                 try untilTrue("\(seat.name) hears all") { try seat.confirmed().count >= numbers.count }
                 let comparison = try Confirmed(centre: centre, seat: seat, territory: territory)
-                #expect(comparison.missing(from: numbers) == [] && comparison.faults == [])
+                // The centre does not list a record that was joined to another one. Its number leads to that record.
+                let joined = try comparison.missing(from: numbers).filter { number in
+                    let shown = try centre.json(["record", "show", number, "--basis", "b", "--purpose", "p"])
+                    return shown["provisional"].text != number
+                }
+                #expect(comparison.missing(from: numbers) == joined && joined.count <= cluster.joinCount)
+                #expect(comparison.faults.filter { fault in !joined.contains { fault.hasPrefix($0 + " ") } } == [])
             }
 
             // Now every node runs the current program.

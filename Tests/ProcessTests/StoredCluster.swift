@@ -73,16 +73,22 @@ final class StoredCluster {
     var hasBackups: Bool { FileManager.default.fileExists(atPath: folder.path("backups")) }
 
     /// True if the released program enacted an edition.
-    var hasEnactedEdition: Bool {
+    var hasEnactedEdition: Bool { journalActions.contains("edition.enacted") }
+
+    /// Number of records that the released program joined to other records.
+    var joinCount: Int { journalActions.filter { $0.hasPrefix("record.join ") }.count }
+
+    private var journalActions: [String] {
         recorded.filter { $0.words.first == "journal" }.flatMap(\.answer).flatMap(\.list)
-            .contains { $0["action"].text == "edition.enacted" }
+            .compactMap { $0["action"].text }
     }
 
-    /// Members that depend on the time or log position of the query, findings, which depend on the day, the mark of an
-    /// officer who looks at many persons on one day, as this test does, the numbers of kinds and rules, which can grow,
-    /// and the names of figures, which are texts for people.
+    /// Members that depend on the time or log position of the query, findings and unfinished periods, which depend on
+    /// the day, the mark of an officer who looks at many persons on one day, as this test does, the numbers of kinds
+    /// and rules, which can grow, and the names of figures, which are texts for people.
     private static let moving: Set = [
-        "age_seconds", "findings", "freshness", "kinds", "label", "moment", "position", "rules", "unusual",
+        "age_seconds", "findings", "freshness", "kinds", "label", "moment", "position", "rules", "unfinished",
+        "unusual",
     ]
 
     /// Repeats the recorded queries. Answers may have new members, but every recorded member must have the same value.
