@@ -10,8 +10,8 @@ package struct LoadedFile: Sendable {
 
     private static let pieceBytes = 64 * 1024
 
-    /// - Parameter byteLimit: limit for a workbook in memory, and for the documents. The node needs its memory for other
-    ///   work, too.
+    /// - Parameter byteLimit: limit for a workbook in memory, and for the documents. The node needs its memory for
+    ///   other work, too.
     /// - Throws: `FileProblem` if the file cannot contain cards, or is damaged.
     package init(
         _ file: [UInt8], _ tables: DocumentReader.Tables, language: Language, byteLimit: Int = Workbook.byteLimit

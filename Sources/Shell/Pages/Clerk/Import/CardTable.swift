@@ -34,7 +34,7 @@ struct CardTable {
     }
 }
 
-/// Workbook of refused rows. Its first column names error and place, and the others hold the values as they were loaded.
+/// Workbook of refused rows. Its first column names error and place. The others hold the values as they were loaded.
 struct RefusedTable {
     let rows: [ImportFile.Row]
     /// Card kind of all rows; nil if each row names its own.
