@@ -82,7 +82,7 @@ struct SectionTests {
     }
 
     @Test func anOffenceWithoutASeverityIsNeitherCrimeNorMisdemeanour() throws {
-        let rows = [Self.offence("a", ["severity": .absent])]
+        let rows = [Self.offence("a", ",CC-188,", ["severity": .absent])]
         #expect(try Self.column(2, rows) == ["ALL": 1, "UNRATED": 1, "chapter 6": 1, "CC-188": 1])
         #expect(HandMadeMonthTests.figure(try HandMadeMonthTests.report("1-M", rows: rows), "1M.02") == "0")
     }
