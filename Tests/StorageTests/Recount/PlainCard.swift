@@ -2,7 +2,7 @@ import Foundation
 
 /// Card as its sender wrote it. It does not use the product's code for reading, computing or storing, so that it can
 /// check that code.
-struct PlainCard {
+struct PlainCard: @unchecked Sendable {
     let territory: String
     private let members: [String: Any]
 
