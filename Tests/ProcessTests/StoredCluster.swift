@@ -49,10 +49,16 @@ final class StoredCluster {
         }
     }
 
-    /// Starts the centre and confirms its clock. Without that, it does not lead 400 days after its last entry.
+    /// Starts the centre and confirms its clock. Without that, it does not lead 400 days after its last entry. Then
+    /// waits until it has derived its rows by the rules of its level.
     func startCentre() throws {
         try centre.start()
         _ = try centre.done(["node", "trust-clock"])
+        try untilTrue("the centre has derived its rows") {
+            let status = try centre.json(["node", "status"])
+            return status["level"].integer == status["highest_level"].integer
+                && status["derived_percent"].integer == nil
+        }
     }
 
     private static func questions(_ folder: String) throws -> [Question] {

@@ -245,7 +245,7 @@ struct ReportOperations {
                 .invalid, "The note has a person's number, and everybody can read it. The form was not placed.",
                 remedy: "Name nobody in the reason for a revision.", field: "note")
         }
-        let question = ReportQuestion(form: key, period: text, whenComplete: true, note: note)
+        let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
         let (answer, tables) = try await run(question)
         // V906 reports figures that changed since the last placing. A new placing is the answer to that.
         if let broken = answer.checks.first(where: { $0.isError && $0.code != "V906" }) {

@@ -12,6 +12,8 @@ package struct ReportQuestion: Hashable, Sendable {
     package var territory: String?
     /// True if the report must fail while a territory may still hold documents of the period.
     package var whenComplete: Bool = false
+    /// True if the figures are to be placed. All sections of the form are then counted.
+    package var isToPlace: Bool = false
     /// Note for the placing. Territories named here need not be complete.
     package var note: String = ""
     /// Language of names and labels.
