@@ -61,7 +61,7 @@ struct RecordQueries {
             let known = try Drafter.identity(named: name).flatMap { identity throws(StorageError) in
                 try store.records.find(identity)
             }
-            return try known ?? store.records.find(name)
+            return try known == nil ? store.records.find(name) : known
         }
         return stored.flatMap { one in read(one).map { (one.anchor, $0) } }
     }
