@@ -2,6 +2,7 @@ import Contract
 import Law
 import Records
 import Reports
+import Storage
 import Testing
 
 @testable import Node
