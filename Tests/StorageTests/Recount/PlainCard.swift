@@ -2,9 +2,7 @@ import Foundation
 
 /// Card as its sender wrote it. It does not use the product's code for reading, computing or storing, so that it can
 /// check that code.
-///
-/// It is sendable, because the members are a constant tree of JSON values.
-struct PlainCard: @unchecked Sendable {
+struct PlainCard {
     let territory: String
     private let members: [String: Any]
 
