@@ -20,9 +20,10 @@ struct GeneratedMonths: Sendable {
     private(set) var counted: [String: [String: Int?]] = [:]
     /// The same figures, counted from the senders' lines.
     private(set) var recounted: [String: [String: Int?]] = [:]
-    /// Section 1 of form 1-M, and the cards from which it was counted.
+    /// Section 1 of form 1-M, as the store counts it.
     private(set) var section: SectionTable?
-    private(set) var cards: [PlainCard] = []
+    /// Some of its columns, counted from the senders' lines: by territory, column and row.
+    private(set) var recountedSection: [String: [Int: [String: Int64]]] = [:]
     /// Reasons for refused lines, each with an example.
     private(set) var refused: [String: String] = [:]
 
@@ -51,7 +52,6 @@ struct GeneratedMonths: Sendable {
         let offences = try SectionCounting(
             section: try #require(edition.form("1-M")?.sections.first), edition: edition, period: period)
         section = offences.table(answers: try fixture.store.count(offences.plans).answers)
-        self.cards = cards
         recount(cards, period)
     }
 
@@ -66,6 +66,14 @@ struct GeneratedMonths: Sendable {
                 cards, territory: territory, first: Int(period.firstDay.number), last: Int(period.lastDay.number))
             for (code, figure) in recounts.figures {
                 recounted[code, default: [:]].updateValue(figure(count), forKey: territory ?? "KZ")
+            }
+            let columns = [
+                2: count.now("CR-1"), 7: count.offences(inCasesWith: "COURT"),
+                13: count.offences(inCasesWith: "TERM-R"), 15: count.offences(inCasesWith: "SUSP-UNK"),
+            ]
+            recountedSection[territory ?? "KZ"] = columns.mapValues { cards in
+                let rows: [String] = cards.flatMap { $0.list("articles") + ["ALL"] }
+                return Dictionary(rows.map { ($0, Int64(1)) }, uniquingKeysWith: +)
             }
         }
     }
@@ -134,23 +142,16 @@ struct RecountTests {
         #expect(compared == 3 * (365 - Self.byHand.count))
     }
 
-    @Test(arguments: GeneratedMonths.territories)
-    func everyArticleOfSection1EqualsAPlainRecount(territory: String) throws {
+    @Test(arguments: places) func everyArticleOfSection1EqualsAPlainRecount(place: String) throws {
         let run = try GeneratedMonths.run.get()
-        let (table, period) = (try #require(run.section), try #require(ReportPeriod("2026-Q2")))
-        let count = Recount(
-            run.cards, territory: territory, first: Int(period.firstDay.number), last: Int(period.lastDay.number))
-        let columns = [
-            2: count.now("CR-1"), 7: count.offences(inCasesWith: "COURT"), 13: count.offences(inCasesWith: "TERM-R"),
-            15: count.offences(inCasesWith: "SUSP-UNK"),
-        ]
-        let values = table.values(in: territory)
-        for (number, cards) in columns {
-            let codes = cards.flatMap { $0.list("articles") + ["ALL"] }
-            let recounted = Dictionary(codes.map { ($0, Int64(1)) }, uniquingKeysWith: +)
-            let counted = zip(table.rows, values).map { ($0.code, $1[number - 1] ?? 0) }
-                .filter { $1 > 0 && ($0 == "ALL" || $0.hasPrefix("CC-")) }
-            #expect(Dictionary(uniqueKeysWithValues: counted) == recounted && !cards.isEmpty, "column \(number)")
+        let table = try #require(run.section)
+        let values = table.values(in: place == "KZ" ? nil : place)
+        for (column, recounted) in try #require(run.recountedSection[place]) {
+            var counted: [String: Int64] = [:]
+            for (row, figures) in zip(table.rows, values) where row.code == "ALL" || row.code.hasPrefix("CC-") {
+                if let figure = figures[column - 1], figure != 0 { counted[row.code] = figure }
+            }
+            #expect(counted == recounted && !counted.isEmpty, "column \(column)")
         }
     }
 
