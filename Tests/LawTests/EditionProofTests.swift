@@ -67,7 +67,8 @@ import Testing
 
     /// Voters of the first release ignore this member and accept the edition. So all others must accept it, too.
     @Test mutating func aBrokenJoinOfAFormIsReportedAndTheEditionAccepted() throws {
-        try change("forms.json", "\"unless\":[{\"kind\":\"CR-3\"", to: "\"unless\":[{\"kind\":\"ZZ-3\"")
+        let join = #""exists":true,"unless":[{"kind":"#
+        try change("forms.json", join + #""CR-3""#, to: join + #""ZZ-3""#)
         #expect(defects.map(\.reason) == ["no card kind ZZ-3"])
         #expect(throws: Never.self) { try EditionProof(source: source, base: base).requireSound() }
         #expect(try source.load().forms.filter { $0.defect != nil }.map(\.key) == ["1-E"])
@@ -124,7 +125,7 @@ import Testing
     @Test mutating func aFigureInAUnitThatNoListHasIsRefused() throws {
         try change("forms.json", "\"unit\":\"OFFENCE\"", to: "\"unit\":\"PIECE\"")
         #expect(defects.map(\.reason) == ["V901: 1M.01 counts in PIECE"])
-        #expect(defects.first?.file == "forms.json" && defects.first?.place == "line 4")
+        #expect(defects.first?.file == "forms.json" && defects.first?.place == "line 5")
         try change("forms.json", "\"unit\":\"PIECE\"", to: "\"unit\":\"DAYS\"")
         #expect(defects == [])
     }

@@ -88,13 +88,17 @@ struct GeneratedMonths: Sendable {
         let settings = GeneratorSettings(
             territory: territory.territory, count: 3_000, seed: seed, from: Self.from, to: Self.to, signs: true,
             rareLives: 1000)
+        // Few lives of the long run fall into July. So a second run has each ready-made figure of the quarter.
+        var figures = settings
+        (figures.kind, figures.count, figures.from) = ("RF-1", 72, Day(year: 2026, month: 7, day: 1))
         var generator = try DocumentGenerator(catalogue: fixture.catalogue, settings: settings)
+        var second = try DocumentGenerator(catalogue: fixture.catalogue, settings: figures)
         var checker = Checker(catalogue: fixture.catalogue)
         let context = CheckContext(
             territory: territory.territory, receivedMilliseconds: Self.noon(of: Self.to) + 86_400_000)
         var lines: [(document: CheckedDocument, card: PlainCard)] = []
         var buffer: [UInt8] = []
-        while generator.next(into: &buffer) != nil {
+        while generator.next(into: &buffer) != nil || second.next(into: &buffer) != nil {
             let line = String(decoding: buffer, as: UTF8.self)
             switch checker.check(Array(buffer.dropLast()), in: context) {
             case .accepted(let document):
