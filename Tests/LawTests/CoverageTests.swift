@@ -24,11 +24,11 @@ import Testing
             fires: "CentreDecisionTests.whatASenderOwedAndDidNotHandInIsListed",
             quiet: "CentreDecisionTests.completenessIsCountedFromWhatCameAndWhatIsOwed"),
         "V109": .init(
-            fires: "LinkingTests.theNumberOfAnotherPersonIsAFindingAndNeverAMerge",
-            quiet: "LinkingTests.aChangedSurnameIsFoundByTheBirthDate"),
+            fires: "PersonStoreTests.aCorrectedNumberEndsTheQuestion",
+            quiet: "PersonStoreTests.otherSpellingsAndANewSurnameStayWithThePerson"),
         "V110": .init(
-            fires: "LinkingTests.aNamesakeWithAnotherNumberIsAPossibleDuplicate",
-            quiet: "LinkingTests.withoutANumberNameAndBirthOrAPreviousNameDecide"),
+            fires: "SubjectActTests.aConflictWaitsForADecision",
+            quiet: "SubjectActTests.aPersonWithTwoNumbersIsFoundByNameAfterTheDecision"),
         "V412": .init(
             fires: "LikenessTests.aPairNobodyLookedAtInTenDaysIsSaidOfBothRecords",
             quiet: "LikenessTests.aPairLookedAtInTimeIsNeverOverdue"),

@@ -82,7 +82,7 @@ struct AccountsAnewTests {
         seed: UInt64, corrections: AccountHistory.Corrections, _ derived: (CentreFixture) throws -> Derived
     ) throws {
         let first = try CentreFixture()
-        let history = try AccountHistory(seed: seed, fixture: first, corrections: corrections)
+        let history = try AccountHistory(seed: seed, fixture: first, corrections: corrections, hasStrangers: false)
         var dice = Dice(seed: seed &+ 2000)
         for payload in history.shuffled(&dice) { try first.apply([payload]) }
         let wanted = try derived(first)

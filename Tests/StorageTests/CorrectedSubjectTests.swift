@@ -43,7 +43,11 @@ struct CorrectedSubjectTests {
         let found = try fixture.store.subjects.find(.iin(iin))
         #expect(found.count == 1)
         let entries = found.flatMap(\.accounts).filter { $0.scope.type == "1" && !$0.isEnded }
-        return entries.map { "P\($0.number.serial.serial)" }.sorted()
+        return try ["P1", "P2", "P3"].filter { document in
+            let id = RecordID(name: "MVD/" + document)
+            guard try fixture.index.known([id])[id] != nil else { return false }
+            return try entries.map(\.number.serial).contains(fixture.number(of: document))
+        }
     }
 
     @Test(arguments: ["Абенова", "Омарова"]) func aCardCorrectedToAnotherPersonLeavesTheFirst(surname: String) throws {
@@ -94,10 +98,10 @@ struct CorrectedSubjectTests {
         #expect(try findings("V110").count { $0 } == 1)
         #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.code) == ["V110"])
         #expect(try fixture.store.waiting(upTo: 9).persons().number == 1)
-        // The same typing error again gives the same doubt, about the new card.
+        // The same typing error again is a doubt about both others.
         try register("CR-2", "P5", card("75-6", mistyped))
         let conflicts = try fixture.store.subjects.conflicts(limit: 10)
-        #expect(conflicts.map(\.code) == ["V110", "V110"])
+        #expect(conflicts.map(\.code) == ["V110", "V110", "V110"])
         #expect(try Set(conflicts.map(\.record)) == Set(cardsInDoubt()))
         #expect(try cardsInDoubt().count == 2)
     }

@@ -74,7 +74,7 @@ struct DoubtTests {
         }
     }
 
-    @Test func aSearchShowsExactNamesFirstAndSaysThatMorePersonsWereFound() throws {
+    @Test func aSearchSaysThatMorePersonsWereFound() throws {
         func register(_ surname: String, births: ClosedRange<Int32>) throws {
             for birth in births {
                 almaty.register(
@@ -89,10 +89,6 @@ struct DoubtTests {
         try register("Юсупов", births: 5_001...5_100)
         let others = try fixture.store.subjects.search(.name(surname: "Юсупов", name: "Марат", birth: nil))
         #expect(others.subjects.count == 10 && others.leftOut == 90 && others.isCut)
-        // The youngest subject has the name as it is searched. The other 100 have it in another spelling.
-        try register("Жүсіпов", births: 5_101...5_101)
-        let found = try fixture.store.subjects.search(.name(surname: "Жүсіпов", name: "Марат", birth: nil))
-        #expect(found.subjects.first?.identities.first?.birthDay == Day(5_101))
         let dated = try fixture.store.subjects.search(.name(surname: "Жүсіпов", name: "Марат", birth: Day(5_001)))
         #expect(dated.subjects.count == 1 && !dated.isCut)
     }

@@ -50,7 +50,9 @@ struct EditionRenewal {
         if let old, try Self.isSame(own, old) { return new.written }
         if try Self.isSame(own, new) { return new.written }
         guard own.node.kind == .object, new.node.kind == .object,
-            try own.members().contains(where: { Self.names[$0.name] != nil && $0.value.isArray })
+            try own.members().contains(where: {
+                (Self.names[$0.name] != nil || $0.name == "causes") && $0.value.isArray
+            })
         else {
             kept.append(place)
             return own.written
