@@ -15,7 +15,7 @@ import Wire
         let almaty: TestTerritory
         let shymkent: TestTerritory
         let after: CentreFixture
-        /// What the nodes report, and what the node of KZ-79 sends again.
+        /// Reports of the nodes, and the batch that the node of KZ-79 sends again.
         let told: [Proposal.Payload]
         let shymkentsBatch: Proposal.Payload
         /// Numbers of the document `a1`: provisional and confirmed.

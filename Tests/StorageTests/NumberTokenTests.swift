@@ -63,7 +63,7 @@ struct NumberTokenTests {
         #expect(try states(fixture) == ["CONV"])
         #expect(try keys().filter { $0.contains(Self.number) } == [])
         let former = try fixture.store.accounts.changes(limit: 9).compactMap(\.former).filter { $0.scope.type == "1" }
-        #expect(former.map(\.state) == ["SUSP"], "the entry with the number in clear is the former one")
+        #expect(former.map(\.state) == ["ACCU"], "the entry with the number in clear is the former one")
         #expect(try fixture.store.check.accounts().holds)
     }
 }

@@ -53,7 +53,7 @@ struct UnregisteredCaseTests {
         #expect(try findings() == [])
     }
 
-    /// Nobody will hand in the beginning of a case from an earlier register.
+    /// The beginning of a case from an earlier register never arrives.
     @Test func aCaseOfAnEarlierRegisterIsNoFinding() throws {
         let register = TestAuthority.decided(.earlierRegister(sender: "KUI", until: Day(year: 2026, month: 1, day: 1)))
         try fixture.own(.control(.decision(register)))

@@ -8,7 +8,7 @@ package struct FormSection: Hashable, Sendable {
         package var labels: Labels
         /// Figures of several sources are added. A column without sources is unknown.
         package var sources: [Indicator.Source]
-        /// What the cards lack to count the column; nil if it has sources.
+        /// Reason why the cards cannot give the column; nil if it has sources.
         package var lacks: Labels?
     }
 
