@@ -73,7 +73,7 @@ struct TurnTests {
         let territory = try await CertificateTests.Territory(at: centre)
         try await centre.close()
         // The cluster began with an earlier release, so the node's own editions have no proceedings.
-        _ = try NodeConfiguration.change(territory.directory) { $0.catalogueLevel = nil }
+        _ = try NodeConfiguration.change(territory.directory) { ($0.catalogueLevel, $0.joinedLevel) = (nil, nil) }
         try await territory.start()
         let service = try #require(territory.node as? TerritoryService)
         await service.settled()

@@ -124,6 +124,11 @@ final class StoredCluster {
                     if new.list.contains(where: { $0["blocks"].exists }) {
                         ended.formUnion(was.filter { now[$0.key] == nil && $0.value.hasSuffix(" \"\"") }.keys)
                     }
+                    // The count of open entries on account 1 falls with them.
+                    if question.words.contains("count"), level ?? 1 < 4, let count = now["1"].flatMap({ Int($0) }) {
+                        #expect(was["1"].flatMap { Int($0) }.map { (0...2).contains($0 - count) } == true)
+                        ended.insert("1")
+                    }
                     let others = compared.filter { !ended.contains($0.key) }
                     #expect(others == was.filter { !ended.contains($0.key) }, "\(file): esep \(question.words)")
                     continue

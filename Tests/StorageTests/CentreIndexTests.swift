@@ -62,7 +62,7 @@ struct CentreIndexTests {
     @Test func theLogSaysHowManyRowsTheIndexLacks() throws {
         for number in 1...4 { almaty.registerWanted("W\(number)") }
         try fixture.send(almaty)
-        let rows = try fixture.rows("SELECT sum(last) FROM author")[0]
+        let rows = try fixture.rows("SELECT sum(last) + (SELECT COUNT(*) FROM subject) FROM author")[0]
         var limits = IndexLimits()
         (limits.rowsAtStart, limits.notedRows) = (0, 2)
         try fixture.reopen(withoutIndex: true, limits: limits)
