@@ -59,14 +59,17 @@ extension ProcessTests {
             #expect(reasons.contains("letter of a body") && reasons.contains("slip of the pen"), "\(reasons)")
         }
 
+        /// The rules by which releases below level 4 derived accounts are gone. Everything else is compared.
+        private static func isWhole(_ seat: Seat, of cluster: StoredCluster) throws {
+            let verified = try seat.run(["node", "verify"])
+            let isExcused = cluster.level ?? 1 < 4 && verified.output.contains("not compared")
+            #expect(!verified.output.contains("DAMAGED"), "\(verified)")
+            #expect(verified.status == (isExcused ? 1 : 0), "\(verified)")
+        }
+
         private static func open(_ cluster: StoredCluster) throws {
             let (centre, territories) = (cluster.centre, cluster.territories)
-            // The rules by which the first release derived accounts are gone. Everything else is compared.
-            for seat in [centre] + territories {
-                let verified = try seat.run(["node", "verify"])
-                #expect(!verified.output.contains("DAMAGED"), "\(verified)")
-                #expect(verified.status == (verified.output.contains("not compared") ? 1 : 0), "\(verified)")
-            }
+            for seat in [centre] + territories { try isWhole(seat, of: cluster) }
             try cluster.renewCertificates()
 
             // Each node runs alone first, so that its answers are those of the archive.
@@ -175,7 +178,7 @@ extension ProcessTests {
                     "backup", "restore", "\(folder)/\(node.name)", "--key", "\(folder)/backup.key", "--keys",
                     "\(folder)/\(node.name).keys",
                 ])
-                _ = try seat.done(["node", "verify"])
+                try isWhole(seat, of: cluster)
                 return seat
             }
             _ = try restored(cluster.centre)

@@ -133,8 +133,8 @@ final class StoredCluster {
                     #expect(others == was.filter { !ended.contains($0.key) }, "\(file): esep \(question.words)")
                     continue
                 }
-                // A form is known by its key. Its name is a text for people.
-                let moving = question.words.first == "report" ? Self.moving.union(["name"]) : Self.moving
+                // A form and an article are known by their keys. Their names are texts for people.
+                let moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }

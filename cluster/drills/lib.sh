@@ -130,10 +130,13 @@ applied_of() {
 frontier() { status "$1" 2>/dev/null | jq -r '.log.frontier // 0'; }
 frontier_passed() { [ "$(frontier "$1")" -gt "$2" ]; }
 
-cards() { # COUNT SEED FILE [TERRITORY]
-    "$esep" generate --kind all --territory "${4:-KZ-75}" --count "$1" --seed "$2" \
+cards() { # COUNT SEED FILE [TERRITORY [OPTION…]]
+    "$esep" generate --kind all --territory "${4:-KZ-75}" --count "$1" --seed "$2" "${@:5}" \
         --from "$(date -u -d '-60 days' +%Y-%m-%d)" --to "$(date -u +%Y-%m-%d)" >"$3"
 }
+
+# Writes the cards of a load. A drill below the newest level defines this function again.
+cards_of_load() { cards "${@:2}"; } # NODE COUNT SEED FILE TERRITORY
 
 # Registers file after file until $work/enough exists. The receipts stay beside the files. Loads of several territories
 # need different first numbers.
@@ -141,7 +144,7 @@ load() { # NODE [TERRITORY FIRST]
     local n=${3:-0}
     while [ ! -e "$work/enough" ]; do
         n=$((n + 1))
-        cards "${batch:-400}" "$((1000 + n))" "$work/load-$n.ndjson" "${2:-KZ-75}"
+        cards_of_load "$1" "${batch:-400}" "$((1000 + n))" "$work/load-$n.ndjson" "${2:-KZ-75}"
         "$esep" register --kind auto --file "$work/load-$n.ndjson" --data "$work/$1" \
             --receipts "$work/load-$n.receipts" --json >>"$work/log/load.log" 2>&1 || true
     done
