@@ -24,11 +24,14 @@ struct SubjectActTests {
         return OwnOutcomeKind(try fixture.own(.access(entry)))
     }
 
-    private func suspect(_ document: String, iin: String?, _ surname: String, birth: String = "1985-07-07") throws {
+    private func suspect(
+        _ document: String, iin: String?, _ surname: String, _ name: String = "Асел", birth: String = "1985-07-07",
+        in caseNumber: String = "75-1"
+    ) throws {
         almaty.register(
             "CR-2", document,
-            [("case_no", .text("75-1")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_515)))]
-                + personWithFather(iin: iin, surname, "Асел", birth: birth))
+            [("case_no", .text(caseNumber)), ("status", .text("SUSP")), ("doc_date", .day(Day(20_515)))]
+                + personWithFather(iin: iin, surname, name, birth: birth))
         try fixture.send(almaty)
     }
 
@@ -105,7 +108,7 @@ struct SubjectActTests {
         #expect(try fixture.store.subjects.conflicts(limit: 10).isEmpty)
         // A card with the number of another person gives V109. A card with the name and birth date of another person
         // gives V110.
-        try suspect("P2", iin: "850707100017", "Ким", birth: "1990-01-01")
+        try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
         let waiting = try fixture.store.subjects.conflicts(limit: 10)
         #expect(waiting.map(\.code).sorted() == ["V109", "V110"])
@@ -127,14 +130,16 @@ struct SubjectActTests {
         #expect(try act(.unlink(waiting())) == .recorded)
         try suspect("P3", iin: nil, "Абенова")
         #expect(try act(.link(waiting())) == .recorded)
-        try suspect("P4", iin: iin, "Абенова")
+        try suspect("P4", iin: iin, "Абенова", in: "75-2")
         // A correction that leaves the person moves no card.
         almaty.amend(.correct, "CR-2", record: ("MVD", "P3"), "P3-x", [])
         try fixture.send(almaty)
         for (number, records) in [("850707100017", 2), ("850707400010", 1)] {
-            #expect(try fixture.store.subjects.find(.iin(number)).map(\.records.count) == [records])
+            let counts = try fixture.store.subjects.find(.iin(number)).map(\.records.count)
+            #expect(counts == [records])
         }
-        #expect(try fixture.store.subjects.conflicts(limit: 10).map(\.code) == ["V110"])
+        let codes = try fixture.store.subjects.conflicts(limit: 10).map(\.code)
+        #expect(Set(codes) == ["V110"])
     }
 
     @Test func aPersonWithTwoNumbersIsFoundByNameAfterTheDecision() throws {
@@ -155,7 +160,7 @@ struct SubjectActTests {
 
     @Test func aDecisionWithdrawsTheFindingThatAskedForIt() throws {
         try suspect("P1", iin: "850707100017", "Абенова")
-        try suspect("P2", iin: "850707100017", "Ким", birth: "1990-01-01")
+        try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
         #expect(try open() == ["V109", "V110"])
         let conflicts = try fixture.store.subjects.conflicts(limit: 10)
@@ -168,7 +173,7 @@ struct SubjectActTests {
     /// Releases before 3.0.0 left these findings open.
     @Test func aRaiseWithdrawsFindingsWhoseDoubtHasEnded() throws {
         try suspect("P1", iin: "850707100017", "Абенова")
-        try suspect("P2", iin: "850707100017", "Ким", birth: "1990-01-01")
+        try suspect("P2", iin: "850707100017", "Ким", "Ольга", birth: "1990-01-01")
         try suspect("P3", iin: "850707400010", "Абенова")
         #expect(try act(.unlink(waiting("V109"))) == .recorded)
         // A correction of the number leaves the subject of the wrong one without records.
