@@ -35,8 +35,8 @@ struct AccountHistory {
 
     /// - Parameters:
     ///   - days: number of days, up to `noon`, on which the territories accept the cards.
-    ///   - hasStrangers: false if a territory changes the records of others only by replacing values that it saw. The
-    ///     centre keeps other changes apart if the record arrived first, so their effect depends on the order.
+    ///   - hasStrangers: false if a territory changes only its own records. The effect of a change by another territory
+    ///     depends on whether the record arrived first.
     init(
         seed: UInt64, fixture: CentreFixture, corrections: Corrections = .any, days: Int = 1, hasStrangers: Bool = true
     ) throws {
@@ -66,7 +66,10 @@ struct AccountHistory {
                     Registered(
                         kind: checked.kind, sender: checked.sender, document: checked.document, at: at,
                         values: checked.values))
-                if dice.below(3) == 0 { Self.amend(records, by: territory, &dice, corrections, hasStrangers) }
+                if dice.below(3) == 0 {
+                    let known = records.filter { hasStrangers || $0.at.author == territory.author }
+                    Self.amend(known, by: territory, &dice, corrections)
+                }
                 if dice.below(6) == 0 { own.append(territory.batch()) }
             }
             own.append(territory.batch())
@@ -77,19 +80,17 @@ struct AccountHistory {
     /// Writes a random change: a cancellation, another person, a removed identifier, or a value taken from another
     /// record of the kind. The change does not always name the values that it replaces.
     private static func amend(
-        _ records: [Registered], by territory: TestTerritory, _ dice: inout Dice, _ corrections: Corrections,
-        _ hasStrangers: Bool
+        _ records: [Registered], by territory: TestTerritory, _ dice: inout Dice, _ corrections: Corrections
     ) {
         let record = records[dice.below(records.count)]
         let name = "\(record.document)-x\(dice.below(1 << 30))"
-        let mayBeBlind = hasStrangers || record.at.author == territory.author
-        if dice.below(5) == 0, mayBeBlind {
+        if dice.below(5) == 0 {
             territory.amend(.cancel, record.kind.code, record: (record.sender, record.document), name, [])
             return
         }
         let others = records.filter { $0.kind === record.kind }
         let other = others[dice.below(others.count)]
-        let isBlind = dice.below(4) == 0 && mayBeBlind
+        let isBlind = dice.below(4) == 0
         var writes: [Write] = []
         func put(_ place: Int, _ value: Value?) {
             let replaces = isBlind && value != nil ? [] : [Dot(at: record.at, place: UInt16(place))]
@@ -115,7 +116,6 @@ struct AccountHistory {
             let place = places[dice.below(places.count)]
             put(place, other.values.first { $0.field == record.values[place].field }?.value)
         }
-        guard mayBeBlind || !writes.isEmpty else { return }
         writes.sort { ($0.field, $0.place) < ($1.field, $1.place) }
         territory.amend(.correct, record.kind.code, record: (record.sender, record.document), name, writes)
     }
