@@ -175,7 +175,7 @@ extension Reading {
                 self[name].difference(from: older[name], except: moving, at: "\(path)/\(name)")
             }.first
         }
-        let (was, now) = (older.list, list)
+        let (was, now) = path == "/parts" ? (older.sortedParts, sortedParts) : (older.list, list)
         guard !was.isEmpty else {
             let isSame = "\(self)" == "\(older)" || path.contains("/subjects/") && isSubject(older)
             return isSame ? nil : "\(path): \(older) became \(self)"
@@ -186,6 +186,12 @@ extension Reading {
         return zip(was, now).enumerated().lazy.compactMap { place, pair in
             pair.1.difference(from: pair.0, except: moving, at: "\(path)/\(place)")
         }.first
+    }
+
+    /// The parts of a report follow the order of their code list, and level 5 has sorted the articles.
+    private var sortedParts: [Reading] {
+        func key(_ part: Reading) -> String { "\(part["indicator"]) \(part["territory"]) \(part["code"])" }
+        return list.sorted { key($0) < key($1) }
     }
 
     /// The first releases wrote the subjects of the journal in hexadecimal, unlike all other answers.
