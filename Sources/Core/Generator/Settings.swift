@@ -33,7 +33,7 @@ package struct GeneratorSettings: Hashable, Sendable {
         case count
         /// The territory's part of `count` lines for the whole country, by its offences in a real year.
         case shareOfCountry
-        /// One card for each offence of the territory in a real year, or for this percentage of each article, rounded
+        /// A card for each offence of the territory in a real year, or for this percentage of each article, rounded
         /// up. Excluded articles and the codes beside the total occur, too.
         case realYear(percent: Int)
     }

@@ -47,7 +47,7 @@ final class CardColumns: Sendable {
         let name: Substring
         /// The name as JSON, with its colon.
         let key: [UInt8]
-        /// One column, or all columns of a set.
+        /// Single column, or all columns of a set.
         var columns: [Int] = []
         var members: [Member] = []
     }

@@ -64,7 +64,7 @@ package struct Headings: Sendable {
             let name = Array(FieldNames.folded(heading).unicodeScalars)
             guard name.count > 4 else { return nil }
             let near = (name.count - 1...name.count + 1).flatMap { byLength[$0] ?? [] }.filter { other in
-                // One wrong letter leaves the first or the last letter as it is.
+                // A single wrong letter leaves the first or the last letter as it is.
                 guard other.first == name.first || other.last == name.last else { return false }
                 let (left, right) = LookAlikes.difference(name, other)
                 return max(left.count, right.count) <= 1

@@ -64,7 +64,7 @@ struct SheetReading {
             column = try markup.attribute("r").flatMap(Self.column) ?? column + 1
             let cell = try self.cell(&markup, column: column, line: line)
             if cell.isEmpty { continue }
-            // Of two cells with one address, a spreadsheet shows one or none.
+            // A spreadsheet shows at most one of two cells with the same address.
             guard column >= row.cells.count || row.cells[column].isEmpty else { throw .cutWorkbook }
             try row.set(cell, at: column, &budget)
         }

@@ -4,7 +4,7 @@ package struct ReportSection: PlainAnswer {
         /// Number of the column in the official form.
         package var number: Int64
         package var label: String
-        /// What the cards lack to count the column. Absent if the column is counted.
+        /// Facts that the cards lack to count the column. Absent if the column is counted.
         @OptionalMember package var lacks: String?
 
         package init(number: Int64, label: String, lacks: String?) {

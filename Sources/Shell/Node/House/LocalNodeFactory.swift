@@ -160,7 +160,7 @@ package struct LocalNodeFactory: Sendable {
         try store.close()
     }
 
-    /// What the centre sends beside its answer to a node that joins.
+    /// Data that the centre sends beside its answer to a node that joins.
     private struct JoinExtras {
         var level: Level
         var keys: KeyringCopy?

@@ -1,7 +1,7 @@
 import Accounts
 import Records
 
-/// How far a store is in knowing who is who. The counter `persons` has the state.
+/// Progress of a store in linking cards to persons. The counter `persons` has the state.
 enum PersonRules: Int64, Sendable {
     /// Nothing was applied since the store was created, or since a release below 4 wrote it.
     case former
