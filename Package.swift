@@ -1,9 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// The map of the house. `Sources/Core` decides as values, `Sources/Shell` carries out, `Sources/Programs` is the one
-// program: its main and its commands.
-// The arrows below follow section 4 of `Sources/DESIGN.md`; `Tests/TidyTests` compares every file's imports with them.
+// Each folder of `Sources` is a row of the map in `Sources/DESIGN.md`. A module imports only modules that stand before
+// it here: the compiler refuses others, and `Tests/TidyTests` checks the order.
 
 let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let asyncHTTPClient = Target.Dependency.product(name: "AsyncHTTPClient", package: "async-http-client")
@@ -24,15 +23,11 @@ let nioTLS = Target.Dependency.product(name: "NIOTLS", package: "swift-nio")
 let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates")
 let asn1 = Target.Dependency.product(name: "SwiftASN1", package: "swift-asn1")
 
-func core(
-    _ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []
-) -> Target {
+/// Returns the module in a folder of `Sources`, such as `Engine/Wire`.
+func module(_ path: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []) -> Target {
     .target(
-        name: name, dependencies: dependencies, path: "Sources/Core/\(name)", exclude: ["DESIGN.md"] + exclude)
-}
-
-func shell(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .target(name: name, dependencies: dependencies, path: "Sources/Shell/\(name)", exclude: ["DESIGN.md"])
+        name: String(path.drop { $0 != "/" }.dropFirst()), dependencies: dependencies, path: "Sources/\(path)",
+        exclude: ["DESIGN.md"] + exclude)
 }
 
 func tests(
@@ -67,56 +62,60 @@ let package = Package(
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     ],
     targets: [
-        // Core: values and decisions.
-        core("JSON"),
-        core("Law", ["JSON", "LawData"]),
-        core("Records", ["Law"]),
-        core("Accounts", ["Law", "Records"]),
-        core("Reports", ["Law"]),
-        core("Vault", [crypto, cryptoExtras]),
-        core("Consensus"),
-        core("Uplink", ["Vault"]),
-        core("Wire", ["Law", "Records", "Vault", "Consensus", "Uplink"], exclude: ["Schema"]),
-        core("Roles", ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"]),
-        core("Generator", ["Law"]),
-        .systemLibrary(name: "CZlib", path: "Sources/Core/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        core("Sheets", ["CZlib", "JSON", "Law"]),
-
-        // Shell: disk, network, time, chance, HTTP.
-        .target(
-            name: "LawData", path: "Sources/Core/LawData", exclude: ["DESIGN.md", "Editions", "Former", "Stories"]),
+        // Engine: log, merge, Raft, link, TLS and LZ4, SQLite files. It knows no card.
+        .systemLibrary(name: "CFiles", path: "Sources/Engine/CFiles"),
         .systemLibrary(
-            name: "CLZ4", path: "Sources/Shell/CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
-        .systemLibrary(name: "CFiles", path: "Sources/Shell/CFiles"),
-        shell("Storage", everyCore + [grdb, grdbSQLite]),
-        shell(
-            "Transport",
+            name: "CLZ4", path: "Sources/Engine/CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
+        module("Engine/Vault", [crypto, cryptoExtras]),
+        module("Engine/Consensus"),
+        module("Engine/Uplink", ["Vault"]),
+        module("Engine/Records", ["Law"]),
+        module("Engine/Wire", ["Law", "Records", "Vault", "Consensus", "Uplink"], exclude: ["Schema"]),
+        module("Engine/Roles", ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"]),
+        module(
+            "Engine/Transport",
             ["Wire", "Vault", "CLZ4", nioCore, nioPosix, nioSSL, nioTLS, x509, asn1, crypto, logging]),
-        shell("Node", everyCore + ["Storage", "Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
-        shell("Contract", ["JSON", "Law", "Sheets", "Vault"]),
-        .target(
-            name: "PageData", path: "Sources/Shell/PageData",
-            exclude: ["DESIGN.md", "esep.css", "esep.js", "icon.svg", "names.txt", "sentences.txt", "session.js"]),
-        shell("Pages", ["Contract", "CZlib", "Law", "PageData", "Reports", "Sheets"]),
-        shell(
-            "Portal",
+        module("Engine/Storage", everyCore + [grdb, grdbSQLite]),
+
+        // Law: the law as data and pure rules.
+        .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+        module("Law/JSON"),
+        module("Law/LawData", exclude: ["Editions", "Former", "Stories"]),
+        module("Law/Law", ["JSON", "LawData"]),
+        module("Law/Accounts", ["Law", "Records"]),
+        module("Law/Reports", ["Law"]),
+        module("Law/Sheets", ["CZlib", "JSON", "Law"]),
+        module("Law/Generator", ["Law"]),
+
+        // Cluster: the shard, the state machine, and the nodes that replicate them.
+        module("Cluster/Contract", ["JSON", "Law", "Sheets", "Vault"]),
+
+        // Services: the operations of officers. `Node` joins them with the cluster.
+        module(
+            "Services/Node", everyCore + ["Storage", "Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
+
+        // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
+        module("Front/Terminal", ["Contract"]),
+        module("Front/Client", ["Contract", "Terminal", asyncHTTPClient, nioCore, nioHTTP1, nioPosix, nioSSL]),
+        module(
+            "Front/PageData", exclude: ["esep.css", "esep.js", "icon.svg", "names.txt", "sentences.txt", "session.js"]),
+        module("Front/Pages", ["Contract", "CZlib", "Law", "PageData", "Reports", "Sheets"]),
+        module(
+            "Front/Portal",
             [
                 "Contract", "Law", "Node", "Pages", crypto, hummingbird, nioCore, nioSSL, nioTLS, lifecycle, logging,
             ]),
-        shell("Terminal", ["Contract"]),
-        shell("Client", ["Contract", "Terminal", asyncHTTPClient, nioCore, nioHTTP1, nioPosix, nioSSL]),
-        shell(
-            "Bench",
+
+        // Programs. Commands that only ask a node do not wait for `Node` to be built.
+        module(
+            "Programs/ClientCommands",
+            ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", argumentParser, nioCore]),
+        module(
+            "Programs/Bench",
             [
                 "Accounts", "Client", "Contract", "Generator", "Law", "Node", "Records", "Roles", "Storage", "Terminal",
                 "Transport", "Uplink", "Vault", "Wire", lifecycle, logging, nioCore,
             ]),
-
-        // Programs. What only asks a node does not wait for `Node` to be built.
-        .target(
-            name: "ClientCommands",
-            dependencies: ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", argumentParser, nioCore],
-            path: "Sources/Programs/ClientCommands", exclude: ["DESIGN.md"]),
         .executableTarget(
             name: "esep",
             dependencies: [

@@ -88,7 +88,7 @@ struct LawTermTests {
     }
 
     @Test func aLawHasOneNameOnAllKazakhPapers() throws {
-        for file in try Repository.files(under: "Sources/Core/LawData/Editions", suffix: ".json") {
+        for file in try Repository.files(under: "Sources/Law/LawData/Editions", suffix: ".json") {
             let text = try Repository.text(of: file)
             #expect(!text.contains("(510-Заң") && !text.contains("(94-V Заңы"), "\(file): write № 510 Заң")
         }

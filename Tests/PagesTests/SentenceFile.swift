@@ -4,7 +4,7 @@ import Contract
 
 /// Content of `sentences.txt`, compared with the sentences that the code has now.
 struct SentenceFile {
-    static let path = "Sources/Shell/PageData/sentences.txt"
+    static let path = "Sources/Front/PageData/sentences.txt"
 
     let entries: [Translations.Entry]
     /// Single sentences of the code, by the keys of their templates.

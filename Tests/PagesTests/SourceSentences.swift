@@ -13,9 +13,9 @@ struct SourceSentences {
 
     /// Folders whose sentences appear only at a start, in a log, or in commands without `--language`.
     private static let englishOnly = [
-        "Core/Generator", "Core/Law", "Core/Roles/Centre", "Core/Uplink", "Programs/esep", "Shell/Bench",
-        "Shell/Node/Backup", "Shell/Node/Bundles", "Shell/Node/House", "Shell/Node/Links", "Shell/Node/Proofs",
-        "Shell/Node/Recovery", "Shell/Transport",
+        "Engine/Roles/Centre", "Engine/Transport", "Engine/Uplink", "Law/Generator", "Law/Law", "Programs/Bench",
+        "Programs/esep", "Services/Node/Backup", "Services/Node/Bundles", "Services/Node/House", "Services/Node/Links",
+        "Services/Node/Proofs", "Services/Node/Recovery",
     ].map { "Sources/\($0)/" }
 
     static func all() throws -> [Found] {

@@ -10,7 +10,7 @@ import Testing
 struct TranslationTests {
     private let translations = Translations.shared
 
-    /// If this fails, add three lines to `Sources/Shell/PageData/sentences.txt`: English, Kazakh, Russian.
+    /// If this fails, add three lines to `Sources/Front/PageData/sentences.txt`: English, Kazakh, Russian.
     @Test func eachSentenceOfTheCodeHasATranslation() throws {
         let all = try SourceSentences.all().filter(\.needsTranslation)
         #expect(all.count > 500, "the sources are read")
@@ -134,7 +134,7 @@ struct TranslationTests {
     }
 
     @Test func eachCodeHasOneNameInEachLanguage() throws {
-        let file = try Repository.text(of: "Sources/Shell/PageData/names.txt")
+        let file = try Repository.text(of: "Sources/Front/PageData/names.txt")
         var codes: Set<String> = []
         for group in file.split(separator: "\n\n") {
             let lines = group.split(separator: "\n")

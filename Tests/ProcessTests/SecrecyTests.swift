@@ -6,7 +6,7 @@ extension ProcessTests {
     @Suite(.serialized) struct Secrecy {
         /// Returns the text of the catalogue in lower case. Files of nodes may contain its words in clear.
         static func catalogueText() throws -> Data {
-            let texts = try Repository.files(under: "Sources/Core/LawData", suffix: ".json")
+            let texts = try Repository.files(under: "Sources/Law/LawData", suffix: ".json")
                 // These files contain synthetic persons.
                 .filter { !$0.hasSuffix("examples.json") && !$0.hasSuffix("dictionary.json") }
                 .map { try Repository.text(of: $0) }

@@ -1,8 +1,7 @@
 import TestSupport
 import Testing
 
-/// Checks the imports of all modules. Programs may import the shell, and the shell the core, never the reverse.
-/// `Arrows` lists the allowed imports of each module.
+/// Checks the imports of all modules against `Arrows`.
 struct ArrowTests {
     /// Returns the module of an import: `Law` for `package import struct Law.Day`, nil for any other line.
     static func importedModule(_ line: Substring) -> String? {
@@ -20,42 +19,46 @@ struct ArrowTests {
         try Repository.text(of: path).split(separator: "\n").compactMap(importedModule)
     }
 
-    static func forbiddenImports(row: String, table: [String: Set<String>], common: Set<String>) throws -> [String] {
-        var found: [String] = []
-        for path in try Repository.files(under: "Sources/\(row)", suffix: ".swift") {
-            let module = String(path.split(separator: "/")[2])
-            guard let allowed = table[module] else {
-                found.append("\(path): `Arrows` does not list this module")
-                continue
-            }
-            for name in try imports(of: path) where !allowed.contains(name) && !common.contains(name) {
-                found.append("\(path): may not import \(name)")
-            }
+    /// Returns the imports that a rule refuses. The rule gets the module of a file, and the imported one.
+    static func imports(refusedBy isAllowed: (String, String) -> Bool) throws -> [String] {
+        try Arrows.files().flatMap { path, module in
+            try imports(of: path).filter { !isAllowed(module, $0) }.map { "\(path): may not import \($0)" }
         }
-        return found
     }
 
-    @Test func coreImportsOnlyWhatTheTableAllows() throws {
-        #expect(try Self.forbiddenImports(row: "Core", table: Arrows.core, common: []) == [])
+    @Test func eachModuleLiesInItsRow() throws {
+        let folders = Set(Arrows.rows.flatMap { row in row.modules.map { "Sources/\(row.folder)/\($0)/" } })
+        let files = try Arrows.files().map(\.path)
+        #expect(files.count > 900)
+        #expect(files.filter { !folders.contains(where: $0.hasPrefix) } == [])
     }
 
-    @Test func shellImportsOnlyWhatTheTableAllows() throws {
-        #expect(try Self.forbiddenImports(row: "Shell", table: Arrows.shell, common: Arrows.common) == [])
+    @Test func aModuleImportsOnlyModulesBeforeIt() throws {
+        let order = Arrows.rows.flatMap(\.modules)
+        let found = try Self.imports { module, name in !order.drop { $0 != module }.contains(name) }
+        #expect(found == [])
     }
 
-    @Test func programsImportOnlyWhatTheTableAllows() throws {
-        #expect(try Self.forbiddenImports(row: "Programs", table: Arrows.programs, common: Arrows.common) == [])
-    }
-
-    @Test func onlyTheirOwnersImportOutsidePackages() throws {
-        for row in ["Core", "Shell", "Programs"] {
-            for path in try Repository.files(under: "Sources/\(row)", suffix: ".swift") {
-                let module = String(path.split(separator: "/")[2])
-                for name in try Self.imports(of: path) {
-                    if let owners = Arrows.owners[name] { #expect(owners.contains(module), "\(path) imports \(name)") }
-                }
-            }
+    @Test func pureModulesImportNothingThatDoesIO() throws {
+        let found = try Self.imports { module, name in
+            !Arrows.pure.contains(module) || Arrows.pure.contains(name) || Arrows.pureLibraries.contains(name)
         }
+        #expect(found == [])
+    }
+
+    @Test func onlyTheirOwnersImportLibraries() throws {
+        let found = try Self.imports { module, name in Arrows.owners[name]?.contains(module) ?? true }
+        #expect(found == [])
+    }
+
+    /// Pages and commands reach a node through the contract, so they work the same with a remote one.
+    @Test func clientsImportNoPartOfANode() throws {
+        let clients: Set = ["Terminal", "Client", "Pages", "ClientCommands"]
+        let parts = Arrows.rows.filter { ["Cluster", "Services"].contains($0.folder) }.flatMap(\.modules)
+        let found = try Self.imports { module, name in
+            !clients.contains(module) || name == "Contract" || !(parts + ["Storage", "Transport"]).contains(name)
+        }
+        #expect(found == [])
     }
 
     @Test func everyFormOfAnImportIsRecognised() {

@@ -1,59 +1,41 @@
-/// Allowed imports of each module. `Package.swift` has the same dependencies, and `ArrowTests` reads every file.
+import TestSupport
+
+/// The map of the modules. `Package.swift` names the imports of each one, and `ArrowTests` compares all files with this
+/// order.
 enum Arrows {
-    static let core: [String: Set<String>] = [
-        "JSON": [],
-        "Law": ["JSON", "LawData"],
-        "Records": ["Law"],
-        "Accounts": ["Law", "Records"],
-        "Reports": ["Law"],
-        "Vault": ["Crypto", "CryptoExtras"],
-        "Consensus": [],
-        "Uplink": ["Vault"],
-        "Wire": ["Records", "Law", "Vault", "Consensus", "Uplink"],
-        "Roles": ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"],
-        "Generator": ["Law"],
-        "Sheets": ["Law", "JSON", "CZlib"],
+    /// Folders of `Sources` with their modules. A module imports only modules before it.
+    static let rows: [(folder: String, modules: [String])] = [
+        (
+            "Engine",
+            [
+                "CFiles", "CLZ4", "CSQLite", "Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles",
+                "Transport", "Storage",
+            ]
+        ),
+        ("Law", ["CZlib", "JSON", "LawData", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
+        ("Cluster", ["Contract", "TerritoryShard", "CentreState", "NodeBase", "Replication"]),
+        ("Services", ["Admin", "LegalServices", "Node"]),
+        ("Front", ["Terminal", "Client", "PageData", "Pages", "Portal"]),
+        ("Programs", ["ClientCommands", "Bench", "esep"]),
     ]
 
-    static let everyCore: Set<String> = Set(core.keys).subtracting(["Generator", "Sheets"])
-
-    /// Modules that all of the shell may import: logs, metrics, libraries of the system.
-    static let common: Set<String> = [
-        "Foundation", "FoundationEssentials", "Glibc", "Musl", "Dispatch", "Synchronization", "Logging", "Metrics",
+    /// Modules that only compute: no disk, network, clock or chance.
+    static let pure: Set<String> = [
+        "Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles", "JSON", "Law", "Accounts", "Reports",
+        "Sheets", "Generator",
     ]
 
-    static let shell: [String: Set<String>] = [
-        "Storage": everyCore.union(["GRDB", "GRDBSQLite", "SQLite3"]),
-        "Transport": [
-            "Wire", "Vault", "Uplink", "Records", "Law", "Consensus", "CLZ4", "NIOCore", "NIOPosix", "NIOSSL", "NIOTLS",
-            "NIOConcurrencyHelpers", "X509", "SwiftASN1", "Crypto",
-        ],
-        "Node": everyCore.union(["Storage", "Transport", "Contract", "CFiles", "ServiceLifecycle"]),
-        "Contract": ["Law", "JSON", "Sheets", "Vault"],
-        "Pages": ["Contract", "Law", "CZlib", "PageData", "Reports", "Sheets"],
-        "Portal": [
-            "Contract", "Law", "JSON", "Node", "Pages", "Crypto", "Hummingbird", "HummingbirdCore", "HTTPTypes",
-            "NIOCore", "NIOHTTPTypes", "NIOPosix", "NIOSSL", "NIOTLS", "ServiceLifecycle",
-        ],
-        "Terminal": ["Contract"],
-        "Client": ["Contract", "Terminal", "AsyncHTTPClient", "NIOCore", "NIOHTTP1", "NIOPosix", "NIOSSL"],
-        "Bench": [
-            "Accounts", "Client", "Contract", "Generator", "Law", "Node", "Records", "Roles", "Storage", "Terminal",
-            "Transport", "Uplink", "Vault", "Wire", "NIOCore", "ServiceLifecycle",
-        ],
-    ]
+    /// Libraries that compute, too. A pure module imports no others.
+    static let pureLibraries: Set<String> = ["Crypto", "CryptoExtras", "CZlib", "LawData"]
 
-    static let programs: [String: Set<String>] = [
-        "ClientCommands": ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", "ArgumentParser", "NIOCore"],
-        "esep": [
-            "Bench", "CFiles", "Client", "ClientCommands", "Contract", "Generator", "Law", "Node", "Portal", "Terminal",
-            "ArgumentParser", "ServiceLifecycle", "UnixSignals",
-        ],
-    ]
-
-    /// Outside packages, each with the only modules that may import it.
+    /// Libraries, each with the only modules that may import it.
     static let owners: [String: Set<String>] = [
-        "GRDB": ["Storage"], "AsyncHTTPClient": ["Client"],
+        "CSQLite": ["Storage"], "AsyncHTTPClient": ["Client"], "Hummingbird": ["Portal"],
         "ArgumentParser": ["ClientCommands", "esep"],
     ]
+
+    /// Returns each Swift file of the program with its module.
+    static func files() throws -> [(path: String, module: String)] {
+        try Repository.files(under: "Sources", suffix: ".swift").map { ($0, String($0.split(separator: "/")[2])) }
+    }
 }

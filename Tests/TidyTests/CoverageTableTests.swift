@@ -40,7 +40,7 @@ struct CoverageTableTests {
         }
         let (tests, program) = (try all("Tests"), try all("Sources/Programs"))
         let stories = try Repository.text(of: "Tests/NodeTests/ProceedingStoryTests.swift")[...]
-        let rules = try Repository.text(of: "Sources/Core/LawData/Editions/2024-01-01/rules.json")[...]
+        let rules = try Repository.text(of: "Sources/Law/LawData/Editions/2024-01-01/rules.json")[...]
         func exists(_ name: Substring) -> Bool {
             let words = name.split(separator: " ")
             if words.first == "esep" {

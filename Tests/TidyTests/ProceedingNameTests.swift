@@ -6,7 +6,7 @@ import Testing
 struct ProceedingNameTests {
     /// Returns the codes of the proceedings in the program, and of their states.
     private static func codes() throws -> Set<String> {
-        let files = try Repository.files(under: "Sources/Core/LawData/Editions", suffix: ".json")
+        let files = try Repository.files(under: "Sources/Law/LawData/Editions", suffix: ".json")
         var codes: Set<String> = []
         for file in files {
             let data = Data(try Repository.text(of: file).utf8)

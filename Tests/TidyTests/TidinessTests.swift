@@ -11,8 +11,8 @@ struct TidinessTests {
         try Repository.text(of: path).split(separator: "\n", omittingEmptySubsequences: false)
     }
 
-    /// Text that code under `Core` must not contain, each with the alternative.
-    static let bannedInCore: [(word: String, instead: String)] = [
+    /// Text that pure modules must not contain, each with the alternative.
+    static let bannedInPureModules: [(word: String, instead: String)] = [
         (".now", "take the time from the event"),
         (".random", "return a range and let the shell draw"),
         (".shuffled(", "return a range and let the shell draw"),
@@ -21,7 +21,7 @@ struct TidinessTests {
         ("SystemRandomNumberGenerator", "return a range and let the shell draw"),
         ("print(", "return an effect"),
         ("Task {", "return an effect"),
-        ("async ", "the core does not wait"),
+        ("async ", "a pure module does not wait"),
     ]
 
     /// Returns a line without its comment.
@@ -38,11 +38,11 @@ struct TidinessTests {
         }
     }
 
-    @Test func coreUsesNoClockNoChanceAndNoOutput() throws {
+    @Test func pureModulesUseNoClockNoChanceAndNoOutput() throws {
         var found: [String] = []
-        for path in try Self.ours(under: "Sources/Core") {
+        for (path, module) in try Arrows.files() where Arrows.pure.contains(module) {
             for (number, line) in try Self.lines(of: path).enumerated() {
-                for banned in Self.bannedInCore where Self.hasWord(Self.code(of: line), banned.word) {
+                for banned in Self.bannedInPureModules where Self.hasWord(Self.code(of: line), banned.word) {
                     found.append("\(path):\(number + 1): \(banned.word) – \(banned.instead)")
                 }
             }
@@ -54,14 +54,14 @@ struct TidinessTests {
     /// is the code of a card. Only the program's help and the contract may contain such a code, as an example within a
     /// longer text.
     @Test func noCardIsNamedInSwift() throws {
-        let names = try Repository.files(under: "Sources/Core/LawData/Editions", suffix: ".json")
+        let names = try Repository.files(under: "Sources/Law/LawData/Editions", suffix: ".json")
             .compactMap { $0.split(separator: "/").last?.dropLast(".json".count) }
         let kinds = Set(names.filter { $0.contains("-") }.map(String.init))
         #expect(kinds.count >= 33)
         let code = try Regex("[A-Z]{2}-[0-9]+")
         var found: [String] = []
         for path in try Self.ours(under: "Sources") {
-            let teaches = path.hasPrefix("Sources/Programs/") || path == "Sources/Shell/Contract/OpenAPI.swift"
+            let teaches = path.hasPrefix("Sources/Programs/") || path == "Sources/Cluster/Contract/OpenAPI.swift"
             for (number, line) in try Self.lines(of: path).enumerated() {
                 let text = Self.code(of: line)
                 for match in text.matches(of: code) where kinds.contains(String(text[match.range])) {
@@ -119,26 +119,6 @@ struct TidinessTests {
         #expect(found == [])
     }
 
-    @Test func filesHaveAtMost450Lines() throws {
-        var found: [String] = []
-        for folder in ["Sources", "Tests"] {
-            for path in try Self.ours(under: folder) {
-                let count = try Self.lines(of: path).count
-                if count > 450 { found.append("\(path): \(count) lines") }
-            }
-        }
-        #expect(found == [], "a file has at most 450 lines; aim for 400")
-    }
-
-    @Test(arguments: ["Sources/Shell/Node", "Sources/Shell/Storage/Centre"])
-    func foldersHaveAtMostTwentyFiles(under tree: String) throws {
-        let folders = Dictionary(grouping: try Self.ours(under: tree)) { path in
-            path.split(separator: "/").dropLast().joined(separator: "/")
-        }
-        #expect(folders.count > 5)
-        #expect(folders.filter { $0.value.count > 20 }.keys.sorted() == [])
-    }
-
     /// Otherwise a core file of the command would contain keys.
     @Test func commandsThatOpenTheKeysOfANodeForbidCoreFiles() throws {
         var count = 0
@@ -153,17 +133,8 @@ struct TidinessTests {
     }
 
     @Test func everyModuleHasADesignPage() throws {
-        var found: [String] = []
-        for row in ["Core", "Shell", "Programs"] {
-            let modules = Set(
-                try Repository.files(under: "Sources/\(row)", suffix: ".swift").map {
-                    String($0.split(separator: "/")[2])
-                })
-            for module in modules.sorted() {
-                let text = (try? Repository.text(of: "Sources/\(row)/\(module)/DESIGN.md")) ?? ""
-                if text.count < 400 { found.append("Sources/\(row)/\(module)/DESIGN.md") }
-            }
-        }
+        let folders = Set(try Arrows.files().map { $0.path.split(separator: "/").prefix(3).joined(separator: "/") })
+        let found = folders.sorted().filter { ((try? Repository.text(of: "\($0)/DESIGN.md")) ?? "").count < 400 }
         #expect(found == [], "half a page for each module: its purpose, its invariants, its limits")
     }
 

@@ -49,7 +49,7 @@ struct GoldenTests {
 
     /// Returns the field numbers of a message's `oneof`, which are indented by four spaces.
     private static func choices(of message: String, in schema: String) throws -> Set<Int> {
-        let text = try Repository.text(of: "Sources/Core/Wire/Schema/\(schema).proto")
+        let text = try Repository.text(of: "Sources/Engine/Wire/Schema/\(schema).proto")
         let start = try #require(text.firstRange(of: "\nmessage \(message) {\n")).upperBound
         let end = try #require(text[start...].firstRange(of: "\n}")).lowerBound
         let lines = text[start..<end].split(separator: "\n").filter { $0.hasPrefix("    ") && $0.hasSuffix(";") }

@@ -18,7 +18,7 @@ Copyright: the authors of Esep
 License: undecided
  The licence of Esep is not yet decided by the owner.
 
-Files: Sources/Core/LawData/*
+Files: Sources/Law/LawData/*
 Copyright: the bodies that enacted the laws and orders, GeoNames, the authors of the package holidays
 License: data
  Laws and orders are official texts and no objects of copyright. Names of settlements come from GeoNames

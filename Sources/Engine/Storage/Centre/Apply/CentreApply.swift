@@ -11,7 +11,7 @@ import Wire
 /// Applies committed proposals within one transaction, and ends with it.
 ///
 /// New entries of the index stay in `indexing` until the commit. Lookups include them, so every decision rests on all
-/// entries before it. Rules are pure functions of `Core`. Each `CentreDuty` loads rows, calls a rule and stores its
+/// entries before it. Rules are pure functions of the law. Each `CentreDuty` loads rows, calls a rule and stores its
 /// result.
 final class CentreApply {
     let store: CentreStore

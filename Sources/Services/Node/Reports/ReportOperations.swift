@@ -7,7 +7,7 @@ import Roles
 import Storage
 import Wire
 
-/// Operations about reports: forms that are counted from facts, all from one snapshot (`Core/Reports/DESIGN.md`).
+/// Operations about reports: forms that are counted from facts, all from one snapshot (`Law/Reports/DESIGN.md`).
 struct ReportOperations {
     let store: CentreStore
     let law: LawInForce
