@@ -66,12 +66,13 @@ let package = Package(
         .systemLibrary(name: "CFiles", path: "Sources/Engine/CFiles"),
         .systemLibrary(
             name: "CLZ4", path: "Sources/Engine/CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
+        module("Engine/Basics"),
         module("Engine/Vault", [crypto, cryptoExtras]),
         module("Engine/Consensus"),
         module("Engine/Uplink", ["Vault"]),
-        module("Engine/Records", ["Law"]),
-        module("Engine/Wire", ["Law", "Records", "Vault", "Consensus", "Uplink"], exclude: ["Schema"]),
-        module("Engine/Roles", ["Law", "Records", "Vault", "Consensus", "Uplink", "Wire"]),
+        module("Engine/Records", ["Basics"]),
+        module("Engine/Wire", ["Basics", "Records", "Vault", "Consensus", "Uplink"], exclude: ["Schema"]),
+        module("Engine/Roles", ["Basics", "Records", "Vault", "Consensus", "Uplink", "Wire"]),
         module(
             "Engine/Transport",
             ["Wire", "Vault", "CLZ4", nioCore, nioPosix, nioSSL, nioTLS, x509, asn1, crypto, logging]),
@@ -81,7 +82,7 @@ let package = Package(
         .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         module("Law/JSON"),
         module("Law/LawData", exclude: ["Editions", "Former", "Stories"]),
-        module("Law/Law", ["JSON", "LawData"]),
+        module("Law/Law", ["Basics", "JSON", "LawData"]),
         module("Law/Accounts", ["Law", "Records"]),
         module("Law/Reports", ["Law"]),
         module("Law/Sheets", ["CZlib", "JSON", "Law"]),
@@ -136,7 +137,7 @@ let package = Package(
             path: "Tests/Support/Simulate"),
         tests("JSON", ["JSON", "TestSupport"]),
         tests("Law", ["Law", "JSON", "TestSupport"]),
-        tests("Records", ["Records", "Law", "TestSupport"]),
+        tests("Records", ["Records", "Basics", "TestSupport"]),
         tests("Accounts", ["Accounts", "Records", "Law", "TestSupport"]),
         tests("Reports", ["Reports", "Law", "HandMade", "TestSupport"]),
         tests("Vault", ["Vault", "TestSupport", crypto]),
@@ -144,9 +145,9 @@ let package = Package(
             "Consensus", ["Consensus", "Simulation", "TestSupport"], resources: [.copy("Scripts")]),
         tests("Uplink", ["Uplink", "Vault", "TestSupport"]),
         tests(
-            "Wire", ["Wire", "Law", "Records", "Vault", "Consensus", "Uplink", "TestSupport"],
+            "Wire", ["Wire", "Basics", "Records", "Vault", "Consensus", "Uplink", "TestSupport"],
             resources: [.copy("Golden")]),
-        tests("Roles", everyCore + ["TestSupport"]),
+        tests("Roles", ["Roles", "Basics", "Records", "Vault", "Consensus", "Uplink", "Wire", "TestSupport"]),
         tests("Generator", ["Generator", "Law", "TestSupport"]),
         tests("Sheets", ["Sheets", "Law", "TestSupport"]),
         tests(
@@ -200,8 +201,8 @@ for target in package.targets where target.type != .system && !["LawData", "Page
 // Others are left out, because they take several times as long to compile if they are optimised: `Storage` alone four
 // minutes more, in which no other module can be compiled.
 let calculating: Set<String> = [
-    "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles", "Generator",
-    "Sheets", "Transport", "HandMade", "Simulation", "SystemSimulation",
+    "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
+    "Generator", "Sheets", "Transport", "HandMade", "Simulation", "SystemSimulation",
 ]
 for target in package.targets where calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))

@@ -1,4 +1,4 @@
-import Law
+import Basics
 @testable import Records
 import TestSupport
 

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// A request of one officer that waits for a second officer of the same role. Nothing is done before that.
 package struct Approval: Hashable, Sendable {

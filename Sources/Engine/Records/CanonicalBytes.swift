@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 // The canonical bytes of a record state. Two nodes compare digests of them (invariant I5).
 //

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// A change that a correction makes to the record that its author saw.
 package enum Change: Hashable, Sendable {

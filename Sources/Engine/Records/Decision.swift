@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// An order of the centre that applies on every node. It is an entry of the centre's own log. The centre applies it and
 /// sends it to every territory, in the order of the decisions. A territory that joins later gets all earlier decisions.

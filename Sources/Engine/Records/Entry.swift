@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// An entry of an author's log. Author and index are not part of it; the digest chain binds them to it.
 package struct Entry: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// Numbers of looks at persons and records by officer and day. They show on which days an officer looked unusually
 /// often, so that a supervisor can ask for the reason.

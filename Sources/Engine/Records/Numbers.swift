@@ -1,5 +1,3 @@
-package import Law
-
 /// The number that a territory assigns at registration: `KZ-75/2026/CR-1/000123-P` (design §5).
 ///
 /// Numbers have no gaps within a territory, year, card kind and author. From the second seat of a territory on the
@@ -35,17 +33,6 @@ package struct ProvisionalNumber: Hashable, Sendable {
         guard seat > 0 else { return nil }
         self.init(
             territory: String(parts[0]), kind: String(parts[2]), number: Serial(year: year, serial: serial), seat: seat)
-    }
-}
-
-extension WrittenNumbers {
-    /// Returns the number of a record as the program prints it. People also type it with blanks, `№`, small letters or
-    /// letters of another keyboard. Any other text stays as it is.
-    package static func record(_ text: String) -> String {
-        func isNumber(_ text: String) -> Bool { ConfirmedNumber(text) != nil || ProvisionalNumber(text) != nil }
-        if isNumber(text) { return text }
-        let printed = printed(text)
-        return isNumber(printed) ? printed : text
     }
 }
 

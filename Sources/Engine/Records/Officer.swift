@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// A person or a program that may use the nodes, by an act of the centre.
 package struct Officer: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// An act of the centre about the personal data of one person: it blocks, unblocks or destroys the data, or bars their
 /// destruction for a time (Law 94-V Art. 18, 24, 25).
@@ -58,12 +58,6 @@ package struct PersonalAct: Hashable, Sendable {
         package var look: LogAddress? {
             if record == .none, case .entry(let at) = scope { at } else { nil }
         }
-
-        /// Returns true if the part hides the person in the whole record, and not only values that a correction has
-        /// replaced.
-        package func hidesPerson(of kind: CardKind) -> Bool {
-            former == nil && scope.hidesPerson(in: slot, of: kind)
-        }
     }
 
     /// The entries of a record in which a slot belongs to the person. In a list of persons, each document counts its
@@ -89,12 +83,6 @@ package struct PersonalAct: Hashable, Sendable {
             case 1: self = .openings
             default: self = .entry(LogAddress(packed: packed))
             }
-        }
-
-        /// Returns true if a part with this scope hides the person in the whole record. Otherwise it hides only values
-        /// that a correction has replaced. In a list of persons, each part without `former` hides a person.
-        package func hidesPerson(in slot: UInt16, of kind: CardKind) -> Bool {
-            slot > 0 && (self == .record || !kind.fields.contains { $0.placement == .person(slot: slot) })
         }
 
         /// Returns true if the slot belongs to the person in the entry at this address.

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// The personal data that acts have restricted, built by applying all decisions in order.
 package struct PersonalRegister: Hashable, Sendable {

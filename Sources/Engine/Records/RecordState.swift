@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// The known data of one record: a join-semilattice of three growing sets (design §6).
 ///

@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// A merged record for display: the current values of each field, and the value to show if they differ.
 package struct RecordView: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import Law
+import Basics
 
 /// Persons of a list that corrections have written anew.
 ///
@@ -36,12 +36,5 @@ package struct RewrittenPersons {
             for block in found { dots.insert(Dot(at: block.at, place: block.person.place)) }
             left.removeAll(where: found.contains)
         }
-    }
-}
-
-extension CardKind {
-    /// True for a set whose elements are persons.
-    package func isListOfPersons(_ number: FieldNumber) -> Bool {
-        if case .eachPerson? = field(number)?.placement { true } else { false }
     }
 }

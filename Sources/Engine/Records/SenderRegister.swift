@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 
 /// The senders of the nation, built by applying all decisions in order.
 package struct SenderRegister: Hashable, Sendable {

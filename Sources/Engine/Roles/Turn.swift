@@ -1,4 +1,4 @@
-package import Law
+package import Basics
 package import Records
 package import Vault
 

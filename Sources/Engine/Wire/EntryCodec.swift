@@ -1,4 +1,4 @@
-import Law
+import Basics
 package import Records
 
 /// Encodes and decodes entries. The same bytes are stored, sent and hashed into the chain. `EntryFields` lists the

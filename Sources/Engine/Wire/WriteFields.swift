@@ -1,4 +1,4 @@
-import Law
+import Basics
 import Records
 
 // Format of writes and values, both in the clear part of an entry and in blocks (`Schema/entry.proto`):

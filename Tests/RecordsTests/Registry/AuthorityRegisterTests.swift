@@ -1,4 +1,4 @@
-import Law
+import Basics
 import Records
 import Testing
 

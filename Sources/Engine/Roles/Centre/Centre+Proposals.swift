@@ -1,5 +1,5 @@
 import Consensus
-import Law
+import Basics
 import Records
 import Uplink
 import Vault

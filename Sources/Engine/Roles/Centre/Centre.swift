@@ -1,5 +1,5 @@
 package import Consensus
-import Law
+import Basics
 package import Records
 import Uplink
 import Vault

@@ -1,5 +1,5 @@
 package import Consensus
-package import Law
+package import Basics
 package import Records
 package import Wire
 

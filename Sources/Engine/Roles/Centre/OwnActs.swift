@@ -1,4 +1,4 @@
-import Law
+import Basics
 package import Records
 package import Vault
 import Wire

@@ -1,3 +1,4 @@
+import Accounts
 import Contract
 import Law
 import Records

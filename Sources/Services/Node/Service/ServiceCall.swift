@@ -1,3 +1,4 @@
+import Accounts
 package import Contract
 package import Law
 import Records
