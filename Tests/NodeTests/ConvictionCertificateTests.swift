@@ -196,7 +196,8 @@ struct ConvictionCertificateTests {
         try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("PD-1")).example])
         try await nodes.untilAccountsAreDerived()
         let number = try #require(try await service.records(RecordFilter(limit: 9)).records.first?.number)
-        let claim = ClaimActs(centre: service, claim: try await service.openProceeding(number, officer))
+        let claim = ClaimActs(
+            queries: service.recordQueries, claim: try await service.proceedingQueries.openProceeding(number, officer))
         _ = try await nodes.certificate("850707100017", "Әбдірахманов", "Қайрат", "1985-07-07")
         try await nodes.centre.until("the journal has the certificate") {
             try !service.persons.store.journal.rows(action: Disclosure.action, limit: 1).isEmpty
@@ -230,7 +231,7 @@ struct ConvictionCertificateTests {
             return error
         }
         #expect(await refusal()?.code == .conflict)
-        _ = try await service.personalData.begin(
+        _ = try await service.personalData.matters.begin(
             .block,
             PersonalChangeRequest(
                 verb: "block", iin: "850707100017", ground: "94-V/24/1/4",

@@ -119,8 +119,8 @@ struct DelayedNoticeTests {
         try await nodes.untilAccountsAreDerived()
         let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "claim 1")
         let block = PersonalChangeRequest(verb: "block", iin: "850707100017", ground: "94-V/24/1/4", act: act)
-        _ = try await data.begin(.block, block, Self.officer)
-        _ = try await data.go(
+        _ = try await data.matters.begin(.block, block, Self.officer)
+        _ = try await data.matters.go(
             on: .destroy, PersonalChangeRequest(verb: "destroy", matter: 1, act: act), Self.officer)
         let notice = ["matter-1-destroyed"]
         for (proof, field) in [("расписка Әбдірахманова", "basis"), ("receipt 4-77", "messages")] {

@@ -76,7 +76,9 @@ struct ListPlaceTests {
         let records = try await service.records(RecordFilter(limit: 9)).records
         let card = try #require(records.first { $0.kind == "CR-3" }?.number)
         let opening = try #require(records.first { $0.kind == "PD-1" }?.number)
-        let claim = ClaimActs(centre: service, claim: try await service.openProceeding(opening, Self.officer))
+        let claim = ClaimActs(
+            queries: service.recordQueries,
+            claim: try await service.proceedingQueries.openProceeding(opening, Self.officer))
         for (person, name) in [(Self.persons[0], "Ерлан"), (Self.persons[2], "Қайрат")] {
             let element =
                 #"{"iin":"\#(person.iin)","surname":"\#(person.surname)","name":"\#(name)","#

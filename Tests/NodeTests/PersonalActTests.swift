@@ -30,26 +30,28 @@ struct PersonalActTests {
         let (centre, data) = (office.centre, office.service.personalData)
         let silent = try await CertificateTests.Territory(at: centre, name: "kz-75-1", territory: "KZ-75")
         try await office.register()
-        let blocked = try await data.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
+        let blocked = try await data.matters.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
         #expect(blocked.persons == 1 && blocked.kinds == ["WN-1: 1"] && blocked.accounts == ["3 WANTED: 1"])
-        let shown = JSONValue.object(try data.concerned(by: Self.request("destroy", matter: 1)))
+        let shown = JSONValue.object(try data.answers.concerned(by: Self.request("destroy", matter: 1)))
         #expect(shown["person_count"] == .integer(1) && shown["records"] == JSONValue.texts(blocked.records))
         #expect(shown["accounts"] == JSONValue.texts(blocked.accounts), "the second officer sees what goes")
         try await centre.until("one territory hides the data") {
             try office.holders(1) == ["KZ-39 done", "KZ-75 offline"]
         }
-        _ = try await data.go(on: .destroy, Self.request("destroy", matter: 1), Self.officer)
+        _ = try await data.matters.go(on: .destroy, Self.request("destroy", matter: 1), Self.officer)
         try await centre.until("all that can have deleted the keys") {
             try office.holders(1) == ["centre-1 done", "KZ-39 done", "KZ-75 offline"]
         }
-        let status = try data.status(of: 1)
+        let status = try data.answers.status(of: 1)
         #expect(status.isDestroyedAtCentre && !status.isDestroyedEverywhere)
         try await silent.start()
-        try await centre.until("the data are destroyed everywhere") { try data.status(of: 1).isDestroyedEverywhere }
+        try await centre.until("the data are destroyed everywhere") {
+            try data.answers.status(of: 1).isDestroyedEverywhere
+        }
 
         try await office.register([("wn1-000004", "wn1-2")])
-        try await centre.until("the later card is blocked") { try data.status(of: 1).later == [2] }
-        let later = try data.status(of: 2)
+        try await centre.until("the later card is blocked") { try data.answers.status(of: 1).later == [2] }
+        let later = try data.answers.status(of: 2)
         #expect(later.state == "blocked" && later.follows == 1 && later.due != nil && later.records.count == 1)
         try await silent.stop()
         try await office.close()
@@ -64,21 +66,21 @@ struct PersonalActTests {
             ("Кайрат", "Ермек"), ("039911225", "039911226"), ("1985-07-07", "1990-01-01"),
             ("Нұрланұлы", "Болатұлы"),
         ])
-        let plan = try await data.plan(
+        let plan = try await data.plans.plan(
             PersonalPlanRequest(iin: Self.iin, basis: "claim 1", purpose: "test"), Self.officer)
         #expect(plan.persons.map(\.records.count) == [1, 1] && plan.persons.allSatisfy { $0.number == Self.iin })
         #expect(plan.persons.flatMap(\.searches).count == 2 && Set(plan.persons.flatMap(\.names)).count >= 2)
         await #expect(throws: NodeError.self, "the number alone names nobody") {
-            try await data.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
+            try await data.matters.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
         }
         let (first, second) = (try #require(plan.persons.first), try #require(plan.persons.last))
-        let matter = try await data.begin(
+        let matter = try await data.matters.begin(
             .block, Self.request("block", iin: Self.iin, subject: UInt64(first.subject)), Self.officer)
         #expect(matter.records == first.records)
-        let other = try await data.begin(
+        let other = try await data.matters.begin(
             .block, Self.request("block", iin: Self.iin, second.records), Self.officer)
         #expect(other.records == second.records)
-        let whose = try await data.plan(
+        let whose = try await data.plans.plan(
             PersonalPlanRequest(matter: 1, basis: "request 1", purpose: "test"), Self.officer)
         #expect(whose.persons.map(\.names) == [first.names], "blocked data are shown to the officer who must decide")
         try await office.close()
@@ -90,12 +92,13 @@ struct PersonalActTests {
         let (data, iin) = (office.service.personalData, "900101300017")
         try await office.register([(Self.iin, iin)])
         let refusal = await #expect(throws: NodeError.self) {
-            try await data.begin(.block, Self.request("block", iin: iin), Self.officer)
+            try await data.matters.begin(.block, Self.request("block", iin: iin), Self.officer)
         }
         #expect(refusal?.field == "subject")
-        let plan = try await data.plan(PersonalPlanRequest(iin: iin, basis: "claim 1", purpose: "test"), Self.officer)
+        let plan = try await data.plans.plan(
+            PersonalPlanRequest(iin: iin, basis: "claim 1", purpose: "test"), Self.officer)
         let subject = UInt64(try #require(plan.persons.first).subject)
-        let blocked = try await data.begin(
+        let blocked = try await data.matters.begin(
             .block, Self.request("block", iin: iin, subject: subject), Self.officer)
         #expect(blocked.persons == 1)
         try await office.close()
@@ -109,7 +112,7 @@ struct PersonalActTests {
         try await office.register([("wn1-000004", "wn1-2")])
         func owner() async throws -> PersonalPlanAnswer.Person {
             let request = PersonalPlanRequest(iin: Self.iin, basis: "claim 1", purpose: "test")
-            return try #require(try await data.plan(request, Self.officer).persons.first)
+            return try #require(try await data.plans.plan(request, Self.officer).persons.first)
         }
         let before = try await owner()
         #expect(before.records.count == 2 && before.misused.isEmpty)
@@ -131,14 +134,14 @@ struct PersonalActTests {
         ])
         let card = try #require(try await office.service.records(RecordFilter(limit: 1)).records.first).provisional
         _ = try await office.node.record(card, caller: Self.officer)
-        let blocked = try await data.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
+        let blocked = try await data.matters.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
         let caller = Caller(officer: "officer:b", role: role)
         let isShown = role == .dpo
         for request in [
             PersonalPlanRequest(iin: Self.iin, basis: "request 1", purpose: "test"),
             PersonalPlanRequest(matter: blocked.matter, basis: "request 1", purpose: "test"),
         ] {
-            let plan = try await data.plan(request, caller)
+            let plan = try await data.plans.plan(request, caller)
             #expect(plan.records.map(\.number) == blocked.records && plan.records.first?.restrictions.count == 1)
             #expect(plan.records.map(\.kind) == [isShown ? "WN-1" : ""])
             #expect(plan.persons.count == (isShown ? 1 : 0) && plan.records.flatMap(\.texts).isEmpty != isShown)
@@ -166,6 +169,6 @@ extension JoinedNodes {
     }
 
     fileprivate func holders(_ matter: UInt64) throws -> [String] {
-        try service.personalData.status(of: matter).holders.map { "\($0.name) \($0.state)" }
+        try service.personalData.answers.status(of: matter).holders.map { "\($0.name) \($0.state)" }
     }
 }

@@ -56,27 +56,27 @@ struct PersonalSearchTests {
         let (centre, territory, service) = try await Self.open(Self.cards)
         let data = service.personalData
         var request = PersonalPlanRequest(iin: Self.iin, basis: "claim 1", purpose: "test")
-        let own = try await data.plan(request, Self.officer)
+        let own = try await data.plans.plan(request, Self.officer)
         #expect(own.records.map(\.isTextOnly) == [false] && own.searched == 0)
         request.searchesAll = true
-        let all = try await data.plan(request, Self.officer)
+        let all = try await data.plans.plan(request, Self.officer)
         #expect(all.records.map(\.isTextOnly) == [false, true] && all.searched == 2 && all.next == nil)
         let text = try #require(all.records.last)
         #expect(text.texts.map(\.cleaned) == ["***. пәтері"])
         request.records = [text.number]
         await #expect(throws: NodeError.self, "a search of all texts names no records") {
-            try await data.plan(request, Self.officer)
+            try await data.plans.plan(request, Self.officer)
         }
 
         let numbers = all.records.map(\.number)
         await #expect(throws: NodeError.self, "no text in the first record names the other person") {
-            try await data.begin(.block, Self.block(Self.other, numbers), Self.officer)
+            try await data.matters.begin(.block, Self.block(Self.other, numbers), Self.officer)
         }
         await #expect(throws: NodeError.self, "acts stay readable for ever") {
-            try await data.begin(
+            try await data.matters.begin(
                 .block, Self.block(Self.iin, [text.number], basis: "claim of Әбдірахманов"), Self.officer)
         }
-        let matter = try await data.begin(
+        let matter = try await data.matters.begin(
             .block, Self.block(Self.iin, numbers, keeping: [text.number]), Self.officer)
         #expect(matter.records == numbers)
         let shown = String(decoding: try await service.record(text.number, caller: Self.officer).bytes, as: UTF8.self)
@@ -89,7 +89,7 @@ struct PersonalSearchTests {
         let end = PersonalChangeRequest(
             verb: "unblock", matter: matter.matter,
             act: ActFields(number: "2-p", date: SystemClock.today.text, basis: "claim 1"))
-        _ = try await data.go(on: .unblock, end, Self.officer)
+        _ = try await data.matters.go(on: .unblock, end, Self.officer)
         let restored = try await service.record(text.number, caller: Self.officer).bytes
         #expect(String(decoding: restored, as: UTF8.self).contains("Әбдірахманов Қ. пәтері"))
         try await territory.stop()
@@ -105,7 +105,7 @@ struct PersonalSearchTests {
             return [try Self.cards(catalogue)[0], edited]
         }
         let data = service.personalData
-        let plan = try await data.plan(
+        let plan = try await data.plans.plan(
             PersonalPlanRequest(iin: Self.iin, searchesAll: true, basis: "claim 1", purpose: "test"), Self.officer)
         let found = try #require(plan.records.last { $0.isTextOnly })
         #expect(found.texts.map(\.field) == ["declared_by"] && found.texts.allSatisfy(\.isOfOthers))
@@ -120,10 +120,10 @@ struct PersonalSearchTests {
 
         let numbers = plan.records.map(\.number)
         let refused = await #expect(throws: NodeError.self, "the block would leave the name") {
-            try await data.begin(.block, Self.block(Self.iin, numbers), Self.officer)
+            try await data.matters.begin(.block, Self.block(Self.iin, numbers), Self.officer)
         }
         #expect(refused?.field == "keep_texts" && refused?.sentence.text.contains(found.number) == true)
-        let matter = try await data.begin(
+        let matter = try await data.matters.begin(
             .block, Self.block(Self.iin, numbers, keeping: [found.number]), Self.officer)
         #expect(matter.records == numbers)
         let shown = try await Self.shown(found.number, at: service)
@@ -133,7 +133,7 @@ struct PersonalSearchTests {
         let end = PersonalChangeRequest(
             verb: "unblock", matter: matter.matter,
             act: ActFields(number: "2-p", date: SystemClock.today.text, basis: "claim 1"))
-        _ = try await data.go(on: .unblock, end, Self.officer)
+        _ = try await data.matters.go(on: .unblock, end, Self.officer)
         let restored = String(
             decoding: try await service.record(found.number, caller: Self.officer).bytes, as: UTF8.self)
         #expect(restored.contains("көршісі, Әбдірахманов Қ.") && restored.contains("Гүлнар"), "\(restored)")

@@ -22,7 +22,7 @@ struct SenderBoxTests {
         let clock = SetClock(today)
         var made = Handlers()
         Outbox(
-            cards: service, queries: service.recordQueries, access: service.outboxAccess,
+            cards: service.cards, queries: service.recordQueries, access: service.outboxAccess,
             destroyed: service.destroyedAddressees, clock: { clock.day }
         ).add(to: &made)
         let handlers = made

@@ -238,7 +238,7 @@ final class CentreHost {
         return applied
     }
 
-    /// Deletes keys whose orders are on the disk, as `CentreService.tendErasures` does.
+    /// Deletes keys whose orders are on the disk, as `KeyErasure.tendErasures` does.
     func eraseKeys(planted: PlantedNodeBug?) throws {
         guard let store, let keys else { return }
         let before = disk.committedLogBytes(Self.file)
@@ -249,7 +249,7 @@ final class CentreHost {
     }
 
     /// Returns true if the node would apply entries after this index without keys that the others had for them, as
-    /// `CentreService.lacksKeys` finds.
+    /// `GroupMessages.lacksKeys` finds.
     func lacksKeys(before index: LogIndex) throws -> Bool {
         let missing = try keys?.missingBefore() ?? 0
         return index < missing && role?.applied ?? 0 < missing

@@ -29,7 +29,7 @@ extension SystemWorld {
 
     // MARK: The leader's side
 
-    /// Notes that a follower needs a copy, as `CentreService.copyNeeded` does. An older program could not open the
+    /// Notes that a follower needs a copy, as `GroupLevel.copyNeeded` does. An older program could not open the
     /// copy.
     func copyIsNeeded(by peer: ReplicaID, from host: CentreHost) {
         if let known = host.role?.supportedLevels[peer], known < .newest { return }
@@ -37,7 +37,7 @@ extension SystemWorld {
         host.offers.needed(by: peer)
     }
 
-    /// Executes due duties, as `CentreService.tendCopies` does a few times a second.
+    /// Executes due duties, as `StoreRepair.tendCopies` does a few times a second.
     func tendCopies(_ host: CentreHost) {
         guard hasAllEvents, let role = host.role else { return }
         guard role.isLeader else {

@@ -8,7 +8,7 @@ import Wire
 
 /// Blocks, holds and destroys personal data, in seeds from `withPersonalActs` on.
 ///
-/// The officers do what `PersonalDataOperations` does for a command. The nodes delete keys as `tendErasures` does.
+/// The officers do what `MatterActs` does for a command. The nodes delete keys as `tendErasures` does.
 extension SystemWorld {
     /// The first seed with acts about personal data. Earlier seeds keep the events that they had.
     package static let withPersonalActs: UInt64 = 4_000_000_000
@@ -102,7 +102,7 @@ extension SystemWorld {
         return try host.lacksKeys(before: index)
     }
 
-    /// Deletes keys at a node of the centre, and cuts its log behind the acts, as `CentreService.tendErasures` does.
+    /// Deletes keys at a node of the centre, and cuts its log behind the acts, as `KeyErasure.tendErasures` does.
     func erase(_ host: CentreHost) throws {
         agenda.add(.eraseCentre(host, run: host.run), after: 500_000)
         guard agenda.now >= max(host.pausedUntil, host.fullUntil) else { return }

@@ -1,6 +1,10 @@
+import Consensus
 import Contract
 import Law
+import Records
+import Roles
 import Storage
+import Wire
 
 /// Operations of a node of the centre. It has a handler for each operation.
 extension CentreService {
@@ -23,13 +27,13 @@ extension CentreService {
         approvals.add(to: &handlers)
         personalData.add(to: &handlers)
         Outbox(
-            cards: self, queries: recordQueries, access: outboxAccess, destroyed: destroyedAddressees
+            cards: cards, queries: recordQueries, access: outboxAccess, destroyed: destroyedAddressees
         ).add(to: &handlers)
         collections.add(to: &handlers)
         heads.add(to: &handlers)
         handlers[.issueCertificate] = issueCertificate
         handlers[.answerProceeding] = { call throws(NodeError) in .value(try await self.releaseGate.open(call)) }
-        handlers[.checkProceeding] = { call throws(NodeError) in .value(try self.check(call)) }
+        handlers[.checkProceeding] = { call throws(NodeError) in .value(try self.proceedingQueries.check(call)) }
         handlers[.disclosePerson] = { call throws(NodeError) in .value(try await self.disclosure.answer(call)) }
         handlers[.certifyPerson] = { call throws(NodeError) in
             .value(try await ConvictionCertificate(disclosure: self.disclosure).answer(call))
@@ -52,87 +56,152 @@ extension CentreService {
         try await writeJournal("certificate.issued", terms: names, call.caller)
         return .value(try ServerCertificates(authority, files.configuration).issue(to: hosts))
     }
+}
 
-    private var waitingWork: WaitingWork {
-        WaitingWork(
-            store: store, law: law, members: members, reports: reports, personal: personalData,
-            collections: collections)
+/// Requests that every node answers. Each goes to the job that answers it at the centre.
+extension CentreService {
+    // MARK: Documents
+
+    func submit(_ document: [UInt8], kind: String?, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        try await cards.submit(document, kind: kind, caller: caller)
     }
 
-    var collections: CollectionDesk {
-        CollectionDesk(store: store, law: law, acts: acts, access: outboxAccess)
+    func openIntake(
+        kind: String?, counting: IntakeCounting, caller: Caller
+    ) async throws(NodeError) -> any Intake {
+        throw CentreCards.onlyTerritoriesRegister
     }
 
-    private var officerOperations: OfficerOperations {
-        OfficerOperations(
-            law: law, decisions: decisions, secrets: secrets, desk: officerDesk, tokens: tokens, lines: node.lines)
+    func correct(_ correction: Correction, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        try await cards.correct(correction, caller: caller)
     }
 
-    var approvals: ApprovalOperations {
-        ApprovalOperations(
-            law: law, decisions: decisions, officers: officerOperations, secrets: secrets,
-            concerned: { request throws(NodeError) in try self.personalData.concerned(by: request) }
-        ) { call throws(NodeError) in
-            // The handler of a step would ask for a second officer again.
-            if call.operation == .takeStep { return try await self.takeApprovedStep(call) }
-            return try await self.handlers.answer(call)
-        }
+    func cancel(number: String, reason: String, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        try await officerSteps.cancel(number: number, reason: reason, caller: caller)
+    }
+
+    func resolve(_ resolution: Resolution, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        try await cards.resolve(resolution, caller: caller)
+    }
+
+    func unsentForms() throws(NodeError) -> [Int64: [UInt8]] { try cards.unsentForms() }
+
+    func keepUnsentForm(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws(NodeError) {
+        try cards.keepUnsentForm(form, number: number, acts: acts, until: until)
+    }
+
+    // MARK: Records and discrepancies
+
+    func record(_ number: String, caller: Caller) async throws(NodeError) -> RecordAnswer {
+        try await cards.record(number, caller: caller)
+    }
+
+    func records(_ filter: RecordFilter) async throws(NodeError) -> RecordListAnswer {
+        try recordQueries.records(filter)
+    }
+
+    func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer] {
+        try await recordQueries.history(number, caller: caller)
+    }
+
+    func discrepancies(_ filter: DiscrepancyFilter, caller: Caller) async throws(NodeError) -> DiscrepancyListAnswer {
+        try await recordQueries.discrepancies(filter, caller: caller)
+    }
+
+    func discrepancy(number: String, field: String, caller: Caller) async throws(NodeError) -> DiscrepancyAnswer {
+        try await recordQueries.discrepancy(number: number, field: field, caller: caller)
+    }
+
+    // MARK: Proceedings
+
+    func proceedings(_ filter: ProceedingFilter) async throws(NodeError) -> ProceedingListAnswer {
+        try await proceedingQueries.proceedings(filter)
+    }
+
+    func proceeding(_ number: String, language: Language, caller: Caller) async throws(NodeError) -> ProceedingAnswer {
+        try await proceedingQueries.proceeding(number, language: language, caller: caller)
+    }
+
+    func letter(_ number: String, language: Language, caller: Caller) async throws(NodeError) -> LetterAnswer {
+        try await proceedingQueries.letter(number, language: language, caller: caller)
+    }
+
+    func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
+        try await officerSteps.takeStep(call)
+    }
+
+    // MARK: Law, officers and journal
+
+    var catalogue: Catalogue { law.catalogue }
+    var answersLooksWithoutBasis: Bool { cards.answersLooksWithoutBasis }
+    var personalActs: Int { cards.personalActs }
+    var officers: any OfficerService { officerDesk }
+    var unusualLookers: Int? { lookWatch.officers(in: store.journal) }
+
+    func name(ofSender code: String) -> String? { cards.name(ofSender: code) }
+
+    func name(ofOfficer name: String) -> String? { cards.name(ofOfficer: name) }
+
+    func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
+        try await journalQueries.journal(filter, caller: caller)
+    }
+
+    func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
+        let journal = CentreSignInJournal(acts: acts, peers: peers)
+        await RefusedRequests(journal: journal, logger: logger).note(operation, caller)
+    }
+
+    // MARK: The node and its group
+
+    var identity: NodeIdentity {
+        var identity = NodeIdentity(files.configuration, files.directory, own)
+        identity.hostCertificateFile = api?.path
+        return identity
+    }
+
+    var condition: NodeCondition { status.condition }
+    var expiryWarnings: [ExpiryWarning] { expiries.warnings }
+
+    func nodeStatus() async throws(NodeError) -> NodeStatusAnswer { try await status.nodeStatus(of: identity) }
+
+    func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await status.quickStatus(of: identity) }
+
+    func clusterStatus() async throws(NodeError) -> ClusterStatusAnswer { try members.status() }
+
+    func trustClock() async { node.give(.clockTrusted) }
+
+    func asksLeader() async -> Bool { await lead.asksLeader() }
+
+    func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] { try await lead.forward(request) }
+}
+
+extension CentreService: JournalWriting {
+    package func writeJournal(_ action: String, terms: String, _ caller: Caller) async throws(NodeError) {
+        let entry = try acts.access(action, [], at: 0, terms: terms, caller)
+        guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }
     }
 }
 
-/// Duties of the node, each with the few things that it needs.
-extension CentreService {
-    var acts: CentreActs { CentreActs(node: node, drafters: drafters) }
-
-    var persons: PersonOperations {
-        PersonOperations(store: store, law: law, acts: acts, overview: overview, check: accountsCheck)
+extension CentreService: DestructionAccess {
+    package func block(iin: String?, records: [String]) async throws(NodeError) -> UInt64 {
+        try await personalData.matters.begin(.block, request("block", iin: iin, records), Self.benchmark).matter
     }
 
-    var decisions: DecisionOperations {
-        DecisionOperations(store: store, law: law, acts: acts, authority: authority)
+    package func destroy(_ matter: UInt64) async throws(NodeError) {
+        var request = request("destroy")
+        request.matter = matter
+        _ = try await personalData.matters.go(on: .destroy, request, Self.benchmark)
     }
 
-    var reports: ReportOperations {
-        ReportOperations(store: store, law: law, node: node, acts: acts, decisions: decisions)
+    package func status(of matter: UInt64) throws(NodeError) -> PersonalMatterAnswer {
+        try personalData.answers.status(of: matter)
     }
 
-    var tokens: TokenOperations {
-        TokenOperations(
-            store: store, law: law, node: node, acts: acts, addresses: addresses, authority: authority,
-            overview: overview)
-    }
+    private static let benchmark = Caller(officer: "bench")
 
-    var members: MemberOperations {
-        MemberOperations(
-            store: store, node: node, acts: acts, peers: peers, copies: copies.sender, overview: overview,
-            decisions: decisions, secrets: secrets,
-            warnings: { self.expiryWarnings.map(\.sentence) + self.approvals.warnings },
-            difference: { self.difference(of: $0) })
-    }
-
-    var seats: SeatAssignment {
-        SeatAssignment(store: store, node: node, acts: acts, keys: keys, peers: peers, logger: logger)
-    }
-
-    var officers: any OfficerService { officerDesk }
-
-    var secrets: OfficerSecrets { OfficerSecrets(keys: keys, law: law, node: node, peers: peers) }
-
-    var epochs: BundleEpochs {
-        BundleEpochs(store: store, node: node, acts: acts, keys: keys, peers: peers)
-    }
-
-    var imports: BundleImports {
-        BundleImports(
-            store: store, node: node, acts: acts, keys: keys, epochs: epochs, desk: desk, own: own,
-            authority: authority, renewal: renewal, law: law, noteRenewal: { self.noteRenewal(of: $0) })
-    }
-
-    var recordQueries: RecordQueries { RecordQueries(store: store, law: law, acts: acts) }
-
-    var renewal: CertificateRenewal {
-        CertificateRenewal(
-            own: own, api: api, authority: authority, keys: keys, store: store, node: node, peers: peers,
-            awaitsKeys: files.awaitsKeys, logger: logger)
+    private func request(_ verb: String, iin: String? = nil, _ records: [String] = []) -> PersonalChangeRequest {
+        PersonalChangeRequest(
+            verb: verb, iin: iin, records: records, ground: "94-V/25/2/8",
+            act: ActFields(number: "bench", date: SystemClock.today.text, basis: "benchmark"))
     }
 }

@@ -13,7 +13,9 @@ import Vault
 import Wire
 
 /// Running node of the centre: receives the logs of territories, answers national queries and assigns seats to nodes.
-final class CentreService: SignalledNode, DocumentService {
+///
+/// This type only holds the parts, gives each job the parts that it needs, and starts the tasks.
+final class CentreService: SignalledNode {
     let files: OpenedFiles
     let law: LawInForce
     let store: CentreStore
@@ -26,29 +28,16 @@ final class CentreService: SignalledNode, DocumentService {
     let logger: Logger
     let started = ContinuousClock.now
     let stopping = StopSignal()
-    let answerer: Mutex<(@Sendable ([UInt8], Asker) async -> [UInt8])?>
+    private let answerer = Mutex<(@Sendable ([UInt8], Asker) async -> [UInt8])?>(nil)
     let peers: Peers
     let outside = OutsideNodes()
     let keys: CentreKeys
-    let leaves: LeafCounter
-    let replica: ReplicaID
     let copies: (sender: CopySender, receiver: CopyReceiver)
-    private let staging: StagedStore
-    /// Set when a copy of the leader's store must replace this node's store. The copy is installed after the store is
-    /// closed.
-    private let install: Mutex<LogWrite?>
-    private let hasNewKeys = Mutex(false)
-    /// Applied index and time at which this node noticed the replacement of the authority.
-    let replacedAuthority = Mutex<(at: LogIndex, since: ContinuousClock.Instant)?>(nil)
+    let restart: CentreRestart
+    let lead: GroupLead
     /// Comparison of the members' derived tables.
     let states = StateWatch()
-    /// Set when a copy must replace the store, but not the Raft log, because the store differs from most others.
-    private let renewedStore = Mutex<SnapshotHead?>(nil)
     private let listening = Milestone()
-    /// True while this node leads and its start entry is applied. Only then can all nodes open what the centre seals.
-    let isOpen = Mutex(false)
-    /// Copy that a leader offered; nil after the keys that belong to it have arrived.
-    let offered = Mutex<(copy: StoreCopy, leader: ReplicaID)?>(nil)
     let accountsCheck = AccountsCheck()
     let addresses: GroupAddresses
     let desk: BundleDesk
@@ -78,24 +67,21 @@ final class CentreService: SignalledNode, DocumentService {
         self.own = own
         let authority = try Authority.held(by: files, own.identity)
         self.authority = authority
-        let answerer = Mutex<(@Sendable ([UInt8], Asker) async -> [UInt8])?>(nil)
-        self.answerer = answerer
         let salt = SystemRandom.number()
         let replica = ReplicaID(UInt64(configuration.author))
-        self.replica = replica
         let peers = Peers(
             own: .init(replica: replica, name: configuration.name, address: configuration.listen ?? ""),
             certificate: own, firstAddresses: configuration.centre, logger: logger)
         self.peers = peers
         let staging = StagedStore(
             store: files.directory.store, log: files.directory.raftLog, index: files.directory.index)
-        self.staging = staging
+        restart = CentreRestart(staging: staging, stopping: stopping)
         try RecoveryBar.check(files.directory)
         let place = CentrePlace(directory: files.directory, configuration: configuration)
         try place.check()
         // Before the first write, because the remains of an earlier run may have filled the disk.
         CopySender.clean(files.directory)
-        try Self.checkStore(files, staging)
+        try restart.checkStore(files)
         let api = try APICertificate.make(
             files, names: httpNames, authority: authority, node: own.identity, logger: logger)
         self.api = api
@@ -103,15 +89,13 @@ final class CentreService: SignalledNode, DocumentService {
         let parts = try place.opening { () throws(StorageError) in
             try CentreParts(files, catalogue, authorities: authorities, replica: replica, salt: salt, logger)
         }
-        (store, drafters, leaves, keys) = (parts.store, parts.drafters, parts.leaves, parts.keys)
+        (store, drafters, keys) = (parts.store, parts.drafters, parts.keys)
         if !parts.log.mended.isEmpty {
             logger.error(
                 "entries of the Raft log were damaged on the disk; they are applied, and the log was cut behind them",
                 metadata: ["entries": "\(parts.log.mended)"])
         }
         law = store.lawInForce
-        let install = Mutex<LogWrite?>(nil)
-        self.install = install
         let wiring = Wiring()
         node = try parts.node(files, salt: salt, replica, wiring, logger, stopping)
         let node = node
@@ -125,6 +109,9 @@ final class CentreService: SignalledNode, DocumentService {
                 head: { await node.head(at: $0) }),
             CopyReceiver(staging: staging, peers: peers, logger: logger) { [stopping] in stopping.fail($0) }
         )
+        lead = GroupLead(
+            store: store, node: node, peers: peers, addresses: addresses, outside: outside, sender: copies.sender,
+            leaves: parts.leaves, stopping: stopping, logger: logger)
         forms = UnsentFormRows(files, logger)
         backups = BackupDesk(files, of: node, logger: logger)
         let officerDesk = try OfficerDesk(
@@ -144,69 +131,24 @@ final class CentreService: SignalledNode, DocumentService {
         }
     }
 
-    /// Installs a staged copy of the leader's store, if there is one. Throws if the store of a node that already ran is
-    /// missing.
-    private static func checkStore(_ files: OpenedFiles, _ staging: StagedStore) throws(NodeError) {
-        let wasReplaced = try NodeError.translating { () throws(StorageError) in try staging.carryOutPlan() }
-        let manager = FileManager.default
-        if !wasReplaced, manager.fileExists(atPath: files.directory.storeMark),
-            !manager.fileExists(atPath: files.directory.store)
-        {
-            throw NodeError(
-                .damaged, "The store of this node is missing, and with it what this node has acknowledged.",
-                remedy: "Remove the node from the group and join it again, in an empty directory, with a new token.")
-        }
-    }
-
     // MARK: Running
 
     func run() async throws {
-        do {
-            try renewal.renewOwn()
-        } catch {
-            logger.error("the node's certificate cannot be renewed: \(error)")
-        }
-        try await askFormerVoters()
-        peers.begin(peerTakers())
-        node.completeIndex()
-        let listener = try await listen()
+        let (member, questions) = (makeMember(), questions)
+        let listener = try await member.open { await questions.answer($0, from: $1) }
         listening.reach()
         logger.info(
-            "listening", metadata: ["port": "\(listener.port)", "number": "\(replica)"])
+            "listening", metadata: ["port": "\(listener.port)", "number": "\(peers.own.replica)"])
         // Ticks go on until all tasks have ended. One of them can wait for a commit that has no quorum any more. Only
         // ticks end the lead, and with it the wait.
-        let ticking = Task { await tick() }
+        let ticking = Task { await member.tick() }
         defer { ticking.cancel() }
         try await withGracefulShutdownHandler {
             try await withThrowingTaskGroup(of: Void.self) { group in
-                group.addTask {
-                    await Sessions(service: self).run(listener)
-                    try await self.stopping.wait()
-                }
-                group.addTask { try await self.watch(listener) }
-                group.addTask { await self.renewal.keepCertificates(listener) { try self.followAuthority() } }
-                group.addTask { await self.peers.run { self.ownState() } }
-                group.addTask { await self.watchGroup() }
-                group.addTask { await self.tendCopies() }
-                group.addTask { await self.tendBundles() }
-                group.addTask { await self.tendOfficers() }
-                group.addTask { await self.spreadWrongCodes() }
-                group.addTask(executorPreference: BlockingThread.erasures) { await self.tendErasures() }
-                group.addTask(executorPreference: BlockingThread.erasures) { await self.tendForms() }
-                group.addTask { await self.tendReturnedActs() }
-                group.addTask { await self.tendLateCards() }
-                group.addTask { await self.answerQuestions() }
-                group.addTask { await self.tendHeads() }
-                group.addTask { await self.tendReports() }
-                group.addTask {
-                    do { try await self.place.keepTaking(self.logger) } catch { self.stopping.fail("\(error)") }
-                }
-                group.addTask {
-                    let store = self.store
-                    await IndexKeeping(index: store.index, stopping: self.stopping) { () throws(StorageError) in
-                        try store.refolding.step()
-                    }.run()
-                }
+                member.start(in: &group, listener)
+                startAdministration(in: &group)
+                startLegalDuties(in: &group)
+                group.addTask { await questions.answerQuestions() }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
                 let end = await group.nextResult()
@@ -222,6 +164,26 @@ final class CentreService: SignalledNode, DocumentService {
         try await closeFiles()
     }
 
+    private func startAdministration(in group: inout ThrowingTaskGroup<Void, any Error>) {
+        let officers = OfficerRounds(
+            files: files, law: law, node: node, peers: peers, keys: keys, secrets: secrets, officerDesk: officerDesk,
+            delivery: delivery, logger: logger)
+        let signing = HeadSigning(node: node, lead: lead, heads: heads, logger: logger)
+        let copying = ReportCopying(files: files, node: node, peers: peers, nodeReports: nodeReports, logger: logger)
+        group.addTask { await officers.tendOfficers() }
+        group.addTask { await officers.spreadWrongCodes() }
+        group.addTask { await signing.tendHeads() }
+        group.addTask { await copying.tendReports() }
+    }
+
+    private func startLegalDuties(in group: inout ThrowingTaskGroup<Void, any Error>) {
+        let returned = ReturnedDestructions(store: store, law: law, node: node, decisions: decisions, logger: logger)
+        let late = LateCardBlocking(store: store, law: law, node: node, decisions: decisions, logger: logger)
+        group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
+        group.addTask { await returned.tendReturnedActs() }
+        group.addTask { await late.tendLateCards() }
+    }
+
     /// Ends the work on the files after all tasks, and carries out what the next start needs.
     private func closeFiles() async throws {
         await backups.close()
@@ -230,157 +192,264 @@ final class CentreService: SignalledNode, DocumentService {
         try await stopping.wait()
         forms.close()
         try await node.close()
-        try place.takeAgain(logger)
+        try CentrePlace(directory: files.directory, configuration: files.configuration).takeAgain(logger)
         try files.keyring.close()
-        if let write = install.withLock({ $0 }) {
-            try staging.prepare(write, owner: files.owner)
-            try staging.carryOutPlan()
-        } else if let head = renewedStore.withLock({ $0 }) {
-            try staging.prepareKeepingLog(head, owner: files.owner)
-            try staging.carryOutPlan()
-            try files.directory.write([], to: files.directory.storeRenewed)
-        }
+        try restart.installCopy(files)
         files.lock.closeInOrder()
         if let end = outside.end { throw StopSignal.Fatal(description: end) }
-    }
-
-    /// Stops the node if the system has closed its port. No other node could connect, and the operator must see that.
-    private func watch(_ listener: Listener) async throws {
-        if await listener.closesByItself() {
-            stopping.fail(
-                "The system has closed port \(listener.port), so no other node can connect. Restart this node.")
-        }
-        try await stopping.wait()
     }
 
     /// Returns when other nodes can connect to this one.
     func settled() async { await listening.reached() }
 
-    /// True if all files must be opened again, after a copy replaced the store or after the group's keys arrived.
-    var wantsRestart: Bool {
-        (install.withLock { $0 != nil } || hasNewKeys.withLock { $0 } || renewedStore.withLock { $0 != nil })
-            && stopping.allowsRestart
-    }
-
-    func reopenWithKeys() {
-        hasNewKeys.withLock { $0 = true }
-        stopping.stopToRestart()
-    }
-
-    /// Restarts this node with a copy of the leader's store, which this node has.
-    func renewStore(_ head: SnapshotHead) {
-        renewedStore.withLock { $0 = head }
-        stopping.stopToRestart()
-    }
-
-    func leave(for write: LogWrite) {
-        install.withLock { $0 = write }
-        stopping.stopToRestart()
-    }
-
-    private var place: CentrePlace { CentrePlace(directory: files.directory, configuration: files.configuration) }
-
-    private func listen() async throws(NodeError) -> Listener {
-        let address = files.configuration.listen ?? ""
-        guard let (host, port) = HostAndPort.parse(address) else {
-            throw NodeError(
-                .invalid, "\(address) is not an address to listen at.",
-                remedy: "Give HOST:PORT: `esep node address HOST:PORT --data \(files.directory.root.path)`.",
-                field: "listen")
-        }
-        let (peers, store, node) = (peers, store, node)
-        var configuration = Configuration(level: files.highest) { store.levelInForce.current }
-        configuration.logEnd = { node.said.last.number }
-        configuration.takesLapsed = true
-        configuration.connectionLimit = OpenFileLimit.current.peers
-        do throws(TransportError) {
-            return try await Listener.bind(
-                host: host, port: port, identity: own.identity, configuration: configuration
-            ) { address, reason in
-                // Refusals are counted by machine, because each connection comes from another port.
-                peers.refuse(from: HostAndPort.parse(address)?.host ?? address, "\(reason)")
-            }
-        } catch {
-            throw NodeError(
-                .conflict, "The node cannot listen at \(address): \(error)",
-                remedy: """
-                    Stop the program that uses the port, or give the node another address: `esep node address \
-                    HOST:PORT --data \(files.directory.root.path)`.
-                    """,
-                field: "listen")
-        }
-    }
-
-    /// Sends the role 20 ticks per second. An election then takes about a second.
-    private func tick() async {
-        var ticks = 0
-        while !Task.isCancelled {
-            // Reports of partly received messages are sent once per second.
-            ticks = (ticks + 1) % 20
-            if ticks % 4 == 0, let leader = node.said.standing?.leader, peers.isReceivingMore(from: leader) {
-                node.give(.reachable(leader))
-            }
-            if ticks == 0 { for session in node.lines.partialMessage() { node.give(.partialMessage(session)) } }
-            node.give(.tick)
-            do {
-                try await Task.sleep(for: .milliseconds(50))
-            } catch {
-                return
-            }
-        }
-    }
-
-    func trustClock() async { node.give(.clockTrusted) }
-
-    var identity: NodeIdentity {
-        var identity = NodeIdentity(files.configuration, files.directory, own)
-        identity.hostCertificateFile = api?.path
-        return identity
-    }
+    var wantsRestart: Bool { restart.wantsRestart }
 
     func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8]) {
         answerer.withLock { $0 = answer }
     }
+}
 
-    // MARK: Documents of the centre
+/// Jobs of the group, each with the parts that it needs.
+extension CentreService {
+    var acts: CentreActs { CentreActs(node: node, drafters: drafters) }
 
-    func now() -> UInt64 { SystemClock.wallMilliseconds }
+    /// Makes the member with its state for one run.
+    private func makeMember() -> CentreMember {
+        let messages = GroupMessages(
+            files: files, own: own, store: store, node: node, peers: peers, keys: keys, addresses: addresses,
+            sender: copies.sender, receiver: copies.receiver, states: states, outside: outside, level: level,
+            repair: repair, rivals: rivals, restart: restart, stopping: stopping, logger: logger)
+        let adoption = AuthorityAdoption(
+            law: law, own: own, node: node, peers: peers, keys: keys, restart: restart, logger: logger)
+        let erasure = KeyErasure(
+            store: store, node: node, peers: peers, keys: keys, sender: copies.sender, logger: logger)
+        let bundles = BundleRounds(store: store, node: node, keys: keys, desk: desk, imports: imports, logger: logger) {
+            try await self.bodies.handOverClosed()
+        }
+        return CentreMember(
+            files: files, own: own, store: store, node: node, peers: peers, renewal: renewal, messages: messages,
+            sessions: sessions, repair: repair, rivals: rivals, adoption: adoption, erasure: erasure, bundles: bundles,
+            stopping: stopping, logger: logger)
+    }
+
+    private var sessions: Sessions {
+        Sessions(
+            law: law, levelInForce: levelInForce, node: node, peers: peers, addresses: addresses, renewal: renewal,
+            rivals: rivals, joining: joining, logger: logger,
+            noteRenewal: { self.renewed.noteRenewal(of: $0) }, lineCap: { self.bodies.lineCap(of: $0) },
+            takeReport: { self.nodeReports.take($0, of: $1, $2) })
+    }
+
+    private var joining: Joining {
+        Joining(
+            files: files, own: own, authority: authority, store: store, node: node, acts: acts, peers: peers,
+            keys: keys, addresses: addresses, epochs: epochs, lead: lead, logger: logger,
+            requireIssuer: { try self.tokens.requireIssuer(of: $0, hash: $1) },
+            nodesOfTerritory: { try self.overview.nodes(of: $0) },
+            spreadSeed: { try await self.seats.spread($0, secret: $1) },
+            certify: { self.seats.certify($0, name: $1, key: $2) })
+    }
 
     var levelInForce: LevelInForce { store.levelInForce }
 
-    func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]> {
-        let reply = Reply<[SubmitOutcome]>()
-        let outcomes = node.act(drafts.map { OwnAct.document($0) })
-        Task {
-            reply.give(await outcomes.value().map(SubmitOutcome.init))
-        }
-        return reply
+    var level: GroupLevel {
+        GroupLevel(levelInForce: levelInForce, node: node, peers: peers, sender: copies.sender, stopping: stopping)
     }
 
-    func provisional(kind: String, number: Serial, by author: AuthorNumber) -> String {
-        ProvisionalNumber(territory: AuthorName.centre.place, kind: kind, number: number, seat: 1).text
+    var repair: StoreRepair {
+        StoreRepair(
+            directory: files.directory, store: store, node: node, peers: peers, sender: copies.sender,
+            receiver: copies.receiver, states: states, level: level, restart: restart, logger: logger)
     }
 
-    /// Refutes nothing. At the centre, national rules are checked when the entry is applied.
-    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]] {
-        documents.map { _ in [] }
+    private var rivals: RivalCentres {
+        RivalCentres(
+            files: files, own: own, store: store, node: node, peers: peers, addresses: addresses, outside: outside,
+            stopping: stopping, logger: logger)
     }
 
-    func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)? {
-        let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(document) }
-        guard let stored, let read = recordQueries.read(stored) else { return nil }
-        return (stored.id, read.unrestricted.merged)
+    var renewal: CertificateRenewal {
+        CertificateRenewal(
+            own: own, api: api, authority: authority, keys: keys, store: store, node: node, peers: peers,
+            awaitsKeys: files.awaitsKeys, logger: logger)
+    }
+
+    var epochs: BundleEpochs {
+        BundleEpochs(store: store, node: node, acts: acts, keys: keys, peers: peers)
+    }
+
+    var imports: BundleImports {
+        BundleImports(
+            store: store, node: node, acts: acts, keys: keys, epochs: epochs, desk: desk, own: own,
+            authority: authority, renewal: renewal, law: law, noteRenewal: { self.renewed.noteRenewal(of: $0) })
     }
 }
 
-extension SubmitOutcome {
-    fileprivate init(_ outcome: OwnOutcome) {
-        switch outcome {
-        case .document(let at, let provisional, _): self = .registered(at: at, number: provisional)
-        case .refused(OwnOutcome.diskFull, _): self = .unavailable(.diskFull)
-        case .refused(let code, _): self = .refused(code: code, field: "")
-        case .indefinite(let reason): self = .unavailable(.indefinite(reason))
-        case .recorded, .seated: preconditionFailure("a document was answered as an act of another kind")
+/// Jobs of the administration.
+extension CentreService {
+    var decisions: DecisionOperations {
+        DecisionOperations(store: store, law: law, acts: acts, authority: authority)
+    }
+
+    var tokens: TokenOperations {
+        TokenOperations(
+            store: store, law: law, node: node, acts: acts, addresses: addresses, authority: authority,
+            overview: overview)
+    }
+
+    var members: MemberOperations {
+        MemberOperations(
+            store: store, node: node, acts: acts, peers: peers, copies: copies.sender, overview: overview,
+            decisions: decisions, secrets: secrets,
+            warnings: { self.expiryWarnings.map(\.sentence) + self.approvals.warnings },
+            difference: { self.repair.difference(of: $0) })
+    }
+
+    var seats: SeatAssignment {
+        SeatAssignment(store: store, node: node, acts: acts, keys: keys, peers: peers, logger: logger)
+    }
+
+    var secrets: OfficerSecrets { OfficerSecrets(keys: keys, law: law, node: node, peers: peers) }
+
+    var officerOperations: OfficerOperations {
+        OfficerOperations(
+            law: law, decisions: decisions, secrets: secrets, desk: officerDesk, tokens: tokens, lines: node.lines)
+    }
+
+    var approvals: ApprovalOperations {
+        ApprovalOperations(
+            law: law, decisions: decisions, officers: officerOperations, secrets: secrets,
+            concerned: { request throws(NodeError) in try self.personalData.answers.concerned(by: request) }
+        ) { call throws(NodeError) in
+            // The handler of a step would ask for a second officer again.
+            if call.operation == .takeStep { return try await self.officerSteps.takeApprovedStep(call) }
+            return try await self.handlers.answer(call)
         }
+    }
+
+    var overview: TerritoryOverview { TerritoryOverview(store: store, node: node, reports: nodeReports) }
+
+    var bodies: BodyOperations {
+        BodyOperations(
+            store: store, law: law, node: node, acts: acts, decisions: decisions, tokens: tokens,
+            overview: overview, name: files.configuration.name, logger: logger)
+    }
+
+    var heads: HeadOperations {
+        HeadOperations(store: store, acts: acts, authority: authority, cluster: files.configuration.cluster)
+    }
+
+    private var renewed: RenewedCertificates {
+        RenewedCertificates(law: law, authority: authority, decisions: decisions, logger: logger)
+    }
+
+    private var questions: NodeQuestions {
+        NodeQuestions(node: node, officerDesk: officerDesk, heads: heads, nodeReports: nodeReports) {
+            self.answerer.withLock { $0 }
+        }
+    }
+
+    var status: CentreStatus {
+        CentreStatus(
+            files: files, own: own, store: store, node: node, peers: peers, lead: lead, outside: outside,
+            repair: repair, officerDesk: officerDesk, started: started)
+    }
+}
+
+/// Jobs of the law's services.
+extension CentreService {
+    var recordQueries: RecordQueries { RecordQueries(store: store, law: law, acts: acts) }
+
+    var cards: CentreCards {
+        CentreCards(
+            store: store, law: law, node: node, drafters: drafters, forms: forms, steps: steps, queries: recordQueries)
+    }
+
+    var journalQueries: JournalQueries { JournalQueries(store: store, node: node, acts: acts) }
+
+    var proceedingQueries: ProceedingQueries {
+        ProceedingQueries(store: store, law: law, cards: cards, queries: recordQueries)
+    }
+
+    var officerSteps: OfficerSteps {
+        OfficerSteps(cards: cards, queries: recordQueries, proceedings: proceedingQueries, approvals: approvals)
+    }
+
+    var expiries: CentreExpiries {
+        CentreExpiries(
+            store: store, law: law, peers: peers, renewal: renewal, nodeReports: nodeReports, collections: collections)
+    }
+
+    var persons: PersonOperations {
+        PersonOperations(store: store, law: law, acts: acts, overview: overview, check: accountsCheck)
+    }
+
+    var reports: ReportOperations {
+        ReportOperations(store: store, law: law, node: node, acts: acts, decisions: decisions)
+    }
+
+    var collections: CollectionDesk {
+        CollectionDesk(store: store, law: law, acts: acts, access: outboxAccess)
+    }
+
+    var waitingWork: WaitingWork {
+        WaitingWork(
+            store: store, law: law, members: members, reports: reports, matters: personalData.answers,
+            collections: collections)
+    }
+
+    var findings: FindingOperations { FindingOperations(store: store, law: law, acts: acts, overview: overview) }
+
+    var personalData: PersonalDataOperations {
+        let keys = keys
+        return PersonalDataOperations(
+            store: store, law: law, acts: acts, decisions: decisions, queries: recordQueries, cards: cards,
+            holders: PersonalHolders(store: store, node: node, peers: peers, overview: overview) {
+                () throws(StorageError) in try keys.erased().number
+            }, destroyed: destroyedAddressees)
+    }
+
+    var disclosure: Disclosure {
+        Disclosure(
+            persons: persons, queries: recordQueries, acts: acts, law: law
+        ) { person, limit throws(StorageError) in
+            try self.journalQueries.journal(about: [person], JournalFilter(limit: limit), CentreJournal.Part())
+        }
+    }
+
+    var publishedList: PublishedList {
+        PublishedList(
+            cards: cards, store: store, queries: recordQueries, acts: acts, law: law, journaled: publishedLooks,
+            today: SystemClock.today)
+    }
+
+    var releaseGate: ReleaseGate {
+        ReleaseGate(
+            cards: cards, queries: recordQueries, reports: reports, persons: persons, acts: acts, law: law,
+            today: SystemClock.today)
+    }
+}
+
+/// Connection from a centre's turns to its `CentreService`, which is created after them. `connect` sets the service.
+final class Wiring: Sendable {
+    private struct Ends: Sendable {
+        weak var service: CentreService?
+    }
+
+    private let ends = Mutex(Ends())
+    private var service: CentreService? { ends.withLock { $0.service } }
+
+    func connect(_ service: CentreService) { ends.withLock { $0.service = service } }
+
+    func duties(_ keys: CentreKeys) -> CentreDuties {
+        CentreDuties(
+            send: { self.service?.peers.send($0) },
+            refused: { self.service?.peers.refuse($0, $1) },
+            copyNeeded: { self.service?.level.copyNeeded(by: $0) },
+            install: { self.service?.restart.leave(for: $0) },
+            plant: { author throws(StorageError) in try keys.plant(author) },
+            reseat: { self.service?.seats.reseat($0, $1, $2) },
+            became: { self.service?.lead.became($0) },
+            opened: { self.service?.lead.opened() })
     }
 }

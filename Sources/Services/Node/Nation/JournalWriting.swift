@@ -1,15 +1,6 @@
-import Roles
-
 /// Node of the centre that lets code in the same process write to the journal.
 package protocol JournalWriting: Sendable {
     /// Seals `terms` into an access entry. Returns when a quorum holds the entry and this node has applied it.
     /// - Throws: If this node does not lead, or if the outcome is unknown.
     func writeJournal(_ action: String, terms: String, _ caller: Caller) async throws(NodeError)
-}
-
-extension CentreService: JournalWriting {
-    package func writeJournal(_ action: String, terms: String, _ caller: Caller) async throws(NodeError) {
-        let entry = try acts.access(action, [], at: 0, terms: terms, caller)
-        guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }
-    }
 }

@@ -2,7 +2,7 @@ import Contract
 import Logging
 
 /// Journal lines about requests that signed-in officers had no right to make.
-private struct RefusedRequests {
+struct RefusedRequests {
     let journal: any SignInJournal
     let logger: Logger
 
@@ -14,13 +14,6 @@ private struct RefusedRequests {
         } catch {
             logger.warning("a refused request of \(caller.officer) is not in the journal: \(error)")
         }
-    }
-}
-
-extension CentreService {
-    func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
-        let journal = CentreSignInJournal(acts: acts, peers: peers)
-        await RefusedRequests(journal: journal, logger: logger).note(operation, caller)
     }
 }
 

@@ -10,7 +10,7 @@ struct WaitingWork {
     let law: LawInForce
     let members: MemberOperations
     let reports: ReportOperations
-    let personal: PersonalDataOperations
+    let matters: MatterAnswers
     let collections: CollectionDesk
 
     func answer(_ caller: Caller) async throws(NodeError) -> DeskAnswer {
@@ -53,7 +53,7 @@ struct WaitingWork {
             let first = today.adding(days: -Self.changedDays)
             return try NodeError.translated(stored.changedAccounts(since: first))
         case .approvals: return Self.count(approvals(for: caller, today))
-        case .lateBlocks: return Self.count(personal.register.list.compactMap(personal.due).filter { $0 < today })
+        case .lateBlocks: return Self.count(law.current.personal.list.compactMap(matters.due).filter { $0 < today })
         case .lateForms:
             let late = try await reports.reportsDue(from: nil, to: nil).filter { $0.isLate && $0.lacks == nil }
             return Self.count(late.map { Day(text: $0.due) })

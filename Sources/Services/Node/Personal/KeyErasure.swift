@@ -170,7 +170,17 @@ extension CentreKeys {
     }
 }
 
-extension CentreService {
+/// Background task that carries out the orders to delete keys at a node of the centre.
+struct KeyErasure {
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let keys: CentreKeys
+    let sender: CopySender
+    let logger: Logger
+
+    private var replica: ReplicaID { peers.own.replica }
+
     /// Time between two looks for new orders.
     private static let erasurePause = Duration.milliseconds(500)
 
@@ -188,7 +198,7 @@ extension CentreService {
                     logger.notice("deleted the keys of \(orders.count) destroyed blocks")
                 }
                 let act = erased.index
-                let isCopyInUse = copies.sender.needsLog(before: act)
+                let isCopyInUse = sender.needsLog(before: act)
                 if cut.isDue(through: act, isCopyInUse: isCopyInUse, isApplied: isApplied(act), now: .now) {
                     node.give(.cutLog(through: act))
                 }
@@ -208,16 +218,5 @@ extension CentreService {
         return others.allSatisfy { other in
             peers.lastState(of: other).map { $0.applied == 0 || $0.applied >= index } ?? false
         }
-    }
-
-    /// State that this node reports to the other nodes of the centre.
-    func ownState() -> PeerState {
-        var state = addresses.ownState()
-        state.erased = (try? keys.erased().number) ?? 0
-        state.nextAddress = addresses.next
-        state.sums = store.sums
-        state.wantsCopy = states.wantsCopy && copies.receiver.head == nil
-        state.webEndMilliseconds = HTTPSCertificate.shared.nearEnd * 1_000
-        return state
     }
 }

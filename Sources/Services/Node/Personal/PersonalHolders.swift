@@ -93,14 +93,3 @@ struct PersonalHolders {
         return open.map { $0.holder(isDone: !showing.contains($0.code)) }
     }
 }
-
-extension CentreService {
-    var personalData: PersonalDataOperations {
-        let keys = keys
-        return PersonalDataOperations(
-            store: store, law: law, acts: acts, decisions: decisions, queries: recordQueries, cards: self,
-            holders: PersonalHolders(store: store, node: node, peers: peers, overview: overview) {
-                () throws(StorageError) in try keys.erased().number
-            }, destroyed: destroyedAddressees)
-    }
-}

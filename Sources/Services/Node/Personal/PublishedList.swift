@@ -81,7 +81,7 @@ struct PublishedList {
         let name = cards.named(opening).values.text(publication.reference)
         let verdict = try name.flatMap { name throws(NodeError) in try queries.card(named: name) }
         let account = try verdict.flatMap { verdict throws(NodeError) in
-            try self.account(behind: verdict, publication.account)
+            try Self.account(behind: verdict, publication.account, in: store)
         }
         check.note(verdict?.record, publication)
         check.note(account?.entry, publication, changed: try account?.entry.flatMap(lastChange))
@@ -112,8 +112,8 @@ struct PublishedList {
     // MARK: The special account
 
     /// Returns the account entry that the verdict supports, and the subjects of the verdict.
-    func account(
-        behind verdict: (anchor: Int64, record: ReadRecord), _ type: String
+    static func account(
+        behind verdict: (anchor: Int64, record: ReadRecord), _ type: String, in store: CentreStore
     ) throws(NodeError) -> (entry: AccountEntry?, subjects: [SubjectNumber]) {
         try NodeError.translating { () throws(StorageError) in
             let subjects = try store.records.subjects(of: verdict.anchor)

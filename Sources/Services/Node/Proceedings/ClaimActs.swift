@@ -7,8 +7,10 @@ import Storage
 /// Acts of the centre about the person of a claim. A step can only state one that was carried out, so its letter is
 /// true.
 struct ClaimActs {
-    let centre: CentreService
+    let queries: RecordQueries
     let claim: FoundProceeding
+
+    private var store: CentreStore { queries.store }
 
     /// Act as a step states it. The fields of the step's card have these paths.
     struct Stated: Hashable {
@@ -44,7 +46,7 @@ struct ClaimActs {
         case .blocked:
             let person = try person()?.members ?? []
             let blocks = try NodeError.translating { () throws(StorageError) in
-                try centre.store.personalData.blocks(of: person)
+                try store.personalData.blocks(of: person)
             }
             return blocks.last(where: stated.fits).map(Self.stated)
         case .destroyed: return destruction(stated).map(Self.stated)
@@ -86,9 +88,9 @@ struct ClaimActs {
     /// Returns the person of the claim, also while the data are blocked. No answer shows the identities.
     private func person() throws(NodeError) -> StoredSubject? {
         try NodeError.translating { () throws(StorageError) in
-            let subjects = try centre.store.records.subjects(of: claim.opening.documents[0].at.packed)
+            let subjects = try store.records.subjects(of: claim.opening.documents[0].at.packed)
             guard let subject = subjects.first else { return nil }
-            return try centre.store.subjects.subject(subject, showsBlocked: true)
+            return try store.subjects.subject(subject, showsBlocked: true)
         }
     }
 
@@ -96,7 +98,7 @@ struct ClaimActs {
     private func hasSheet() throws(NodeError) -> Bool {
         guard let person = try person() else { return false }
         return try NodeError.translating { () throws(StorageError) in
-            try !centre.store.journal.rows(
+            try !store.journal.rows(
                 action: Disclosure.action, subjects: person.members, in: .init(from: since), limit: 1
             ) { AccessNote.text(AccessNote.terms, in: $0.opened).hasPrefix(Disclosure.terms) }.isEmpty
         }
@@ -108,7 +110,7 @@ struct ClaimActs {
         let step = claim.record(of: claim.state.last)
         let before = Stated(step.values, of: step.kind)
         guard before != Stated() else { return nil }
-        let matters = centre.law.current.personal.list
+        let matters = queries.law.current.personal.list
         let blocked = Set(matters.filter(before.fits).flatMap(\.parts).filter { $0.slot > 0 })
         return matters.last { matter in
             matter.state == .destroyed && stated.fits(matter) && !blocked.isDisjoint(with: matter.parts)
@@ -123,7 +125,7 @@ struct ClaimActs {
     private func correction(_ number: String?) throws(NodeError) -> String? {
         let person = try person()
         let (at, records) = try NodeError.translating { () throws(StorageError) -> (LogAddress?, [StoredRecord]) in
-            let records = centre.store.records
+            let records = store.records
             if let number { return (try records.address(of: number), [try records.find(number)].compactMap(\.self)) }
             var own: [StoredRecord] = []
             for line in person?.records ?? [] {
@@ -134,7 +136,7 @@ struct ClaimActs {
         let claimed = claim.opening.unrestricted
         let known: [PartyIdentity] = claimed.kind.parties(in: claimed.values).prefix(1) + (person?.identities ?? [])
         var latest: (stamp: Stamp, number: String)?
-        for record in records.compactMap(centre.recordQueries.read) where !isClaim(record) {
+        for record in records.compactMap(queries.read) where !isClaim(record) {
             let said = record.unrestricted.versions.map { Self.values(in: $0, about: known) }
             for (place, document) in record.documents.enumerated() where document.entry.act == .correct {
                 guard place > 0, said[place] != said[place - 1] else { continue }

@@ -56,20 +56,3 @@ extension ReadRecord {
         }
     }
 }
-
-extension CentreService {
-    /// Tells everybody what is public about the proceeding with this number. The refusal does not tell whether the
-    /// number belongs to another card.
-    func check(_ call: ServiceCall) throws(NodeError) -> ProceedingCheckAnswer {
-        let (number, language) = (call.name("number"), try call.language())
-        let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(number) }
-        guard let record = stored.flatMap(recordQueries.read), let found = try proceeding(of: record),
-            let answer = try publicFacts(of: found, in: language)
-        else {
-            throw NodeError(
-                .notFound, "Nothing public has the number \(number).", remedy: "Compare the number with the document.",
-                field: "number")
-        }
-        return answer
-    }
-}

@@ -318,11 +318,3 @@ extension SubjectAnswer {
     /// False for somebody whom the search has found for a part of the question only, such as a brother.
     var canBeSought: Bool { foundBy.map { PersonComparison($0).canBeSought } ?? true }
 }
-
-extension CentreService {
-    var releaseGate: ReleaseGate {
-        ReleaseGate(
-            cards: self, queries: recordQueries, reports: reports, persons: persons,
-            acts: CentreActs(node: node, drafters: drafters), law: law, today: SystemClock.today)
-    }
-}

@@ -6,7 +6,8 @@ import Storage
 
 /// Facts that a step needs, as the records of the centre show them now.
 struct StepNeeds {
-    let centre: CentreService
+    let cards: any ProceedingStore
+    let queries: RecordQueries
     let found: FoundProceeding
     let today: Day
 
@@ -27,7 +28,7 @@ struct StepNeeds {
             case .act(.expired): holds = isExpired
             case .act(let act) where act.isOfClaim:
                 let stated = ClaimActs.Stated(values, of: step.kind)
-                holds = try ClaimActs(centre: centre, claim: found).find(act, stated) != nil
+                holds = try ClaimActs(queries: queries, claim: found).find(act, stated) != nil
             case .act(let act): holds = try allows(act)
             }
             guard holds else {
@@ -56,7 +57,7 @@ struct StepNeeds {
             guard case .missing(let search) = test.probe, let key = search.key,
                 let text = opening.values.text(key.own)
             else { continue }
-            for (card, step) in try centre.decided(search.kind, by: key.otherPath, text) {
+            for (card, step) in try cards.decided(search.kind, by: key.otherPath, text) {
                 guard let last = card.lastDay, last < today, card.fulfils(search.condition, after: step, on: last)
                 else { continue }
                 days.append(last)
@@ -96,20 +97,20 @@ struct StepNeeds {
     }
 
     private func named(by field: FieldNumber) throws(NodeError) -> (anchor: Int64, record: ReadRecord)? {
-        guard let name = centre.named(found.opening).values.text(field) else { return nil }
-        return try centre.recordQueries.card(named: name)
+        guard let name = cards.named(found.opening).values.text(field) else { return nil }
+        return try queries.card(named: name)
     }
 
     /// Returns true if a valid card fulfils a condition on a day, with the values that its last step gives to it.
     private func isMet(_ condition: Condition, by card: ReadRecord, on day: Day) throws(NodeError) -> Bool {
         guard !card.merged.isCancelled else { return false }
-        return card.fulfils(condition, after: try centre.lastStep(of: card), on: day)
+        return card.fulfils(condition, after: try cards.lastStep(of: card), on: day)
     }
 
     /// True if the storage terms in force today have ended for the opening card.
     private var isExpired: Bool {
         let opening = found.opening
-        let end = centre.catalogue.edition(on: today).storageEnd(
+        let end = queries.law.catalogue.edition(on: today).storageEnd(
             of: opening.kind.code, opening.computedValues, received: found.state.opening.accepted)
         return end.map { $0 < today } ?? false
     }
@@ -122,11 +123,11 @@ struct StepNeeds {
         case .open:
             guard verdict.record.restrictionsOfPersons.isEmpty else { return false }
             // A block of another record hides the person, too.
-            let subjects = try NodeError.translated(centre.store.records.subjects(of: verdict.anchor))
-            return try centre.recordQueries.blocks(of: subjects).isEmpty
+            let subjects = try NodeError.translated(queries.store.records.subjects(of: verdict.anchor))
+            return try queries.blocks(of: subjects).isEmpty
         case .listed:
             var check = PublicationCheck(today: today)
-            let entry = try centre.publishedList.account(behind: verdict, publication.account).entry
+            let entry = try PublishedList.account(behind: verdict, publication.account, in: queries.store).entry
             check.note(entry, publication, changed: nil)
             return check.isPublished
         case .shown, .corrected, .blocked, .destroyed, .expired: return false

@@ -76,3 +76,9 @@ extension NodeError: CustomStringConvertible {
         remedy.isEmpty ? sentence.text : "\(sentence) \(remedy)"
     }
 }
+
+extension NodeError {
+    static let noLeader = NodeError(
+        .noLeader, "The centre has no leader now.",
+        remedy: "Try again in a moment. `esep cluster status` shows which nodes are connected.")
+}

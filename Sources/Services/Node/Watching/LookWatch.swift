@@ -59,7 +59,3 @@ extension MetricFamily {
 extension LocalAnswers {
     package var unusualLookers: Int? { nil }
 }
-
-extension CentreService {
-    var unusualLookers: Int? { lookWatch.officers(in: store.journal) }
-}

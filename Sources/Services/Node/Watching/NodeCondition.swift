@@ -35,35 +35,6 @@ extension TerritoryService {
     }
 }
 
-extension CentreService {
-    var condition: NodeCondition {
-        NodeCondition(hindrance: node.watch.hindrance ?? hindrance, isAlive: !node.watch.isDead)
-    }
-
-    /// Reason why this node can neither answer a national question nor forward it to the leader.
-    private var hindrance: String? {
-        let said = node.said
-        if files.awaitsKeys { return "The node is not a member of the group yet." }
-        if said.isWaitingForSpace { return Unavailability.diskFull.sentence }
-        if let lack = store.index.lack { return lack }
-        guard let leader = said.standing?.leader else { return "The centre has no leader." }
-        if leader == replica {
-            return isOpen.withLock { $0 } ? nil : "The node leads, but has not applied all earlier entries yet."
-        }
-        return peers.lastState(of: leader) == nil ? "The node has no connection to the centre's leader." : nil
-    }
-
-    var health: HealthAnswer {
-        let said = node.said
-        var health = HealthAnswer(condition, files.directory)
-        health.clockAheadMilliseconds = said.clockAhead
-        health.group = HealthAnswer.Group(
-            isLeader: said.standing?.role == .leader, term: said.standing?.term.number ?? 0,
-            committed: said.committed.number, applied: said.applied.number)
-        return health
-    }
-}
-
 extension Unavailability {
     /// Reason as a sentence of the node's status.
     var sentence: String {
@@ -77,7 +48,7 @@ extension Unavailability {
 }
 
 extension HealthAnswer {
-    fileprivate init(_ condition: NodeCondition, _ directory: NodeDirectory) {
+    init(_ condition: NodeCondition, _ directory: NodeDirectory) {
         let descriptors = try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd").count
         let logs = [directory.store, directory.index, directory.keyring].map { path in
             let size = (try? FileManager.default.attributesOfItem(atPath: path + "-wal"))?[.size]

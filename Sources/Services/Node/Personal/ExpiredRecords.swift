@@ -4,7 +4,12 @@ import Records
 import Storage
 
 /// Destruction of data whose storage term has ended. Nothing is destroyed without an act of two officers.
-extension PersonalDataOperations {
+struct ExpiredRecords {
+    let store: CentreStore
+    let acts: CentreActs
+    let scope: PersonalScope
+    let matters: MatterActs
+
     /// Records on one page. Each is read with the other records of its case.
     private static let pageMost = 500
 
@@ -37,17 +42,17 @@ extension PersonalDataOperations {
                     + "Nothing was changed.",
                 remedy: "Give numbers as `esep personal expired` prints them.", field: "records")
         }
-        try requireExpired(try lines(about: nil, in: request.records))
+        try requireExpired(try scope.lines(about: nil, in: request.records))
         var request = request
         request.ground = CentreExpiredData.ground
-        var blocked = try await begin(.block, request, caller)
+        var blocked = try await matters.begin(.block, request, caller)
         guard !request.isDryRun else {
             (blocked.state, blocked.due) = (PersonalRegister.State.destroyed.rawValue, nil)
             return blocked
         }
         request.matter = blocked.matter
         do throws(NodeError) {
-            return try await go(on: .destroy, request, caller)
+            return try await matters.go(on: .destroy, request, caller)
         } catch {
             throw .onlyBlocked(blocked.matter, error)
         }

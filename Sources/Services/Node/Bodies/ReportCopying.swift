@@ -3,17 +3,15 @@ import Logging
 import Storage
 import Wire
 
-/// Duties of the centre about the territories and their nodes.
-extension CentreService {
-    var overview: TerritoryOverview { TerritoryOverview(store: store, node: node, reports: nodeReports) }
+/// Background task that keeps the last reports of the territories at each node of the centre.
+struct ReportCopying {
+    let files: OpenedFiles
+    let node: CentreNode
+    let peers: Peers
+    let nodeReports: KnownReports
+    let logger: Logger
 
-    var bodies: BodyOperations {
-        BodyOperations(
-            store: store, law: law, node: node, acts: acts, decisions: decisions, tokens: tokens,
-            overview: overview, name: files.configuration.name, logger: logger)
-    }
-
-    var findings: FindingOperations { FindingOperations(store: store, law: law, acts: acts, overview: overview) }
+    private var replica: ReplicaID { peers.own.replica }
 
     private static let reportsPause = Duration.seconds(30)
 

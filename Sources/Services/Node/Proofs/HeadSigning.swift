@@ -1,13 +1,14 @@
 import Logging
 import Roles
 import Storage
-import Synchronization
 import Wire
 
-extension CentreService {
-    var heads: HeadOperations {
-        HeadOperations(store: store, acts: acts, authority: authority, cluster: files.configuration.cluster)
-    }
+/// Background task that signs the head of the tree over all logs.
+struct HeadSigning {
+    let node: CentreNode
+    let lead: GroupLead
+    let heads: HeadOperations
+    let logger: Logger
 
     /// Time between two looks whether a head is due.
     private static let headPause = Duration.seconds(300)
@@ -17,7 +18,7 @@ extension CentreService {
         while !Task.isCancelled {
             do {
                 try await Task.sleep(for: Self.headPause)
-                guard node.said.openTerm != nil, isOpen.withLock({ $0 }) else { continue }
+                guard node.said.openTerm != nil, lead.isOpen else { continue }
                 let last = try heads.lastSigned() ?? 0
                 if SystemClock.wallMilliseconds >= last + HeadOperations.periodMilliseconds {
                     _ = try await heads.sign()

@@ -4,25 +4,15 @@ import Records
 import Storage
 
 /// Corrections after which older blocks can be destroyed: of wrong values, and of texts that name several persons.
-extension PersonalDataOperations {
+struct PersonalCorrections {
+    let store: CentreStore
+    let law: LawInForce
+    let queries: RecordQueries
+    let cards: any DocumentService
+    let scope: PersonalScope
+
     /// Reason of a correction, from the list `correction_reason`.
     private static let reason = "CLAIM"
-
-    /// Throws if a member of the request has no meaning for its verb.
-    func requireFitting(_ request: PersonalChangeRequest) throws(NodeError) {
-        let strange =
-            request.correction != nil && request.verb != "correct"
-            ? "correction" : !request.keptTexts.isEmpty && request.verb != "block" ? "keep_texts" : nil
-        guard !request.isExpired || request.verb == "destroy" else {
-            throw NodeError(
-                .invalid, "`expired` does not belong to \(request.verb). Nothing was changed.",
-                remedy: "Leave it out, or use `destroy`.", field: "expired")
-        }
-        guard let strange else { return }
-        throw NodeError(
-            .invalid, "`\(strange)` does not belong to \(request.verb). Nothing was changed.",
-            remedy: "Leave it out, or use `correct` for a correction and `block` for texts that stay.", field: strange)
-    }
 
     /// Stores corrections one after another.
     func store(_ corrections: [RewrittenParts]) async throws(NodeError) {
@@ -82,9 +72,9 @@ extension PersonalDataOperations {
     /// Brings back the texts that ended blocks have kept without a person, unless another matter hides them. Throws at
     /// the end if fields have several values, because only one of them would stay.
     func restoreTexts(of matter: PersonalRegister.Matter, _ caller: Caller) async throws(NodeError) {
-        let register = register
+        let register = law.current.personal
         var disputed: [String] = []
-        for line in try lines(of: matter) where register.hasEndedBlock(ofTextsIn: line.record) {
+        for line in try scope.lines(of: matter) where register.hasEndedBlock(ofTextsIn: line.record) {
             let stored = try NodeError.translating { () throws(StorageError) in
                 try store.records.record(at: line.anchor)
             }
@@ -105,10 +95,8 @@ extension PersonalDataOperations {
         }
     }
 
-    /// Corrects a record, and blocks the values before the correction. They can then be destroyed like other data.
-    func correct(
-        _ request: PersonalChangeRequest, _ caller: Caller
-    ) async throws(NodeError) -> PersonalMatterAnswer {
+    /// Drafts the correction that a request states. Nothing is stored yet.
+    func draft(_ request: PersonalChangeRequest, _ caller: Caller) async throws(NodeError) -> RewrittenParts {
         guard request.records.count == 1, let correction = request.correction else {
             throw NodeError(
                 .invalid, "The request does not say what to correct in which record. Nothing was changed.",
@@ -123,13 +111,7 @@ extension PersonalDataOperations {
         let amendment = try await cards.amendment(of: request.records[0], caller)
         let bytes = try amendment.correction(reason: correction.reason, changes: changes.bytes())
         let rewriting = PartRewriting(record: amendment.record, slots: nil) { value, _ in value }
-        let rewritten = try cards.draft(amendment, with: bytes, rewriting, caller)
-        let register = register
-        let parts = rewritten.replaced.filter { !register.isDestroyed($0) }
-        let act = PersonalAct(
-            .block, number: register.next, parts: parts, ground: try ground(of: request), day: SystemClock.today)
-        let lines = try lines(about: nil, in: request.records)
-        return try await commit(act, request, about: lines, after: [rewritten], caller)
+        return try cards.draft(amendment, with: bytes, rewriting, caller)
     }
 }
 

@@ -7,7 +7,11 @@ import Roles
 import Storage
 
 /// The journal as the centre shows it: lines of the centre and of all territories.
-extension CentreService {
+struct JournalQueries {
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+
     func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
         let part = try CentreJournal.Part(filter, caller)
         // Waits until this node has applied all committed entries. Otherwise the journal could lack the most recent

@@ -9,7 +9,30 @@ import Vault
 import Wire
 
 /// Change of this node to a new authority, after a decision has replaced the one before.
-extension CentreService {
+final class AuthorityAdoption: Sendable {
+    private let law: LawInForce
+    private let own: OwnCertificate
+    private let node: CentreNode
+    private let peers: Peers
+    private let keys: CentreKeys
+    private let restart: CentreRestart
+    private let logger: Logger
+    /// Applied index and time at which this node noticed the replacement of the authority.
+    private let replacedAuthority = Mutex<(at: LogIndex, since: ContinuousClock.Instant)?>(nil)
+
+    init(
+        law: LawInForce, own: OwnCertificate, node: CentreNode, peers: Peers, keys: CentreKeys, restart: CentreRestart,
+        logger: Logger
+    ) {
+        self.law = law
+        self.own = own
+        self.node = node
+        self.peers = peers
+        self.keys = keys
+        self.restart = restart
+        self.logger = logger
+    }
+
     /// Time for which a node waits until the other members know the decision.
     private static let longestWait = Duration.seconds(60)
     /// Time in which the officer gets the answer to the request, before the node restarts.
@@ -18,7 +41,8 @@ extension CentreService {
     /// Signs a certificate for this node with the key of the new authority, and restarts the node. Members with
     /// different authorities refuse each other. So each one waits until all connected members know the decision.
     func followAuthority() throws {
-        guard let change = law.current.authority.last, change.number > own.identity.replacements, !wantsRestart else {
+        guard let change = law.current.authority.last, change.number > own.identity.replacements, !restart.wantsRestart
+        else {
             return
         }
         let (index, begun) = replacedAuthority.withLock { noticed in
@@ -44,25 +68,6 @@ extension CentreService {
         try keys.replaceTrees(by: next)
         try own.follow(chain)
         logger.notice("the authority was replaced: restarting with a certificate of the new one")
-        reopenWithKeys()
-    }
-
-    /// Notes in the log that a territory's node uses a certificate of the present authority. Its earlier certificate is
-    /// refused from then on.
-    func noteRenewal(of certificate: PeerCertificate) {
-        let (name, key) = (certificate.name.name, certificate.keyDigest.hex)
-        let register = law.current.authority
-        // Until this node has followed the new authority, it knows peers by the earlier one.
-        guard let last = register.last, (try? X509File(der: authority.certificate).key) == last.key,
-            !register.hasRenewed(key)
-        else { return }
-        let act = ActRequest(number: "certificate", date: SystemClock.today, basis: "replacement of the authority")
-        Task {
-            do throws(NodeError) {
-                try await decisions.decide([.certificateRenewed(node: name, key: key)], act, Caller(officer: name))
-            } catch {
-                logger.notice("the new certificate of \(name) will be noted at its next connection: \(error)")
-            }
-        }
+        restart.reopenWithKeys()
     }
 }

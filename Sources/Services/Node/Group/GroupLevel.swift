@@ -6,13 +6,19 @@ import Uplink
 import Wire
 
 /// Checks whether the programs of other nodes support the level of the centre's group.
-extension CentreService {
+struct GroupLevel {
+    let levelInForce: LevelInForce
+    let node: CentreNode
+    let peers: Peers
+    let sender: CopySender
+    let stopping: StopSignal
+
     /// Checks the greeting of another node of the centre. Returns the reason if the connection is refused, otherwise
     /// nil.
     func refusal(of greeting: Greeting, from peer: ReplicaID) -> String? {
         let level = levelInForce.current
         // The level of a node outside the group does not count.
-        if greeting.groupLevel > levelInForce.highest, !node.said.isRetired(peer), !isUnknown(peer) {
+        if greeting.groupLevel > levelInForce.highest, !node.said.isRetired(peer), !node.isUnknown(peer) {
             let raise = LevelRaise(level: greeting.groupLevel.number, software: greeting.software)
             let reason = "\(StorageError(above: levelInForce.highest, raise))"
             stopping.fail(reason)
@@ -29,7 +35,7 @@ extension CentreService {
         node.give(.greeted(peer, greeting.level))
         // The peer may need a copy that was refused while it ran an older program. This input lets the replica request
         // the copy again.
-        if greeting.programLevel >= .newest, !copies.sender.serves(peer) { node.give(.snapshotFailed(to: peer)) }
+        if greeting.programLevel >= .newest, !sender.serves(peer) { node.give(.snapshotFailed(to: peer)) }
         return nil
     }
 
@@ -41,7 +47,7 @@ extension CentreService {
                 peer, "it needs a copy of the store, which its program cannot open: install \(Release.software) there")
             return
         }
-        copies.sender.needed(by: peer)
+        sender.needed(by: peer)
     }
 }
 

@@ -8,7 +8,19 @@ import Transport
 import Wire
 
 /// Choice between this node's centre and one that was recovered without it.
-extension CentreService {
+struct RivalCentres {
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let addresses: GroupAddresses
+    let outside: OutsideNodes
+    let stopping: StopSignal
+    let logger: Logger
+
+    private var replica: ReplicaID { peers.own.replica }
+
     /// Number of times that a recovered node is judged, and the time between them. An election takes 1 to 2 seconds.
     private static let judgements = 40
     private static let pause = Duration.milliseconds(100)
@@ -161,9 +173,9 @@ extension CentreService {
         }
         return nil
     }
-}
 
-extension CentreService {
+    // MARK: Voters from before a recovery
+
     /// Interval between two questions to the voters from before the last recovery.
     private static let formerPause = Duration.seconds(30)
 
@@ -178,7 +190,8 @@ extension CentreService {
         guard !former.isEmpty else { return }
         let said = node.said
         let inquiry = VoterInquiry(
-            identity: own.identity, level: files.highest, groupLevel: levelInForce.current, logEnd: said.last.number,
+            identity: own.identity, level: files.highest, groupLevel: store.levelInForce.current,
+            logEnd: said.last.number,
             state: PeerState(
                 replica: replica, name: peers.own.name, address: peers.own.address, applied: said.applied,
                 term: said.standing?.term ?? 0, leader: replica, generation: recovery.generation,

@@ -1,0 +1,158 @@
+import Accounts
+import Contract
+import Law
+import Records
+import Storage
+
+/// Lists of the data that an act would concern. An officer reads them before the act.
+struct PersonalPlans {
+    let store: CentreStore
+    let law: LawInForce
+    let acts: CentreActs
+    let queries: RecordQueries
+    let scope: PersonalScope
+
+    /// Lists the data of a person, of records or of a matter. A search of all texts continues with the next request.
+    func plan(_ request: PersonalPlanRequest, _ caller: Caller) async throws(NodeError) -> PersonalPlanAnswer {
+        var caller = caller
+        (caller.basis, caller.purpose) = (request.basis, request.purpose)
+        let position = try await acts.vouched()
+        let person = try scope.person(iin: request.iin, bin: request.bin, subject: request.subject, in: request.records)
+        let texts = try PersonalTexts(store, queries, about: person)
+        let own = request.after == nil ? try lines(about: person, request) : []
+        let search = try await search(request, person, texts)
+        var subjects = Set((own + (person?.lines ?? [])).flatMap(\.subjects))
+        for line in own + search.lines where line.isTextOnly {
+            // Persons whom the record describes were looked at, too.
+            subjects.formUnion(
+                try NodeError.translating { () throws(StorageError) in try store.records.subjects(of: line.anchor) })
+        }
+        let matter = request.matter.map { "matter \($0)" }
+        let terms = [request.iin, request.bin, request.subject.map { "subject \($0)" }, matter].compactMap(\.self)
+        try await acts.journal(
+            "personal.plan", subjects.sorted(), at: position,
+            terms: (terms + request.records + (request.searchesAll ? ["all texts"] : [])).joined(separator: " "),
+            caller)
+        let register = law.current.personal
+        let hidden = try hidden(subjects, from: caller)
+        // The texts of several persons with one number are shown when the officer has chosen one.
+        let readable = hidden.isEmpty ? search.lines + (person?.bearers.isEmpty ?? true ? own : []) : []
+        let found = try texts.texts(of: readable)
+        var answer = PersonalPlanAnswer(
+            records: (own + search.lines).map { line in
+                PersonalPlanAnswer.Record(
+                    number: ConfirmedNumber(line.confirmed).text,
+                    kind: hidden.isDisjoint(with: line.subjects) ? line.kind : "", territory: line.territory,
+                    namesOthers: line.namesOthers, isTextOnly: line.isTextOnly, isClaim: scope.isClaim(line),
+                    restrictions: register.closures(of: line.record).map(RestrictionAnswer.init),
+                    texts: found.byRecord[line.anchor] ?? [])
+            }, areTextsCut: found.isCut, searched: UInt64(search.count),
+            next: search.next.map { ConfirmedNumber($0).text })
+        // The later parts of a search of all texts name no persons.
+        guard !own.isEmpty else { return answer }
+        let parted = try NodeError.translated(store.subjects.partedCards())
+        answer.areMisusedCut = parted.isCut
+        for one in try scope.persons(in: own) where hidden.isDisjoint(with: one.members) {
+            var shown = PersonalPlanAnswer.Person(one)
+            shown.perhaps = try others(besides: one.number, for: caller)
+            let numbers = Self.numbers(in: one.identities)
+            shown.misused = parted.cards.filter { !numbers.isDisjoint(with: Self.numbers(in: $0.stated)) }.map {
+                ConfirmedNumber($0.number).text
+            }
+            answer.persons.append(shown)
+        }
+        return answer
+    }
+
+    /// Returns the IINs and the numbers of identity documents.
+    private static func numbers(in identities: [PartyIdentity]) -> Set<String> {
+        Set(identities.compactMap(\.ownNumber) + identities.flatMap(\.papers))
+    }
+
+    /// Returns the subjects that are perhaps the same person, so that the officer can decide about them before an act.
+    private func others(besides subject: SubjectNumber, for caller: Caller) throws(NodeError) -> [String] {
+        var found: [String] = []
+        for other in try NodeError.translated(store.subjects.perhaps(subject)).shown
+        where try hidden(Set(other.members), from: caller).isEmpty {
+            found.append(String(other.number.number))
+        }
+        return found
+    }
+
+    /// Returns those of these persons who are blocked, if the caller must not see such persons.
+    private func hidden(
+        _ subjects: Set<SubjectNumber>, from caller: Caller
+    ) throws(NodeError) -> Set<SubjectNumber> {
+        var hidden: Set<SubjectNumber> = []
+        guard !caller.decidesAboutBlockedData else { return hidden }
+        for subject in subjects where try !NodeError.translated(store.personalData.blocks(of: [subject])).isEmpty {
+            hidden.insert(subject)
+        }
+        return hidden
+    }
+
+    /// Returns the data that a plan lists.
+    private func lines(
+        about person: NamedPerson?, _ request: PersonalPlanRequest
+    ) throws(NodeError) -> [CentrePersonalData.Line] {
+        guard let number = request.matter else { return try scope.lines(about: person, in: request.records) }
+        guard person == nil, request.records.isEmpty else {
+            throw NodeError(
+                .invalid, "The request names a matter and also persons or records. Nothing was shown.",
+                remedy: "Give `matter` alone.", field: "matter")
+        }
+        return try scope.lines(of: scope.matter(number, field: "matter"))
+    }
+
+    private func search(
+        _ request: PersonalPlanRequest, _ person: NamedPerson?, _ texts: PersonalTexts
+    ) async throws(NodeError) -> PersonalTextSearch.Part {
+        guard request.searchesAll else {
+            guard request.after == nil else { throw .strangeSearch }
+            return PersonalTextSearch.Part()
+        }
+        guard let person, request.records.isEmpty else { throw .strangeSearch }
+        try person.requireOne()
+        let after = try request.after.map { text throws(NodeError) in
+            guard let number = ConfirmedNumber(text) else { throw .wrongPlace(text) }
+            return number.number
+        }
+        let own = Set(person.lines.map(\.anchor))
+        return try await PersonalTextSearch(store: store, person: texts.person ?? [], own: own).find(after: after)
+    }
+}
+
+extension Caller {
+    /// True for officers who block and unblock data, and for system accounts. Only they see whose data are blocked.
+    var decidesAboutBlockedData: Bool {
+        role.map { AccessTable.grant(of: .changePersonal, for: $0) != nil } ?? true
+    }
+}
+
+extension NodeError {
+    fileprivate static let strangeSearch = NodeError(
+        .invalid, "A search of all texts needs the number of a person, and names no records. Nothing was shown.",
+        remedy: "Give `search_all` with `iin` or `bin` alone.", field: "search_all")
+}
+
+extension PersonalPlanAnswer.Person {
+    fileprivate init(_ person: StoredSubject) {
+        let identities = person.identities
+        var names: [String] = []
+        for identity in identities {
+            let own = identity.allNames.map { [$0.surname, $0.name, $0.patronymic] }
+            for name in own.map({ $0.filter { !$0.isEmpty }.joined(separator: " ") }) + identity.entityNames
+            where !name.isEmpty && !names.contains(name) {
+                names.append(name)
+            }
+        }
+        self.init(
+            subject: String(person.number.number), names: names,
+            number: identities.lazy.compactMap { $0.iin ?? $0.bin }.first,
+            birth: identities.lazy.compactMap(\.birthDay).first?.text,
+            records: person.records.map { ConfirmedNumber($0.confirmed).text },
+            accounts: person.accounts.filter { !$0.isEnded(on: SystemClock.today) }.map { account in
+                .init(type: account.scope.type, number: account.number.text, state: account.state)
+            })
+    }
+}
