@@ -1,3 +1,4 @@
+import Contract
 import Law
 import Records
 import Testing
@@ -6,27 +7,24 @@ import Testing
 
 /// Checks what an act knows about the breakdowns of a placed form.
 struct PlacedFiguresTests {
-    /// Returns the parts of one figure by severity, after their total.
-    private static func figures(
-        _ parts: [(code: String, value: Int64)], label: String = "", indicator: String = "1M.01"
-    ) -> [ReportAnswer.Figure] {
-        let total = ReportAnswer.Figure(
-            indicator: indicator, label: label, unit: "OFFENCE", territory: "KZ",
-            value: .integer(parts.reduce(0) { $0 + $1.value }))
-        return [total]
-            + parts.map { code, value in
-                var part = total
-                part.cut = .init(name: "severity", code: code, label: label)
-                part.value = .integer(value)
-                return part
-            }
+    /// Returns the parts of one figure by severity.
+    private static func figures(_ parts: [(code: String, value: Int64)], label: String = "") -> [ReportRunAnswer.Part] {
+        parts.map { code, value in
+            ReportRunAnswer.Part(
+                figure: figure(.integer(value), label: label), cut: "severity", code: code, codeLabel: label)
+        }
     }
 
-    private static func placed(_ figures: [ReportAnswer.Figure], hasDigests: Bool = true) -> PlacedReport {
-        PlacedReport(
+    private static func figure(_ value: JSONValue, label: String = "") -> ReportRunAnswer.Figure {
+        ReportRunAnswer.Figure(indicator: "1M.01", label: label, unit: "OFFENCE", territory: "KZ", value: value)
+    }
+
+    private static func placed(_ parts: [ReportRunAnswer.Part], hasDigests: Bool = true) -> PlacedReport {
+        let total = parts.compactMap { PlacedReport.Figure($0.figure).value }.reduce(0, +)
+        return PlacedReport(
             form: "1-M", period: "2026-03", note: "", position: 1,
-            figures: figures.compactMap(PlacedReport.Figure.init)
-                + (hasDigests ? PlacedReport.Figure.digests(of: figures) : []))
+            figures: [PlacedReport.Figure(figure(.integer(total)))]
+                + (hasDigests ? PlacedReport.Figure.digests(of: parts) : []))
     }
 
     private static let before = figures([("MINOR", 7), ("GRAVE", 5)])
@@ -50,13 +48,18 @@ struct PlacedFiguresTests {
             reports.apply(Decision(act: grounds, matter: .reportPlaced(Self.placed(figures))))
         }
         let revisions = reports.revisions(form: "1-M", period: "2026-03")
-        let placings = ReportAnswer.Placing.all(revisions, scales: ["1M.01": 0], territory: nil)
-        let change = ReportAnswer.Placing.Change(
+        let placings = ReportRunAnswer.Placing.all(revisions, scales: ["1M.01": 0], territory: nil)
+        let change = ReportRunAnswer.Placing.Change(
             indicator: "1M.01", territory: "KZ", before: .integer(12), after: .integer(15))
         #expect(placings.map(\.revision) == [1, 2, 3])
         #expect(placings.map(\.changes) == [[], [], [change]], "a moved case changes no figure")
-        let elsewhere = ReportAnswer.Placing.all(revisions, scales: ["1M.01": 0], territory: "KZ-39")
+        let elsewhere = ReportRunAnswer.Placing.all(revisions, scales: ["1M.01": 0], territory: "KZ-39")
         #expect(elsewhere.allSatisfy { $0.changes.isEmpty })
+    }
+
+    @Test(arguments: [nil, 0, 5, -5, 120_000, Int64.max, Int64.min], [UInt8(0), 1, 2, 6])
+    func anActStoresEveryDigitOfAFigure(unscaled: Int64?, scale: UInt8) {
+        #expect(PlacedReport.Figure(Self.figure(.figure(unscaled: unscaled, scale: scale))).value == unscaled)
     }
 
     @Test func labelsOrderAndEmptyPartsChangeNothing() {

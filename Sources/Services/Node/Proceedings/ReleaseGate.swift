@@ -154,7 +154,7 @@ struct ReleaseGate {
     private func figures(
         _ question: ReportQuestion, cut: String?, place: Labels?
     ) async throws(NodeError) -> ReleaseAnswer {
-        let report = try await reports.runReport(question).answer
+        let report = try await reports.runReport(question)
         let released = ReleasedFigures(report: report.withoutZerosOfMissingData, cut: cut)
         let language = question.language
         let unit = report.figures.first.map { law.catalogue.newest.unitLabels($0.unit) }

@@ -1,3 +1,4 @@
+import Contract
 import Law
 import Records
 import Reports
@@ -12,20 +13,19 @@ extension PlacedReport.Figure {
     /// Name of the breakdown, such as `severity`, if the value is a digest; nil for a figure.
     var cut: String? { territory.hasPrefix(Self.mark) ? String(territory.dropFirst(Self.mark.count)) : nil }
 
-    /// Copies a whole figure; nil for a part of a figure.
-    init?(_ figure: ReportAnswer.Figure) {
-        guard figure.cut == nil else { return nil }
-        self.init(indicator: figure.indicator, territory: figure.territory, value: figure.unscaled)
+    /// Copies a whole figure.
+    init(_ figure: ReportRunAnswer.Figure) {
+        self.init(indicator: figure.indicator, territory: figure.territory, value: figure.value.unscaled)
     }
 
     /// Returns a digest of each breakdown. It changes if a case moves from one part to another, which no total shows.
-    static func digests(of figures: [ReportAnswer.Figure]) -> [PlacedReport.Figure] {
+    static func digests(of parts: [ReportRunAnswer.Part]) -> [PlacedReport.Figure] {
         var lines: [PlacedReport.Figure: [String]] = [:]
-        for figure in figures {
+        for part in parts {
             // A part without cases can be zero or missing.
-            guard let cut = figure.cut, let value = figure.unscaled, value != 0 else { continue }
-            let key = PlacedReport.Figure(indicator: figure.indicator, territory: mark + cut.name, value: nil)
-            lines[key, default: []].append("\(figure.territory) \(cut.code) \(value)\n")
+            guard let value = part.value.unscaled, value != 0 else { continue }
+            let key = PlacedReport.Figure(indicator: part.indicator, territory: mark + part.cut, value: nil)
+            lines[key, default: []].append("\(part.territory) \(part.code) \(value)\n")
         }
         let digests = lines.map { key, lines in
             PlacedReport.Figure(indicator: key.indicator, territory: key.territory, value: digest(lines.sorted()))
@@ -52,7 +52,7 @@ extension PlacedReport.Figure {
 
 extension PlacedReport {
     /// Returns the digests that differ from those of the present figures. An act of an earlier level has none.
-    func changedParts(in present: [ReportAnswer.Figure]) -> [Figure] {
+    func changedParts(in present: [ReportRunAnswer.Part]) -> [Figure] {
         let placed = figures.filter { $0.cut != nil && !$0.isOfSection }
         guard !placed.isEmpty else { return [] }
         let now = Set(Figure.digests(of: present))
@@ -68,7 +68,7 @@ extension PlacedReport {
     }
 }
 
-extension ReportAnswer.Placing {
+extension ReportRunAnswer.Placing {
     /// Returns the placings of a form and period, each with the figures that it changed.
     ///
     /// - Parameters:
@@ -76,13 +76,13 @@ extension ReportAnswer.Placing {
     ///   - territory: the only territory to show; nil for all.
     static func all(
         _ revisions: [PlacedReports.Revision], scales: [String: UInt8], territory: String?
-    ) -> [ReportAnswer.Placing] {
+    ) -> [ReportRunAnswer.Placing] {
         var earlier: PlacedReport?
         return revisions.map { revision in
             let changes = earlier.map { revision.report.changes(since: $0, scales: scales) } ?? []
             earlier = revision.report
-            return ReportAnswer.Placing(
-                revision: revision.number, act: revision.act.number, date: revision.act.date,
+            return ReportRunAnswer.Placing(
+                revision: UInt64(revision.number), act: revision.act.number, date: revision.act.date.text,
                 note: revision.report.note, changes: changes.filter { territory == nil || $0.territory == territory })
         }
     }
@@ -91,33 +91,32 @@ extension ReportAnswer.Placing {
 extension PlacedReport {
     fileprivate func changes(
         since earlier: PlacedReport, scales: [String: UInt8]
-    ) -> [ReportAnswer.Placing.Change] {
+    ) -> [ReportRunAnswer.Placing.Change] {
         let before = Dictionary(
             earlier.figures.map { ([$0.indicator, $0.territory], $0.value) }, uniquingKeysWith: { $1 })
         return figures.filter { $0.cut == nil }.compactMap { figure in
             let old: Int64? = before[[figure.indicator, figure.territory]] ?? nil
             guard let scale = scales[figure.indicator], old ?? 0 != figure.value ?? 0 else { return nil }
-            return ReportAnswer.Placing.Change(
+            return ReportRunAnswer.Placing.Change(
                 indicator: figure.indicator, territory: figure.territory,
-                before: old.map { Value(unscaled: $0, scale: scale) },
-                after: figure.value.map { Value(unscaled: $0, scale: scale) })
+                before: .figure(unscaled: old, scale: scale),
+                after: .figure(unscaled: figure.value, scale: scale))
         }
     }
 }
 
-extension Value {
-    /// Number with so many decimal digits.
-    init(unscaled: Int64, scale: UInt8) {
-        self = scale == 0 ? .integer(unscaled) : .decimal(unscaled: unscaled, scale: scale)
+extension JSONValue {
+    /// Returns a figure with `scale` decimal digits; null if it has no value.
+    static func figure(unscaled: Int64?, scale: UInt8) -> JSONValue {
+        guard let unscaled else { return .null }
+        return scale == 0 ? .integer(unscaled) : .number(Decimals.text(unscaled: unscaled, scale: scale))
     }
-}
 
-extension ReportAnswer.Figure {
-    /// Value without its decimal point; nil for a share without a whole.
+    /// Value of a figure without its decimal point; nil for a share without a whole. The text has every digit.
     fileprivate var unscaled: Int64? {
-        switch value {
+        switch self {
         case .integer(let integer): integer
-        case .decimal(let unscaled, _): unscaled
+        case .number(let text): Int64(text.filter { $0 != "." })
         default: nil
         }
     }

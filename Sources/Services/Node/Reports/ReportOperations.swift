@@ -30,7 +30,7 @@ struct ReportOperations {
                 section: call.query["section"])
             var report = try await runReport(question)
             if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
-            return .value(report.answer)
+            return .value(report)
         }
         handlers[.placeReport] = { call throws(NodeError) in
             try call.caller.requireNation()
@@ -38,7 +38,7 @@ struct ReportOperations {
             let report = try await placeReport(
                 form: call.name("form"), period: request.period, note: request.note,
                 act: try ActRequest(request.act), caller: call.caller)
-            return .value(report.answer)
+            return .value(report)
         }
     }
 
@@ -98,13 +98,13 @@ struct ReportOperations {
         }
     }
 
-    func runReport(_ question: ReportQuestion) async throws(NodeError) -> ReportAnswer {
+    func runReport(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
         try await run(question).answer
     }
 
     private func run(
         _ question: ReportQuestion
-    ) async throws(NodeError) -> (answer: ReportAnswer, tables: [SectionTable]) {
+    ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
         let (series, countings) = try countings(of: question)
         let isSeries = series.periods.count > 1
         let last = series.periods[series.periods.count - 1]
@@ -121,21 +121,24 @@ struct ReportOperations {
             ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, since: reports[1], language)
         let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
         let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
-        var answer = ReportAnswer(
-            form: question.form, name: newest.form.labels[language], period: series.text, edition: newest.edition.from,
-            position: position.index.number, moment: position.milliseconds,
-            freshness: position.frontiers.map {
-                ReportAnswer.Frontier(
-                    territory: $0.territory, frontier: $0.last, acceptedMilliseconds: $0.acceptedMilliseconds)
-            },
-            figures: zip(series.periods, reports).flatMap { period, report in
-                Self.figures(of: report, question, period: isSeries ? period.text : nil)
-            },
+        let listed = zip(series.periods, reports).map { period, report in
+            Self.figures(of: report, question, period: isSeries ? period.text : nil)
+        }
+        var answer = ReportRunAnswer(
+            form: question.form, name: newest.form.labels[language], period: series.text,
+            edition: newest.edition.from.text, position: position.index.number,
+            moment: position.milliseconds.map(Moments.text) ?? "", freshness: Self.freshness(at: position),
+            figures: listed.flatMap(\.figures), parts: listed.flatMap(\.parts),
             checks: found.filter { question.territory == nil || $0.territory == question.territory },
-            placed: ReportAnswer.Placing.all(placed, scales: scales, territory: question.territory))
-        if answer.figures.contains(where: { $0.unit == Self.person }) { answer.openQuestions = position.openQuestions }
+            placed: ReportRunAnswer.Placing.all(placed, scales: scales, territory: question.territory))
+        if position.openQuestions > 0, (answer.figures.map(\.unit) + answer.parts.map(\.unit)).contains(Self.person) {
+            answer.openQuestions = UInt64(position.openQuestions)
+        }
         let joined = ReportCompleteness.joined(after: placed.last?.report, in: newestReport)
-        if question.territory == nil { answer.figures.removeAll { joined.contains($0.territory) } }
+        if question.territory == nil {
+            answer.figures.removeAll { joined.contains($0.territory) }
+            answer.parts.removeAll { joined.contains($0.territory) }
+        }
         let territories = ReportCompleteness.missing(
             in: newestReport, frontiers: position.frontiers.filter { !joined.contains($0.territory) },
             note: placed.last?.report.note)
@@ -178,25 +181,39 @@ struct ReportOperations {
     /// - Parameter period: Period to name with each figure of a series. A series has no cuts. Nil for a single report.
     private static func figures(
         of report: FinishedReport, _ question: ReportQuestion, period: String?
-    ) -> [ReportAnswer.Figure] {
+    ) -> (figures: [ReportRunAnswer.Figure], parts: [ReportRunAnswer.Part]) {
         let labels = Dictionary(
             report.heads.map { ($0.code, $0.labels[question.language]) }, uniquingKeysWith: { first, _ in first })
         let bodies = report.bodies()
-        return report.figures.filter { figure in
-            (question.territory == nil || figure.territory == question.territory)
-                && (period == nil || figure.cut == nil)
-        }.map { figure in
+        var (figures, parts): ([ReportRunAnswer.Figure], [ReportRunAnswer.Part]) = ([], [])
+        for figure in report.figures where question.territory == nil || figure.territory == question.territory {
+            guard period == nil || figure.cut == nil else { continue }
             let submitters = figure.cut == nil ? bodies[figure.indicator]?[figure.territory] : nil
             // A figure that nobody has submitted is unknown, not zero.
             let isUnknown = submitters?.isEmpty == true && figure.unscaled == 0
-            return ReportAnswer.Figure(
-                indicator: figure.indicator, label: labels[figure.indicator] ?? "", unit: figure.unit, period: period,
+            let shown = ReportRunAnswer.Figure(
+                indicator: figure.indicator, label: labels[figure.indicator] ?? "", unit: figure.unit,
                 territory: figure.territory ?? nation,
-                cut: figure.cut.map {
-                    ReportAnswer.Cut(name: $0.name, code: $0.code, label: $0.labels[question.language])
-                },
-                value: isUnknown ? nil : figure.unscaled.map { Value(unscaled: $0, scale: figure.scale) },
+                value: .figure(unscaled: isUnknown ? nil : figure.unscaled, scale: figure.scale), period: period,
                 handedInBy: submitters)
+            if let cut = figure.cut {
+                let label = cut.labels[question.language]
+                parts.append(ReportRunAnswer.Part(figure: shown, cut: cut.name, code: cut.code, codeLabel: label))
+            } else {
+                figures.append(shown)
+            }
+        }
+        return (figures, parts)
+    }
+
+    /// Returns the last entry of each territory that a report includes, with its age at the report's position.
+    private static func freshness(at position: CountPosition) -> [ReportRunAnswer.Frontier] {
+        position.frontiers.map { frontier in
+            let through = frontier.acceptedMilliseconds
+            return ReportRunAnswer.Frontier(
+                territory: frontier.territory, frontier: frontier.last, through: through.map(Moments.text) ?? "",
+                ageSeconds: through.flatMap { through in position.milliseconds.map { ($0 - min($0, through)) / 1_000 } }
+            )
         }
     }
 
@@ -234,7 +251,7 @@ struct ReportOperations {
 
     func placeReport(
         form key: String, period text: String, note: String, act: ActRequest, caller: Caller
-    ) async throws(NodeError) -> ReportAnswer {
+    ) async throws(NodeError) -> ReportRunAnswer {
         guard ReportPeriod(text) != nil else {
             throw NodeError(
                 .invalid, "\(text) is not a single period.", remedy: "Place one period at a time, such as 2026-03.",
@@ -248,7 +265,7 @@ struct ReportOperations {
         let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
         let (answer, tables) = try await run(question)
         // V906 reports figures that changed since the last placing. A new placing is the answer to that.
-        if let broken = answer.checks.first(where: { $0.isError && $0.code != "V906" }) {
+        if let broken = answer.checks.first(where: { $0.severity == "E" && $0.code != "V906" }) {
             throw NodeError(
                 .refused,
                 "\(key) is not placed: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
@@ -257,14 +274,14 @@ struct ReportOperations {
         // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.
         let newest = law.current.placed.revisions(form: key, period: answer.period).last?.report
         let isRepeat = note.isEmpty && newest.map { !$0.figures.contains { $0.cut != nil } } ?? false
-        var digests = isRepeat ? [] : PlacedReport.Figure.digests(of: answer.figures)
+        var digests = isRepeat ? [] : PlacedReport.Figure.digests(of: answer.parts)
         // For the same reason, an act without a note covers no section that the act before it lacks.
         digests += tables.map { PlacedReport.Figure($0) }.filter { section in
             !note.isEmpty || newest?.figures.contains { $0.indicator == section.indicator } ?? true
         }
         let report = PlacedReport(
             form: key, period: answer.period, note: note, position: answer.position,
-            figures: answer.figures.compactMap(PlacedReport.Figure.init) + digests)
+            figures: answer.figures.map { PlacedReport.Figure($0) } + digests)
         try await decisions.decide([.reportPlaced(report)], act, caller)
         return try await runReport(question)
     }
@@ -332,13 +349,13 @@ struct ReportOperations {
     /// Applies the rules on reports (V901–V904, V906).
     private func checks(
         of report: FinishedReport, _ tables: [SectionTable], since earlier: FinishedReport, _ language: Language
-    ) -> [ReportAnswer.Check] {
+    ) -> [ReportRunAnswer.Check] {
         let own = report.defects() + report.changes(since: earlier) + changesSincePlaced(report, tables)
         return own.map { Self.check($0, in: report.edition, language) }
     }
 
     /// Checks each report of a series alone. Each message names the period.
-    private func checks(ofSeries reports: [FinishedReport], _ language: Language) -> [ReportAnswer.Check] {
+    private func checks(ofSeries reports: [FinishedReport], _ language: Language) -> [ReportRunAnswer.Check] {
         reports.flatMap { report in
             report.defects().map { defect in
                 var check = Self.check(defect, in: report.edition, language)
@@ -350,10 +367,11 @@ struct ReportOperations {
 
     private static func check(
         _ defect: ReportDefect, in edition: Edition, _ language: Language
-    ) -> ReportAnswer.Check {
+    ) -> ReportRunAnswer.Check {
         let rule = edition.rule(defect.code)
-        return ReportAnswer.Check(
-            code: defect.code, isError: rule?.severity != .warning, message: rule?.message[language] ?? defect.code,
+        return ReportRunAnswer.Check(
+            code: defect.code, severity: rule?.severity == .warning ? "W" : "E",
+            message: rule?.message[language] ?? defect.code,
             indicator: defect.indicator, territory: defect.territory ?? nation, cut: defect.cut,
             expected: defect.expected, found: defect.found)
     }
@@ -368,7 +386,7 @@ struct ReportOperations {
             placed[[indicator, territory ?? Self.nation]] ?? nil
         })
         let question = ReportQuestion(form: report.form.key, period: report.period.text)
-        let parts = newest.report.changedParts(in: Self.figures(of: report, question, period: nil))
+        let parts = newest.report.changedParts(in: Self.figures(of: report, question, period: nil).parts)
         return changes + parts.compactMap { report.change(ofCut: $0.cut ?? "", of: $0.indicator) }
             + newest.report.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
     }
