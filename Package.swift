@@ -8,8 +8,6 @@ let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: 
 let asyncHTTPClient = Target.Dependency.product(name: "AsyncHTTPClient", package: "async-http-client")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
-let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
-let grdbSQLite = Target.Dependency.product(name: "GRDBSQLite", package: "GRDB.swift")
 let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
@@ -56,7 +54,6 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-metrics", from: "2.13.0"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.0"),
         .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.0"),
-        .package(url: "https://github.com/groue/GRDB.swift", from: "7.10.0"),
         .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0"),
         .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
@@ -66,6 +63,9 @@ let package = Package(
         .systemLibrary(name: "CFiles", path: "Sources/Engine/CFiles"),
         .systemLibrary(
             name: "CLZ4", path: "Sources/Engine/CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
+        .systemLibrary(
+            name: "CSQLite", path: "Sources/Engine/CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]
+        ),
         module("Engine/Basics"),
         module("Engine/Vault", [crypto, cryptoExtras]),
         module("Engine/Consensus"),
@@ -76,7 +76,7 @@ let package = Package(
         module(
             "Engine/Transport",
             ["Wire", "Vault", "CLZ4", nioCore, nioPosix, nioSSL, nioTLS, x509, asn1, crypto, logging]),
-        module("Engine/Storage", everyCore + [grdb, grdbSQLite]),
+        module("Engine/Storage", everyCore + ["CSQLite"]),
 
         // Law: the law as data and pure rules.
         .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
@@ -152,14 +152,14 @@ let package = Package(
         tests("Sheets", ["Sheets", "Law", "TestSupport"]),
         tests(
             "Storage",
-            everyCore + ["Storage", "Generator", "HandMade", "Simulation", "TestSupport", grdb, grdbSQLite]),
+            everyCore + ["Storage", "Generator", "HandMade", "Simulation", "TestSupport", "CSQLite"]),
         tests(
             "Transport",
             ["Transport", "Wire", "Uplink", "Vault", "TestSupport", "CLZ4", crypto, nioCore, nioPosix, nioSSL, x509]),
         tests(
             "Node",
             everyCore + [
-                "Contract", "Generator", "Node", "Storage", "Transport", "TestSupport", grdb, lifecycle, logging,
+                "Contract", "Generator", "Node", "Storage", "Transport", "TestSupport", lifecycle, logging,
                 metrics,
             ]),
         tests(
@@ -173,8 +173,8 @@ let package = Package(
         tests(
             "Process",
             [
-                "Contract", "Node", "Records", "Roles", "Storage", "TestSupport", "Transport", "Vault", "Wire", grdb,
-                grdbSQLite, nioCore, nioPosix, nioSSL,
+                "Contract", "Node", "Records", "Roles", "Storage", "TestSupport", "Transport", "Vault", "Wire", nioCore,
+                nioPosix, nioSSL,
             ]),
         tests("Tidy", ["TestSupport"]),
     ],

@@ -1,6 +1,5 @@
 import Consensus
 import Contract
-import GRDB
 import Law
 import Records
 import Roles
@@ -94,13 +93,10 @@ struct ErasureRoundTests {
         let (files, author) = (cluster.node.files, cluster.node.node.seat.author.number)
         let leaves = try cluster.open()
         #expect(!leaves.isEmpty)
-        var configuration = GRDB.Configuration()
-        configuration.allowsUnsafeTransactions = true
-        configuration.busyMode = .timeout(5)
-        let other = try DatabaseQueue(path: files.directory.keyring, configuration: configuration)
-        try other.inDatabase { try $0.execute(sql: transaction) }
+        let other = try Storage.Connection(path: files.directory.keyring)
+        try other.execute("PRAGMA busy_timeout=5000; \(transaction)")
         #expect(throws: NodeError.self) { try cluster.node.eraseAll() }
-        try other.inDatabase { try $0.execute(sql: "ROLLBACK") }
+        try other.execute("ROLLBACK")
         try other.close()
 
         try cluster.node.eraseAll()

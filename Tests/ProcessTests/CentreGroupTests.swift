@@ -1,5 +1,5 @@
 import Foundation
-import GRDB
+import Storage
 import TestSupport
 import Testing
 
@@ -120,12 +120,10 @@ extension ProcessTests {
             let leader = try group.leader()
             let changed = try #require(group.nodes.last { $0.name != leader.name })
             changed.stop()
-            let database = try DatabaseQueue(path: changed.directory + "/store.sqlite")
-            let rows = try database.write { database in
-                try database.execute(
-                    sql: "UPDATE account SET opened = opened + 1 WHERE subject = (SELECT MIN(subject) FROM account)")
-                return database.changesCount
-            }
+            let database = try Connection(path: changed.directory + "/store.sqlite")
+            try database.execute(
+                "UPDATE account SET opened = opened + 1 WHERE subject = (SELECT MIN(subject) FROM account)")
+            let rows = database.changes
             try database.close()
             try #require(rows > 0)
             try changed.start()

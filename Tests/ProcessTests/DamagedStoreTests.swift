@@ -1,5 +1,5 @@
 import Foundation
-import GRDB
+import Storage
 import TestSupport
 import Testing
 
@@ -72,10 +72,8 @@ extension ProcessTests.Backups {
 
     /// Overwrites the first page of an index in the file of a stopped node.
     private static func damage(_ index: String, in path: String) throws {
-        let database = try DatabaseQueue(path: path)
-        let page = try database.read { database in
-            try Int.fetchOne(database, sql: "SELECT rootpage FROM sqlite_schema WHERE name = ?", arguments: [index])
-        }
+        let database = try Connection(path: path)
+        let page = try database.row("SELECT rootpage FROM sqlite_schema WHERE name = ?", index) { $0.integer(0) }
         try database.close()
         let file = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
         try file.seek(toOffset: UInt64(try #require(page) - 1) * 4096)

@@ -1,5 +1,5 @@
 import Foundation
-import GRDB
+import Storage
 import TestSupport
 import Testing
 
@@ -98,22 +98,20 @@ extension ProcessTests {
 
 /// Database in SQLite that reads a feed as `psql` does.
 private final class Analysis {
-    private let queue: DatabaseQueue
+    private let database: Connection
     private let folder: TemporaryFolder
 
     init(_ feed: String) throws {
-        queue = try DatabaseQueue()
+        database = try Connection(path: ":memory:")
         folder = try TemporaryFolder()
-        try queue.write { database in
-            try database.execute(sql: "CREATE TABLE page (page INTEGER PRIMARY KEY, digest TEXT NOT NULL)")
-            try database.execute(sql: "CREATE TABLE state (position INTEGER NOT NULL, moment TEXT NOT NULL)")
-        }
+        try database.execute("CREATE TABLE page (page INTEGER PRIMARY KEY, digest TEXT NOT NULL)")
+        try database.execute("CREATE TABLE state (position INTEGER NOT NULL, moment TEXT NOT NULL)")
         _ = try run(feed)
     }
 
     /// Gets from a node what the database lacks. Returns the feed.
     func follow(_ seat: Seat) throws -> String {
-        let pages = try queue.read { try String.fetchAll($0, sql: "SELECT page || '|' || digest FROM page") }
+        let pages = try database.texts("SELECT page || '|' || digest FROM page")
         try TestFile.write(Array(pages.map { $0 + "\n" }.joined().utf8), to: folder.path("pages"))
         return try take(["feed", "statistics", "--known", folder.path("pages")], from: seat)
     }
@@ -133,48 +131,44 @@ private final class Analysis {
 
     /// Claims a later state than that of the node. Returns true if the database then refuses its feed.
     func refusesToGoBack(to seat: Seat) throws -> Bool {
-        try queue.write { try $0.execute(sql: "UPDATE state SET position = position + 1000000000") }
+        try database.execute("UPDATE state SET position = position + 1000000000")
         return try !run(seat.done(["feed", "statistics"]).output)
     }
 
     /// Gives the rows of all cards to pages that no centre has.
     func moveRows() throws {
-        try queue.write { database in
-            let tables = try String.fetchAll(database, sql: "SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
-            for table in tables { try database.execute(sql: "UPDATE \(table) SET page = -page") }
-        }
+        let tables = try database.texts("SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
+        for table in tables { try database.execute("UPDATE \(table) SET page = -page") }
     }
 
     /// Runs a feed. A transaction without an end is undone, as by a server whose client has left.
     ///
     /// - Returns: false if the database has more than the node.
     private func run(_ feed: String) throws -> Bool {
-        try queue.writeWithoutTransaction { database -> Bool in
-            defer { if database.isInsideTransaction { try? database.rollback() } }
-            var lines = feed.split(separator: "\n", omittingEmptySubsequences: false)[...]
-            while let line = lines.popFirst() {
-                if line.contains("PERFORM 1 FROM esep.state") {
-                    let question = line.replacingOccurrences(of: "PERFORM", with: "SELECT")
-                        .replacingOccurrences(of: "esep.", with: "")
-                    if try Int.fetchOne(database, sql: question) != nil { return false }
-                } else if line.hasPrefix("COPY esep.") {
-                    try Self.copy(line, &lines, database)
-                } else if ["BEGIN;", "COMMIT;"].contains(line) || line.hasPrefix("INSERT INTO esep.") {
-                    try database.execute(sql: line.replacingOccurrences(of: "esep.", with: ""))
-                } else if line.hasPrefix("DELETE FROM esep.") {
-                    let statement = line.replacingOccurrences(of: "esep.", with: "")
-                    let table = statement.split { " ;".contains($0) }[2]
-                    let tables = try String.fetchAll(database, sql: "SELECT name FROM sqlite_master")
-                    if tables.contains(String(table)) { try database.execute(sql: statement) }
-                }
+        defer { try? database.execute("ROLLBACK") }
+        var lines = feed.split(separator: "\n", omittingEmptySubsequences: false)[...]
+        while let line = lines.popFirst() {
+            if line.contains("PERFORM 1 FROM esep.state") {
+                let question = line.replacingOccurrences(of: "PERFORM", with: "SELECT")
+                    .replacingOccurrences(of: "esep.", with: "")
+                if try !database.texts(question).isEmpty { return false }
+            } else if line.hasPrefix("COPY esep.") {
+                try Self.copy(line, &lines, database)
+            } else if ["BEGIN;", "COMMIT;"].contains(line) || line.hasPrefix("INSERT INTO esep.") {
+                try database.execute(line.replacingOccurrences(of: "esep.", with: ""))
+            } else if line.hasPrefix("DELETE FROM esep.") {
+                let statement = line.replacingOccurrences(of: "esep.", with: "")
+                let table = statement.split { " ;".contains($0) }[2]
+                let tables = try database.texts("SELECT name FROM sqlite_master")
+                if tables.contains(String(table)) { try database.execute(statement) }
             }
-            return true
         }
+        return true
     }
 
     /// Inserts the lines of a `COPY` statement. The key refuses a row that the table has already.
     private static func copy(
-        _ statement: Substring, _ lines: inout ArraySlice<Substring>, _ database: Database
+        _ statement: Substring, _ lines: inout ArraySlice<Substring>, _ database: Connection
     ) throws {
         let parts = statement.dropFirst("COPY esep.".count).split { "()".contains($0) }
         guard parts.count == 3 else { return }
@@ -182,23 +176,23 @@ private final class Analysis {
         let key = table.hasPrefix("fact_") ? ", PRIMARY KEY (page, line)" : ""
         // Without a type, SQLite would keep the number as a text, and no `DELETE` would find it.
         let typed = columns.replacing("\"page\"", with: "\"page\" INTEGER")
-        try database.execute(sql: "CREATE TABLE IF NOT EXISTS \(table) (\(typed)\(key))")
+        try database.execute("CREATE TABLE IF NOT EXISTS \(table) (\(typed)\(key))")
         let marks = columns.split(separator: ",").map { _ in "?" }
-        let insert = try database.makeStatement(
-            sql: "INSERT INTO \(table) (\(columns)) VALUES (\(marks.joined(separator: ", ")))")
+        let insert = try database.statement(
+            "INSERT INTO \(table) (\(columns)) VALUES (\(marks.joined(separator: ", ")))")
         while let line = lines.popFirst(), line != "\\." {
             let cells = line.split(separator: "\t", omittingEmptySubsequences: false).map { cell -> String? in
                 cell == "\\N" ? nil : String(cell)
             }
             guard cells.count == marks.count else { return }
-            try insert.execute(arguments: StatementArguments(cells))
+            for (place, cell) in cells.enumerated() { insert.bind(at: Int32(place + 1), cell) }
+            try insert.run()
         }
     }
 
     /// True if a feed has come to its end.
     var isComplete: Bool {
-        let count = try? queue.read { try Int.fetchOne($0, sql: "SELECT COUNT(*) FROM state") }
-        return count == 1
+        (try? database.texts("SELECT COUNT(*) FROM state")) == ["1"]
     }
 
     /// Returns the rows of all tables with cards.
@@ -210,14 +204,13 @@ private final class Analysis {
     func cards() throws -> Set<String> { Set(try rows("card").values.joined()) }
 
     private func rows(_ columns: String) throws -> [String: [String]] {
-        try queue.read { database in
-            let tables = try String.fetchAll(database, sql: "SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
-            var rows: [String: [String]] = [:]
-            for table in tables {
-                rows[table] = try Row.fetchAll(database, sql: "SELECT \(columns) FROM \(table) ORDER BY page, line")
-                    .map { "\($0)" }
+        let tables = try database.texts("SELECT name FROM sqlite_master WHERE name LIKE 'fact%'")
+        var rows: [String: [String]] = [:]
+        for table in tables {
+            rows[table] = try database.rows("SELECT \(columns) FROM \(table) ORDER BY page, line") { row in
+                row.texts.indices.map { row.isNull(Int32($0)) ? "\\N" : row.text(Int32($0)) }.joined(separator: "\t")
             }
-            return rows
         }
+        return rows
     }
 }

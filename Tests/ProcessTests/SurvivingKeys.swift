@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Records
 import Storage
 import TestSupport
@@ -28,53 +27,47 @@ struct SurvivingKeys {
     /// Returns the number of sealed blocks of the record in the centre's archive, and of those that a secret opens.
     func tried(onRecordWith confirmed: String, at centre: Seat) throws -> (blocks: Int, opened: Int) {
         let parts = confirmed.split(separator: "/").compactMap { Int64($0) }
-        let queue = try DatabaseQueue(path: centre.directory + "/store.sqlite")
-        defer { try? queue.close() }
-        return try queue.read { database in
-            let anchor = try Int64.fetchOne(
-                database, sql: "SELECT at FROM record WHERE year = ? AND serial = ?", arguments: [parts[0], parts[1]])
-            let amendments = try Int64.fetchAll(
-                database, sql: "SELECT at FROM amendment WHERE record = ?", arguments: [anchor])
-            var (blocks, opened) = (0, 0)
-            for at in [anchor].compactMap(\.self) + amendments {
-                let address = LogAddress(packed: at)
-                let salts = try Int64.fetchAll(
-                    database, sql: "SELECT salt FROM salt WHERE at BETWEEN ? AND ?",
-                    arguments: [LogAddress(author: address.author, index: 0).packed, at]
-                ).map { UInt64(bitPattern: $0) }
-                let bytes = try Data.fetchOne(database, sql: "SELECT bytes FROM archive WHERE at = ?", arguments: [at])
-                guard let bytes, case .document(let document) = try EntryCodec.decode([UInt8](bytes)).body else {
-                    continue
-                }
-                for block in document.blocks {
-                    blocks += 1
-                    if opens(block, of: document.bound, by: address.author, salts) { opened += 1 }
-                }
-            }
-            return (blocks, opened)
+        let database = try Storage.Connection(path: centre.directory + "/store.sqlite")
+        defer { try? database.close() }
+        try database.execute("BEGIN")
+        let anchor = try database.row("SELECT at FROM record WHERE year = ? AND serial = ?", parts[0], parts[1]) {
+            $0.integer(0)
         }
+        let amendments = try database.rows("SELECT at FROM amendment WHERE record = ?", anchor) { $0.integer(0) }
+        var (blocks, opened) = (0, 0)
+        for at in [anchor].compactMap(\.self) + amendments {
+            let address = LogAddress(packed: at)
+            let first = LogAddress(author: address.author, index: 0).packed
+            let salts = try database.rows("SELECT salt FROM salt WHERE at BETWEEN ? AND ?", first, at) {
+                UInt64(bitPattern: $0.integer(0))
+            }
+            let bytes = try database.row("SELECT bytes FROM archive WHERE at = ?", at) { $0.bytes(0) }
+            guard let bytes, case .document(let document) = try EntryCodec.decode(bytes).body else { continue }
+            for block in document.blocks {
+                blocks += 1
+                if opens(block, of: document.bound, by: address.author, salts) { opened += 1 }
+            }
+        }
+        return (blocks, opened)
     }
 
     /// Returns the number of looks of this kind in the centre's journal, and of those whose search terms a secret
     /// opens.
     func tried(onLooks action: String, at centre: Seat) throws -> (blocks: Int, opened: Int) {
-        let queue = try DatabaseQueue(path: centre.directory + "/store.sqlite")
-        defer { try? queue.close() }
-        return try queue.read { database in
-            let salts = try Int64.fetchAll(database, sql: "SELECT salt FROM salt").map { UInt64(bitPattern: $0) }
-            let entries = try Data.fetchAll(
-                database, sql: "SELECT bytes FROM archive JOIN journal ON journal.at = archive.at WHERE action = ?",
-                arguments: [action])
-            var (blocks, opened) = (0, 0)
-            for bytes in entries {
-                guard case .access(let look) = try EntryCodec.decode([UInt8](bytes)).body, let terms = look.terms else {
-                    continue
-                }
-                blocks += 1
-                if opens(terms, of: .none, by: .centre, salts) { opened += 1 }
-            }
-            return (blocks, opened)
+        let database = try Storage.Connection(path: centre.directory + "/store.sqlite")
+        defer { try? database.close() }
+        try database.execute("BEGIN")
+        let salts = try database.rows("SELECT salt FROM salt") { UInt64(bitPattern: $0.integer(0)) }
+        let entries = try database.rows(
+            "SELECT bytes FROM archive JOIN journal ON journal.at = archive.at WHERE action = ?", action
+        ) { $0.bytes(0) }
+        var (blocks, opened) = (0, 0)
+        for bytes in entries {
+            guard case .access(let look) = try EntryCodec.decode(bytes).body, let terms = look.terms else { continue }
+            blocks += 1
+            if opens(terms, of: .none, by: .centre, salts) { opened += 1 }
         }
+        return (blocks, opened)
     }
 
     private func opens(

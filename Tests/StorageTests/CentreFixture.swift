@@ -1,6 +1,5 @@
 import Consensus
 import Foundation
-import GRDB
 import Law
 import Records
 import Roles
@@ -137,9 +136,9 @@ final class CentreFixture {
 
     /// Changes a file directly, without the store.
     func damage(_ sql: String, in file: String = "store.sqlite") throws {
-        let queue = try DatabaseQueue(path: folder.appendingPathComponent(file).path)
-        try queue.write { try $0.execute(sql: sql) }
-        try queue.close()
+        let database = try Connection(path: folder.appendingPathComponent(file).path)
+        try database.execute("BEGIN IMMEDIATE; \(sql); COMMIT")
+        try database.close()
     }
 
     /// Files of the node, including those of its Raft log.
@@ -152,13 +151,9 @@ final class CentreFixture {
 
     /// Returns the rows of a query as texts, for data that no API returns.
     func rows(_ sql: String) throws -> [[String]] {
-        let queue = try DatabaseQueue(path: folder.appendingPathComponent("store.sqlite").path)
-        defer { try? queue.close() }
-        return try queue.read { database in
-            try Row.fetchAll(database, sql: sql).map { row in
-                row.databaseValues.map { $0.isNull ? "" : "\($0.storage.value ?? "")" }
-            }
-        }
+        let database = try Connection(path: folder.appendingPathComponent("store.sqlite").path)
+        defer { try? database.close() }
+        return try database.rows(sql) { $0.texts }
     }
 
     @discardableResult

@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Storage
 import Synchronization
 import Testing
@@ -20,18 +19,16 @@ struct CheckpointTests {
         let scratch = try Scratch()
         let file = try open(scratch)
         try file.turn(synced: false, mark: 7) { try $0.execute("INSERT INTO rows(id) VALUES(1)") }
-        let other = try DatabaseQueue(path: file.path)
+        let other = try Connection(path: file.path)
         let left = Mutex<[Int]>([])
-        let gauge = try other.inDatabase { database in
-            // The connection that runs the checkpoint syncs the log. It opens the file only with the first read.
-            _ = try Int.fetchOne(database, sql: "SELECT count(*) FROM rows")
-            return SyncGauge(database.sqliteConnection, ofDatabase: true) {
-                let pages = (try? file.checkpoint()) ?? 0
-                left.withLock { $0.append(pages) }
-                #expect(file.durableMark == 0)
-            }
+        // The connection that runs the checkpoint syncs the log. It opens the file only with the first read.
+        try other.execute("SELECT count(*) FROM rows")
+        let gauge = SyncGauge(other.handle, ofDatabase: true) {
+            let pages = (try? file.checkpoint()) ?? 0
+            left.withLock { $0.append(pages) }
+            #expect(file.durableMark == 0)
         }
-        try other.inDatabase { try $0.execute(sql: "PRAGMA wal_checkpoint(PASSIVE)") }
+        try other.execute("PRAGMA wal_checkpoint(PASSIVE)")
         #expect(gauge.count == 1)
         #expect(left.withLock { $0.allSatisfy { $0 > 0 } && $0.count == 1 })
         #expect(try file.checkpoint() == 0)
@@ -51,9 +48,9 @@ struct KeyringErasingTests {
 
     /// Returns the encrypted bytes of a row.
     private func wrapped(_ scratch: Scratch, _ query: String) throws -> Data {
-        let queue = try DatabaseQueue(path: scratch.file("keyring.sqlite"))
-        defer { try? queue.close() }
-        return try #require(try queue.read { try Data.fetchOne($0, sql: query) })
+        let database = try Connection(path: scratch.file("keyring.sqlite"))
+        defer { try? database.close() }
+        return try #require(try database.row(query) { Data($0.bytes(0)) })
     }
 
     private func isStored(_ bytes: Data, in scratch: Scratch) throws -> Bool {

@@ -353,7 +353,7 @@ import Testing
         }
     }
 
-    /// Regression: a read that waited for the closing pool received a closed connection and ended the process.
+    /// Regression: a read that waited while the file closed received a closed connection and ended the process.
     @Test func readsDuringTheClosingAreRefused() throws {
         let scratch = try Scratch()
         let refused = Mutex(0)

@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Storage
 import Synchronization
 import Testing
@@ -69,18 +68,16 @@ struct FileCopyTests {
         // If the copy held a snapshot, each checkpoint would leave pages in the log.
         #expect(left == 0)
         try file.close()
-        let queue = try DatabaseQueue(path: copy)
-        let (check, twins, count) = try queue.read { database in
-            (
-                try String.fetchOne(database, sql: "PRAGMA integrity_check"),
-                try Int64.fetchAll(database, sql: "SELECT DISTINCT twin FROM pair WHERE number IN (7, 1500, 2999)"),
-                try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM pair")
-            )
+        let database = try Connection(path: copy)
+        let check = try database.texts("PRAGMA integrity_check").first
+        let twins = try database.rows("SELECT DISTINCT twin FROM pair WHERE number IN (7, 1500, 2999)") {
+            $0.integer(0)
         }
+        let count = try database.row("SELECT COUNT(*) FROM pair") { $0.integer(0) }
         // The copy shows one moment and contains each transaction completely or not at all.
         #expect(check == "ok" && twins.count == 1 && count == 3_000)
         #expect((twins.first ?? 0) > 0)
-        try queue.close()
+        try database.close()
     }
 
     @Test func aFailedCopyThrowsAndLeavesTheFileUsable() throws {

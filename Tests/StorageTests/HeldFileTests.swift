@@ -1,6 +1,5 @@
 import Dispatch
 import Foundation
-import GRDB
 import Glibc
 import Storage
 import Testing
@@ -16,15 +15,13 @@ struct HeldFileTests {
     }
 
     private func twins(_ path: String) throws -> (check: String?, twins: [Int64], count: Int?) {
-        let queue = try DatabaseQueue(path: path)
-        defer { try? queue.close() }
-        return try queue.read { database in
-            (
-                try String.fetchOne(database, sql: "PRAGMA integrity_check"),
-                try Int64.fetchAll(database, sql: "SELECT DISTINCT twin FROM pair"),
-                try Int.fetchOne(database, sql: "SELECT COUNT(*) FROM pair")
-            )
-        }
+        let database = try Connection(path: path)
+        defer { try? database.close() }
+        return (
+            try database.texts("PRAGMA integrity_check").first,
+            try database.rows("SELECT DISTINCT twin FROM pair") { $0.integer(0) },
+            try database.row("SELECT COUNT(*) FROM pair") { Int($0.integer(0)) }
+        )
     }
 
     @Test func aHeldFileStaysAsItWasWhileTurnsContinue() throws {

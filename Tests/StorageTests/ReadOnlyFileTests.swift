@@ -1,5 +1,4 @@
 import Foundation
-import GRDB
 import Glibc
 import Storage
 import Testing
@@ -67,16 +66,11 @@ struct ReadOnlyFileTests {
             secret: [1, 2, 3], cost: KeyringTests.cost,
             draw: { count in (0..<count).map { _ in UInt8.random(in: 0...255) } })
         try ring.store([1], name: name)
-        var configuration = Configuration()
-        configuration.allowsUnsafeTransactions = true
-        let reader = try DatabaseQueue(path: scratch.file("keyring.sqlite"), configuration: configuration)
-        try reader.inDatabase { database in
-            try database.execute(sql: "BEGIN")
-            _ = try Int.fetchOne(database, sql: "SELECT count(*) FROM secrets")
-        }
+        let reader = try Connection(path: scratch.file("keyring.sqlite"))
+        try reader.execute("BEGIN; SELECT count(*) FROM secrets")
         #expect(throws: StorageError.notErased(file: scratch.file("keyring.sqlite"))) { try ring.remove(name) }
         #expect(try ring.secret(name) == nil)
-        try reader.inDatabase { try $0.execute(sql: "COMMIT") }
+        try reader.execute("COMMIT")
         try reader.close()
         try ring.remove(name)
         #expect(Data(try scratch.bytes()).range(of: Data(name.utf8)) == nil)

@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 import JSON
 import Synchronization
 
@@ -37,11 +37,11 @@ package final class DatabaseCheck: Sendable {
         // Without a write-ahead log, SQLite needs no other file, and locks none.
         guard try SmallFile.length(path + "-wal") > 0 else {
             let name = "file:\(Self.escaped(path))?immutable=1"
-            return try run(try PlainConnection(name, file: path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_URI))
+            return try run(try Connection(name, file: path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_URI))
         }
         let file = try ReadOnlyFile(path: path)
         defer { file.close() }
-        let connection = try PlainConnection(path, flags: SQLITE_OPEN_READWRITE)
+        let connection = try Connection(path: path)
         return try run(connection, "PRAGMA locking_mode=EXCLUSIVE;")
     }
 
@@ -59,12 +59,12 @@ package final class DatabaseCheck: Sendable {
         }
     }
 
-    private func run(_ connection: PlainConnection, _ setting: String = "") throws(StorageError) -> [String] {
-        defer { connection.close() }
+    private func run(_ connection: Connection, _ setting: String = "") throws(StorageError) -> [String] {
+        defer { try? connection.close() }
         return try check(connection, setting)
     }
 
-    private func check(_ connection: PlainConnection, _ setting: String = "") throws(StorageError) -> [String] {
+    private func check(_ connection: Connection, _ setting: String = "") throws(StorageError) -> [String] {
         state.withLock { $0.connection = connection.handle }
         defer { state.withLock { $0.connection = nil } }
         guard !state.withLock({ $0.isInterrupted }) else {
@@ -73,8 +73,8 @@ package final class DatabaseCheck: Sendable {
         do throws(StorageError) {
             // Rows are looked up in their indexes in random order, so a larger cache saves many reads.
             // The setting comes first: the other statement already reads the file.
-            try connection.run("\(setting) PRAGMA cache_size=-65536")
-            let (rows, failure) = connection.rows(Self.query)
+            try connection.execute("\(setting) PRAGMA cache_size=-65536")
+            let (rows, failure) = connection.textsUntilFailure(Self.query)
             let findings = Self.findings(in: rows)
             // The rows before a failure name the damaged pages, and the failure does not.
             if let failure, findings.isEmpty { throw failure }

@@ -1,5 +1,4 @@
-import GRDB
-import GRDBSQLite
+import CSQLite
 import Synchronization
 
 #if canImport(Glibc)
@@ -25,10 +24,7 @@ package final class DatabaseFile: Sendable {
     package let path: String
     /// Set if the file is opened read-only and stays unchanged.
     private let readOnlyFile: ReadOnlyFile?
-    /// Connection of `pool`. Only closures that `pool` runs use it.
-    private let writing: IdleConnection
-    /// Runs the uses of the writing connection one after the other.
-    private let pool: any DatabaseWriter
+    private let writing: SerialConnection
     /// Nil in a file that is opened read-only. SQLite then allows only one connection, which also reads.
     private let reading: ReadingConnections?
     private let promise: Promise
@@ -61,42 +57,26 @@ package final class DatabaseFile: Sendable {
         self.path = path
         readOnlyFile = try isLooking ? ReadOnlyFile(path: path) : nil
         self.promise = promise
-        var configuration = Configuration()
-        configuration.busyMode = .timeout(1)
-        configuration.observesSuspensionNotifications = false
-        configuration.prepareDatabase { database in
-            if isLooking { try database.execute(sql: "PRAGMA locking_mode=EXCLUSIVE") }
-            try database.execute(sql: "PRAGMA page_size=\(pageSize)")
-            try database.execute(sql: "PRAGMA wal_autocheckpoint=0")
-            // A log that grew behind a long reader becomes short again when it restarts.
-            try database.execute(sql: "PRAGMA journal_size_limit=\(2 * DatabaseFile.longestLog)")
-            try database.execute(sql: "PRAGMA cache_size=-\(cacheKilobytes)")
-            if let erasing {
-                try database.execute(sql: "PRAGMA secure_delete=\(erasing ? "ON" : "OFF")")
-            }
-        }
-        checkpointer = WALCheckpointer(path: path, configuration: configuration, paced: paced, growth: growth)
+        var pragmas = isLooking ? ["locking_mode=EXCLUSIVE"] : []
+        pragmas += ["page_size=\(pageSize)", "wal_autocheckpoint=0"]
+        // A log that grew behind a long reader becomes short again when it restarts.
+        pragmas += ["journal_size_limit=\(2 * DatabaseFile.longestLog)", "cache_size=-\(cacheKilobytes)"]
+        if let erasing { pragmas.append("secure_delete=\(erasing ? "ON" : "OFF")") }
+        let settings = pragmas.map { "PRAGMA \($0)" }.joined(separator: "; ")
+        checkpointer = WALCheckpointer(path: path, settings: settings, paced: paced, growth: growth)
+        writing = try SerialConnection(path: path, settings: settings)
         do {
-            pool =
-                try isLooking
-                ? DatabaseQueue(path: path, configuration: configuration)
-                : DatabasePool(path: path, configuration: configuration)
-            writing = pool.writeWithoutTransaction { database in
-                // GRDB notes what each new statement will do. Its notes would grow, because it clears them only before
-                // it prepares one itself.
-                sqlite3_set_authorizer(database.sqliteConnection, nil, nil)
-                return IdleConnection(connection: Connection(database.sqliteConnection, file: path))
-            }
+            if !isLooking { try writing.use(Self.startLog) }
             // The page size of a file never changes after its creation.
-            let found = try pool.writeWithoutTransaction { try Int.fetchOne($0, sql: "PRAGMA page_size") }
-            self.pageSize = found ?? pageSize
+            let found = try writing.use { try $0.texts("PRAGMA page_size") }
+            self.pageSize = found.first.flatMap { Int($0) } ?? pageSize
         } catch {
             throw StorageError(error, file: path)
         }
         reading = isLooking ? nil : ReadingConnections(path: path, count: readers, cacheKilobytes: cacheKilobytes)
         try setSyncLevel()
         try migrate(schema, owner: owner, admits)
-        pool.writeWithoutTransaction { growth.watch($0.sqliteConnection) }
+        writing.use { growth.watch($0.handle) }
     }
 
     /// Runs one transaction on the writing connection. Any error undoes all of it.
@@ -110,8 +90,7 @@ package final class DatabaseFile: Sendable {
     ) throws(StorageError) -> Result {
         let relaxed = !synced && promise == .durable
         let (result, hasWritten) = try whileOpen {
-            try pool.writeWithoutTransaction { _ in
-                let connection = writing.connection
+            try writing.use { connection in
                 let before = growth.commits
                 if relaxed != isRelaxed.load(ordering: .relaxed) {
                     try connection.execute("PRAGMA synchronous=\(relaxed ? "NORMAL" : "FULL")")
@@ -131,7 +110,11 @@ package final class DatabaseFile: Sendable {
     package func read<Result>(_ body: (Connection) throws -> Result) throws(StorageError) -> Result {
         try whileOpen {
             if let reading { return try reading.read(body) }
-            return try pool.read { _ in try body(writing.connection) }
+            return try writing.use { connection in
+                try connection.execute("PRAGMA query_only=ON")
+                defer { try? connection.execute("PRAGMA query_only=OFF") }
+                return try inSnapshot(connection, body)
+            }
         }
     }
 
@@ -204,8 +187,8 @@ package final class DatabaseFile: Sendable {
             return max(1, growth.length)
         }
         return try whileOpen {
-            try pool.writeWithoutTransaction { database in
-                guard let pass = try WALCheckpointer.pass(database, path: path) else { return max(1, growth.length) }
+            try writing.use { connection in
+                guard let pass = try WALCheckpointer.pass(connection) else { return max(1, growth.length) }
                 growth.noteCheckpoint()
                 let left = pass.length - pass.copied
                 if left == 0 { marks.withLock { $0.checkpointCompleted() } }
@@ -222,11 +205,11 @@ package final class DatabaseFile: Sendable {
         guard readOnlyFile == nil else { return true }
         return try whileOpen {
             for _ in 0..<tries {
-                let isEmpty = try pool.writeWithoutTransaction { database in
+                let isEmpty = try writing.use { connection in
                     let code = sqlite3_wal_checkpoint_v2(
-                        database.sqliteConnection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
+                        connection.handle, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
                     guard code == SQLITE_OK || code & 0xFF == SQLITE_BUSY else {
-                        throw writing.connection.failure(code)
+                        throw connection.failure(code)
                     }
                     guard code == SQLITE_OK else { return false }
                     growth.noteCheckpoint()
@@ -244,7 +227,7 @@ package final class DatabaseFile: Sendable {
     /// - Returns: false if readers kept the log from being emptied (`emptyLog`).
     package func vacuum() throws(StorageError) -> Bool {
         try whileOpen {
-            try pool.writeWithoutTransaction { try $0.execute(sql: "VACUUM") }
+            try writing.use { try $0.execute("VACUUM") }
         }
         return try emptyLog()
     }
@@ -258,10 +241,10 @@ package final class DatabaseFile: Sendable {
         to other: String, goesOn: () throws(StorageError) -> Void = {}
     ) throws(StorageError) {
         try whileOpen {
-            let copy = try pool.writeWithoutTransaction { _ in try FileCopy(of: writing.connection, to: other) }
+            let copy = try writing.use { try FileCopy(of: $0, to: other) }
             // The handle belongs to the writing connection, so it is closed there.
-            defer { pool.writeWithoutTransaction { _ in copy.close() } }
-            while try !pool.writeWithoutTransaction({ _ in try copy.step() }) {
+            defer { writing.use { _ in copy.close() } }
+            while try !writing.use({ _ in try copy.step() }) {
                 // `close` need not wait for the end of a long copy.
                 if gate.isClosed { throw closed }
                 try goesOn()
@@ -294,10 +277,10 @@ package final class DatabaseFile: Sendable {
     /// checkpoint prevents that.
     private func heldNow() throws(StorageError) -> HeldFile? {
         do {
-            return try pool.writeWithoutTransaction { database -> HeldFile? in
+            return try writing.use { connection -> HeldFile? in
                 // No reader of older pages begins meanwhile, and most of the present ones end at once.
                 for _ in 0..<20 {
-                    if !checkpointer.isRunning, let pass = try WALCheckpointer.pass(database, path: path),
+                    if !checkpointer.isRunning, let pass = try WALCheckpointer.pass(connection),
                         pass.copied == pass.length
                     {
                         growth.noteCheckpoint()
@@ -358,28 +341,37 @@ package final class DatabaseFile: Sendable {
         defer { readOnlyFile?.close() }
         do {
             try checkpointer.close()
-            pool.writeWithoutTransaction { _ in writing.connection.finalizeStatements() }
             // Only the last connection copies the log into the file, and it must be one that can write.
             reading?.close()
-            try pool.close()
+            try writing.use { try $0.close() }
         } catch {
             throw StorageError(error, file: path)
         }
     }
 
-    /// Sets how commits are synced, and checks the settings. The pool sets its own level after preparing the
-    /// connection, so this must run last.
+    /// Puts the file into WAL mode, and starts an empty log with a commit that changes no value. SQLite silently opens a
+    /// protected file read-only, so this commit reports missing rights or a full disk before the first turn.
+    private static func startLog(_ connection: Connection) throws {
+        try connection.execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL")
+        guard try SmallFile.length(connection.file + "-wal") == 0 else { return }
+        try inTransaction(connection) { connection in
+            let version = try connection.texts("PRAGMA user_version")[0]
+            try connection.execute("PRAGMA user_version=\(version)")
+        }
+    }
+
+    /// Sets how commits are synced, and checks the settings.
     private func setSyncLevel() throws(StorageError) {
         let level = promise == .durable ? 2 : 1
         do {
-            try pool.writeWithoutTransaction { database in
-                try database.execute(sql: "PRAGMA synchronous=\(level)")
-                let synchronous = try Int.fetchOne(database, sql: "PRAGMA synchronous")
+            try writing.use { connection in
+                try connection.execute("PRAGMA synchronous=\(level)")
+                let synchronous = try connection.texts("PRAGMA synchronous").first.flatMap { Int($0) }
                 guard synchronous == level else {
                     throw StorageError.unsafeSettings(
                         file: path, what: "synchronous is \(synchronous ?? -1) instead of \(level)")
                 }
-                let journal = try String.fetchOne(database, sql: "PRAGMA journal_mode")
+                let journal = try connection.texts("PRAGMA journal_mode").first
                 guard journal == "wal" else {
                     throw StorageError.unsafeSettings(file: path, what: "the journal is \(journal ?? "none"), not WAL")
                 }
@@ -393,7 +385,7 @@ package final class DatabaseFile: Sendable {
         _ schema: Schema, owner: FileOwner, _ admits: (Connection) throws -> Void
     ) throws(StorageError) {
         do {
-            try pool.writeWithoutTransaction { _ in try schema.migrate(writing.connection, owner: owner, admits) }
+            try writing.use { try schema.migrate($0, owner: owner, admits) }
         } catch {
             throw StorageError(error, file: path)
         }
@@ -410,7 +402,7 @@ func inTransaction<Result>(_ connection: Connection, _ body: (Connection) throws
         return result
     } catch {
         // Some errors, such as a full disk, have already undone the transaction.
-        if sqlite3_get_autocommit(connection.handle) == 0 {
+        if connection.isInTransaction {
             try? connection.execute("ROLLBACK")
         }
         throw error

@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 
 /// Rebuild of a database whose indexes are damaged, from its tables. `REINDEX` is no way: it fails on a damaged page.
 package enum DatabaseRebuild {
@@ -25,21 +25,21 @@ package enum DatabaseRebuild {
     }
 
     private static func copyTables(of path: String, to new: String) throws(StorageError) {
-        let file = try PlainConnection(new, flags: SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
-        defer { file.close() }
-        try file.run("ATTACH \(SQLText.string(path)) AS old")
+        let file = try Connection(new, flags: SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
+        defer { try? file.close() }
+        try file.execute("ATTACH \(SQLText.string(path)) AS old")
         // The old file must be complete without its log before it is replaced.
-        try file.run("PRAGMA old.wal_checkpoint(TRUNCATE)")
+        try file.execute("PRAGMA old.wal_checkpoint(TRUNCATE)")
         let page = try file.texts("PRAGMA old.page_size").first ?? "4096"
-        try file.run("PRAGMA main.page_size=\(page); PRAGMA main.journal_mode=OFF; BEGIN")
+        try file.execute("PRAGMA main.page_size=\(page); PRAGMA main.journal_mode=OFF; BEGIN")
         let schema = "FROM old.sqlite_schema WHERE name NOT LIKE 'sqlite_%' AND type"
-        for table in try file.texts("SELECT sql \(schema) = 'table'") { try file.run(table) }
+        for table in try file.texts("SELECT sql \(schema) = 'table'") { try file.execute(table) }
         for name in try file.texts("SELECT name \(schema) = 'table'") {
             // With a condition, SQLite reads the rows of the table. Otherwise it could copy the pages of its indexes.
-            try file.run("INSERT INTO main.\"\(name)\" SELECT * FROM old.\"\(name)\" NOT INDEXED WHERE true")
+            try file.execute("INSERT INTO main.\"\(name)\" SELECT * FROM old.\"\(name)\" NOT INDEXED WHERE true")
         }
-        for index in try file.texts("SELECT sql \(schema) = 'index' AND sql IS NOT NULL") { try file.run(index) }
+        for index in try file.texts("SELECT sql \(schema) = 'index' AND sql IS NOT NULL") { try file.execute(index) }
         let version = try file.texts("PRAGMA old.user_version").first ?? "0"
-        try file.run("PRAGMA main.user_version=\(version); COMMIT; DETACH old; PRAGMA journal_mode=WAL")
+        try file.execute("PRAGMA main.user_version=\(version); COMMIT; DETACH old; PRAGMA journal_mode=WAL")
     }
 }

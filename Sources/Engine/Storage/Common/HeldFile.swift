@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 import Synchronization
 
 /// Content of a database file at one moment. It is read from the file itself while turns continue.
@@ -10,7 +10,7 @@ package final class HeldFile: Sendable {
     /// read, and a check of the file ends before `close`. Only `sqlite3_interrupt` comes from other threads, and SQLite
     /// allows that.
     private struct Reader: @unchecked Sendable {
-        let connection: PlainConnection
+        let connection: Connection
         let file: UnsafeMutablePointer<sqlite3_file>
     }
 
@@ -25,10 +25,10 @@ package final class HeldFile: Sendable {
     ///
     /// - Parameter release: called once, when the file may change again.
     init(path: String, release: @escaping @Sendable () -> Void) throws(StorageError) {
-        let connection = try PlainConnection(path, flags: SQLITE_OPEN_READWRITE)
+        let connection = try Connection(path: path)
         do throws(StorageError) {
             // The transaction begins with its first read.
-            try connection.run("BEGIN; SELECT count(*) FROM sqlite_schema")
+            try connection.execute("BEGIN; SELECT count(*) FROM sqlite_schema")
             let size = try connection.texts("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size")
             var file: UnsafeMutablePointer<sqlite3_file>?
             let code = sqlite3_file_control(connection.handle, "main", SQLITE_FCNTL_FILE_POINTER, &file)
@@ -40,7 +40,7 @@ package final class HeldFile: Sendable {
             self.release = release
             reader = Reader(connection: connection, file: file)
         } catch {
-            connection.close()
+            try? connection.close()
             throw error
         }
     }
@@ -51,7 +51,7 @@ package final class HeldFile: Sendable {
         let isFirst = isClosed.withLock { isClosed in
             guard !isClosed else { return false }
             isClosed = true
-            reader.connection.close()
+            try? reader.connection.close()
             return true
         }
         if isFirst { release() }
@@ -86,5 +86,5 @@ package final class HeldFile: Sendable {
     }
 
     /// Connection for a check of the whole file.
-    var connection: PlainConnection { reader.connection }
+    var connection: Connection { reader.connection }
 }

@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 import Synchronization
 
 /// Highest mark of unsynced transactions that is durable. Transactions become durable without their own sync, because a

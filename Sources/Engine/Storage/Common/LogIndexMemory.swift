@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 
 /// Memory in which the connections of a database share the index of its write-ahead log.
 package enum LogIndexMemory {

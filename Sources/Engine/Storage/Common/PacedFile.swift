@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 
 /// Syncs a database file after every few pages that a connection writes to it.
 ///

@@ -1,12 +1,11 @@
+import CSQLite
 import Dispatch
-import GRDBSQLite
 import Synchronization
 
 /// Connection between two uses.
 ///
-/// SQLite allows a connection on any thread, but on one at a time. `DatabaseFile` uses the writing connection only
-/// inside GRDB's calls, which run one after the other. `ReadingConnections` gives each of its connections to one
-/// caller.
+/// SQLite allows a connection on any thread, but on one at a time. `SerialConnection` uses its connection only
+/// on its queue. `ReadingConnections` gives each of its connections to one caller.
 struct IdleConnection: @unchecked Sendable {
     let connection: Connection
 }
@@ -33,27 +32,15 @@ final class ReadingConnections: Sendable {
         defer { free.signal() }
         let taken = try idle.withLock { $0.popLast() } ?? opened()
         defer { idle.withLock { $0.append(taken) } }
-        let connection = taken.connection
-        try connection.statement("BEGIN").run()
-        defer {
-            // This fails only if SQLite has ended the transaction itself, because of an error that `body` throws.
-            try? connection.statement("COMMIT").run()
-            connection.endLeftReads()
-        }
-        return try body(connection)
+        return try inSnapshot(taken.connection, body)
     }
 
     private func opened() throws(StorageError) -> IdleConnection {
-        let plain = try PlainConnection(path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_NOMUTEX)
+        let connection = try Connection(path, flags: SQLITE_OPEN_READONLY | SQLITE_OPEN_NOMUTEX)
         // SQLite locks the file for a moment when another program closes it.
-        sqlite3_busy_timeout(plain.handle, 10_000)
-        do throws(StorageError) {
-            try plain.run("PRAGMA cache_size=-\(cacheKilobytes)")
-        } catch {
-            plain.close()
-            throw error
-        }
-        return IdleConnection(connection: Connection(plain.handle, file: path))
+        sqlite3_busy_timeout(connection.handle, 10_000)
+        try connection.execute("PRAGMA cache_size=-\(cacheKilobytes)")
+        return IdleConnection(connection: connection)
     }
 
     /// Closes the connections. Call it when no reading runs and none can begin.
@@ -62,9 +49,17 @@ final class ReadingConnections: Sendable {
             defer { idle = [] }
             return idle
         }
-        for closed in closing {
-            closed.connection.finalizeStatements()
-            sqlite3_close(closed.connection.handle)
-        }
+        for closed in closing { try? closed.connection.close() }
     }
+}
+
+/// Runs the queries of `body` in one transaction.
+func inSnapshot<Result>(_ connection: Connection, _ body: (Connection) throws -> Result) throws -> Result {
+    try connection.statement("BEGIN").run()
+    defer {
+        // This fails only if SQLite has ended the transaction itself, because of an error that `body` throws.
+        try? connection.statement("COMMIT").run()
+        connection.endLeftReads()
+    }
+    return try body(connection)
 }

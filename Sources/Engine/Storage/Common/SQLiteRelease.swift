@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 
 /// SQLite library that this process uses.
 package enum SQLiteRelease {

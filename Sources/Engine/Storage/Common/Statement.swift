@@ -1,27 +1,53 @@
-import GRDB
-import GRDBSQLite
+import CSQLite
 
-/// Connection inside `DatabaseFile.turn` or `read`. It must not leave the closure that receives it.
-///
-/// It calls SQLite directly: for one row, GRDB's own calls take longer than the query.
+/// Open SQLite database, for one thread at a time. The connection of `DatabaseFile.turn` or `read` must not leave the
+/// closure that receives it.
 package final class Connection {
     /// SQLite's handle. Tests also use it to intercept SQLite's access to files.
     package let handle: OpaquePointer
     let file: String
     /// Prepared statements by their text.
     private var statements: [String: OpaquePointer] = [:]
+    private var isOpen = true
 
-    /// - Parameter handle: open connection. Its owner closes it after `finalizeStatements`.
-    init(_ handle: OpaquePointer?, file: String) {
-        guard let handle else { preconditionFailure("\(file): its connection is closed") }
-        self.handle = handle
-        self.file = file
+    /// - Parameters:
+    ///   - name: path or URI of the database.
+    ///   - file: path for errors; nil for `name`.
+    init(_ name: String, file: String? = nil, flags: Int32) throws(StorageError) {
+        var opened: OpaquePointer?
+        let code = sqlite3_open_v2(name, &opened, flags, nil)
+        guard code == SQLITE_OK, let opened else {
+            sqlite3_close(opened)
+            throw StorageError(sqlite: code, message: String(cString: sqlite3_errstr(code)), file: file ?? name)
+        }
+        handle = opened
+        self.file = file ?? name
     }
 
-    deinit { finalizeStatements() }
+    /// Opens an existing database for reading and writing, without the settings of `DatabaseFile`.
+    package convenience init(path: String) throws(StorageError) {
+        try self.init(path, flags: SQLITE_OPEN_READWRITE)
+    }
+
+    deinit {
+        finalizeStatements()
+        if isOpen { sqlite3_close_v2(handle) }
+    }
+
+    /// Closes the connection, and undoes its open transaction. Later calls do nothing. Throws only while a `FileCopy`
+    /// or a query uses the connection, which then stays open.
+    package func close() throws(StorageError) {
+        guard isOpen else { return }
+        finalizeStatements()
+        let code = sqlite3_close(handle)
+        guard code == SQLITE_OK else { throw failure(code) }
+        isOpen = false
+    }
+
+    var isInTransaction: Bool { isOpen && sqlite3_get_autocommit(handle) == 0 }
 
     /// Deletes the prepared statements. SQLite closes no connection that has any.
-    func finalizeStatements() {
+    private func finalizeStatements() {
         for statement in statements.values { sqlite3_finalize(statement) }
         statements = [:]
     }
@@ -70,6 +96,27 @@ package final class Connection {
     package func execute(_ text: String) throws(StorageError) {
         let code = sqlite3_exec(handle, text, nil, nil, nil)
         guard code == SQLITE_OK else { throw failure(code) }
+    }
+
+    /// Returns the first column of all rows. The statement is not kept.
+    package func texts(_ query: String) throws(StorageError) -> [String] {
+        let (texts, failure) = textsUntilFailure(query)
+        if let failure { throw failure }
+        return texts
+    }
+
+    /// Returns the first column of the rows before a failure, and the failure.
+    func textsUntilFailure(_ query: String) -> (texts: [String], failure: StorageError?) {
+        var statement: OpaquePointer?
+        var code = sqlite3_prepare_v2(handle, query, -1, &statement, nil)
+        defer { sqlite3_finalize(statement) }
+        var texts: [String] = []
+        if code == SQLITE_OK { code = sqlite3_step(statement) }
+        while code == SQLITE_ROW {
+            texts.append(sqlite3_column_text(statement, 0).map { String(cString: $0) } ?? "")
+            code = sqlite3_step(statement)
+        }
+        return (texts, code == SQLITE_DONE ? nil : failure(code))
     }
 
     /// Resets all statements. SQLite deletes and renames no table while a statement of the connection reads.
@@ -210,6 +257,9 @@ package struct Statement {
         guard let start = sqlite3_column_text(raw, column) else { return "" }
         return String(cString: start)
     }
+
+    /// Text of each column of the row; empty for NULL.
+    package var texts: [String] { (0..<sqlite3_column_count(raw)).map(text) }
 }
 
 /// Value that SQLite stores. Nil is stored as NULL.
@@ -275,9 +325,6 @@ extension StorageError {
         switch error {
         case let known as StorageError:
             self = known
-        case let error as DatabaseError:
-            let code = error.extendedResultCode.rawValue
-            self = StorageError(sqlite: code, message: error.message ?? "unknown error", file: file)
         default:
             self = .failed(file: file, code: 0, message: String(describing: error))
         }

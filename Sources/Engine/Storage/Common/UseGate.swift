@@ -2,8 +2,6 @@ import Dispatch
 import Synchronization
 
 /// Counter of running uses of a file. The file is closed after the last use, and no use begins later.
-///
-/// GRDB's pool does not guarantee this: a read that waits while the pool closes receives a closed connection.
 final class UseGate: Sendable {
     private struct State {
         var uses = 0

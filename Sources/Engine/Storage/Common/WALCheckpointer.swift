@@ -1,6 +1,5 @@
+import CSQLite
 import Dispatch
-import GRDB
-import GRDBSQLite
 import Synchronization
 
 /// Copies a write-ahead log into its database file, on its own connection and thread, while transactions continue.
@@ -25,22 +24,22 @@ final class WALCheckpointer: Sendable {
         var isRunning = false
         /// Pages that the last checkpoint has copied, until `acknowledge` reads the result.
         var ended: Result<Int, StorageError>?
-        var connection: DatabaseQueue?
+        var connection: SerialConnection?
     }
 
     private let path: String
-    private let configuration: Configuration
+    private let settings: String
     private let paced: Bool
     /// Length of the log, which grows during a pass.
     private let growth: LogGrowth
     private let queue = DispatchQueue(label: "esep.store.log", qos: .userInitiated)
     private let state = Mutex(State())
 
-    init(path: String, configuration: Configuration, paced: Bool, growth: LogGrowth) {
+    init(path: String, settings: String, paced: Bool, growth: LogGrowth) {
         self.path = path
         self.growth = growth
         self.paced = paced
-        self.configuration = configuration
+        self.settings = settings
     }
 
     var isRunning: Bool { state.withLock { $0.isRunning } }
@@ -90,7 +89,7 @@ final class WALCheckpointer: Sendable {
             var copied = 0
             for _ in 0..<passes {
                 // Without progress, a reader holds older pages, or another program runs a checkpoint.
-                guard let pass = try connection.inDatabase({ try WALCheckpointer.pass($0, path: path) }),
+                guard let pass = try connection.use(WALCheckpointer.pass),
                     pass.copied > copied
                 else { break }
                 copied = pass.copied
@@ -102,10 +101,10 @@ final class WALCheckpointer: Sendable {
         }
     }
 
-    private func opened() throws -> DatabaseQueue {
+    private func opened() throws -> SerialConnection {
         if let connection = state.withLock({ $0.connection }) { return connection }
-        let connection = try DatabaseQueue(path: path, configuration: configuration)
-        if paced { connection.inDatabase { PacedFile.pace($0.sqliteConnection) } }
+        let connection = try SerialConnection(path: path, settings: settings)
+        if paced { connection.use { PacedFile.pace($0.handle) } }
         state.withLock { $0.connection = connection }
         return connection
     }
@@ -114,15 +113,12 @@ final class WALCheckpointer: Sendable {
     ///
     /// - Returns: length of the log when the pass began, and the pages that the file now contains. Nil if another
     ///   checkpoint is running.
-    static func pass(_ database: Database, path: String) throws -> (length: Int, copied: Int)? {
+    static func pass(_ connection: Connection) throws -> (length: Int, copied: Int)? {
         var length: Int32 = -1
         var copied: Int32 = -1
         // SQLite sets both numbers only if the database is named.
-        let code = sqlite3_wal_checkpoint_v2(
-            database.sqliteConnection, "main", SQLITE_CHECKPOINT_PASSIVE, &length, &copied)
-        guard code == SQLITE_OK || code & 0xFF == SQLITE_BUSY else {
-            throw Connection(database.sqliteConnection, file: path).failure(code)
-        }
+        let code = sqlite3_wal_checkpoint_v2(connection.handle, "main", SQLITE_CHECKPOINT_PASSIVE, &length, &copied)
+        guard code == SQLITE_OK || code & 0xFF == SQLITE_BUSY else { throw connection.failure(code) }
         return code == SQLITE_OK && length >= 0 && copied >= 0 ? (Int(length), Int(copied)) : nil
     }
 
@@ -132,6 +128,6 @@ final class WALCheckpointer: Sendable {
             defer { state.connection = nil }
             return state.connection
         }
-        try connection?.close()
+        try connection?.use { try $0.close() }
     }
 }

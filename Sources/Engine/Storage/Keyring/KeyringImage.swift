@@ -1,4 +1,4 @@
-import GRDBSQLite
+import CSQLite
 
 /// Content of the keyring for a backup. Only the keyring's own connection reads the file, because another one could
 /// damage it (`SQLiteRelease`).
