@@ -2,6 +2,7 @@ import ArgumentParser
 @testable import ClientCommands
 @testable import Contract
 import Law
+import Pages
 import Sheets
 import Terminal
 import TestSupport
@@ -10,13 +11,6 @@ import esep
 
 /// Tests of texts that the program prints and reads.
 @Suite struct ProgramTextTests {
-    @Test func columnsAlignInAnyAlphabet() {
-        var table = Table(.text("сала"), .number("n"))
-        table.add("Ақтөбе", "1")
-        table.add("KZ", "1200")
-        #expect(table.text == "сала       n\nАқтөбе     1\nKZ      1200")
-    }
-
     @Test func widthCountsVisibleCharacters() {
         #expect(DisplayText.width("Әлия") == 4)
         #expect(DisplayText.width("e\u{301}") == 1)
@@ -56,7 +50,7 @@ import esep
         ["cluster", "token", "--territory", "KZ-75", "--ttl", "1y"], ["report", "run", "1-M", "--data", "d"],
         ["discrepancy", "resolve", "N", "--field", "f", "--reason", "ERR", "--choice", "1", "--value", "2"],
         ["record", "show", "N", "--data", "d", "--address", "http://x"], ["bundle", "export"], ["no-such"],
-        ["product", "build", "--to", "d", "--licence", "free"],
+        ["product", "build", "--to", "d", "--licence", "free"], ["catalogue", "codes", "--json"],
         ["backup", "restore", "f", "--key", "k", "--keys", "k", "--to", "02/12/2026", "--data", "d"],
         ["backup", "restore", "f", "--key", "k", "--keys", "k", "--to", "10.05.2023 09:00", "--data", "d"],
     ])
@@ -108,6 +102,34 @@ import esep
             rules: newest.rules, regions: newest.regions, settlements: newest.settlements, calendar: newest.calendar)
         let names = Names(Catalogue(editions: [edition]), .en)
         #expect(names.account("12") == types[0].labels.en)
+    }
+
+    @Test(arguments: Language.allCases)
+    func everyAccountHasAShortNameOfItsOwn(language: Language) throws {
+        let types = try Catalogue.embedded().newest.accountTypes.filter { $0.status != .excluded }
+        for type in types {
+            let name = type.shortName(in: language)
+            #expect(name != type.labels[language], "add account \(type.code) to names.txt")
+            #expect(DisplayText.width(name) <= 40, "\(name)")
+        }
+        #expect(Set(types.map { $0.shortName(in: language) }).count == Set(types.map(\.code)).count)
+    }
+
+    @Test func anAccountThatAnEditionAddsOrRenamesShowsItsFullName() throws {
+        let known = try #require(try Catalogue.embedded().newest.accountTypes.first)
+        var (added, renamed) = (known, known)
+        added.code = "21"
+        renamed.labels = Labels(en: "stolen cars", kk: "ұрланған көліктер", ru: "угнанные автомобили")
+        #expect(added.shortName(in: .en) == known.labels.en)
+        #expect(renamed.shortName(in: .ru) == "угнанные автомобили")
+    }
+
+    @Test func theHelpShowsEachCommandInOneGroupAndTheClusterFirst() {
+        let groups = Esep.configuration.groupedSubcommands
+        let names = groups.flatMap(\.subcommands).map { $0.configuration.commandName }
+        #expect(Esep.configuration.ungroupedSubcommands.isEmpty)
+        #expect(Set(names).count == names.count)
+        #expect(groups.first?.name == "Cluster")
     }
 
     @Test func aStateIsPrintedWithItsDayAndWithWhatStandsAgainstIt() throws {

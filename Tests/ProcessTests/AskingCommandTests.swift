@@ -12,7 +12,8 @@ extension ProcessTests {
             account show 1/2026/00000001 --type 1 [--basis b --purpose p]
             approve list [--json]
             bundle status [--json]
-            catalogue codes [correction_reason]
+            catalogue codes [correction_reason --json]
+            catalogue codes correction_reason
             catalogue editions [--json]
             catalogue show [CR-1]
             catalogue show --rules [--json]

@@ -75,4 +75,11 @@ package enum Console {
     }
 
     package static func isTerminal(_ descriptor: Int32) -> Bool { isatty(descriptor) == 1 }
+
+    /// Columns of the terminal on stdout, or 120 if it reports none, as a serial line does. Nil for a pipe or a file.
+    package static var screenWidth: Int? {
+        var size = winsize()
+        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 else { return nil }
+        return size.ws_col > 0 ? Int(size.ws_col) : 120
+    }
 }

@@ -1,5 +1,10 @@
 /// Text table for people. Columns are as wide as their widest cell, and numbers are aligned to the right.
+///
+/// A table that is wider than the screen wraps its text cells at spaces. It never cuts a value or breaks a number.
 package struct Table {
+    /// Columns of the screen. Nil keeps each row on one line, which `grep`, `awk` and `wc -l` need in a pipe.
+    @TaskLocal package static var screenWidth: Int?
+
     package struct Column {
         package var title: String
         var isNumber: Bool
@@ -32,97 +37,108 @@ package struct Table {
     package var isEmpty: Bool { rows.isEmpty }
 
     package var text: String {
-        let titles = columns.map(\.title)
-        let widths = columns.indices.map { index in
-            ([titles] + rows).reduce(0) { max($0, DisplayText.width($1[index])) }
-        }
-        return ([titles] + rows).map { line($0, widths) }.joined(separator: "\n")
+        let all = Array(columns.indices)
+        let full = all.map { index in cells(of: index).reduce(0) { max($0, DisplayText.width($1)) } }
+        guard let screen = Self.screenWidth, Self.span(full) > screen else { return text(of: all, widths: full) }
+        let least = all.map { leastWidth(of: $0, full: full[$0]) }
+        return parts(least: least, screen: screen).map { part in
+            let widths = Self.narrowed(part.map { full[$0] }, least: part.map { least[$0] }, screen: screen)
+            return text(of: part, widths: widths)
+        }.joined(separator: "\n\n")
     }
 
-    private func line(_ cells: [String], _ widths: [Int]) -> String {
+    // MARK: Widths
+
+    private static let gap = "  "
+
+    private static func span(_ widths: [Int]) -> Int { widths.reduce(0, +) + gap.count * (widths.count - 1) }
+
+    private func cells(of column: Int) -> [String] { [columns[column].title] + rows.map { $0[column] } }
+
+    /// Returns the width of the longest word or number. A long text gets more, so that it does not take a line a word.
+    private func leastWidth(of column: Int, full: Int) -> Int {
+        let whole = columns[column].isNumber ? rows.map { $0[column] } : []
+        return (cells(of: column).flatMap(Self.words) + whole).reduce(min(full / 6, 24)) {
+            max($0, DisplayText.width($1))
+        }
+    }
+
+    /// Divides columns that do not fit side by side into parts. Each part repeats the first column that identifies the
+    /// rows. Without such a column the table stays whole, because a reader could join the wrong halves of two rows.
+    private func parts(least: [Int], screen: Int) -> [[Int]] {
+        let all = Array(columns.indices)
+        guard Self.span(least) > screen, let key = all.first(where: identifiesRows) else { return [all] }
+        var parts: [[Int]] = []
+        var part = [key]
+        for column in all where column != key {
+            if part.count > 1, Self.span((part + [column]).map { least[$0] }) > screen {
+                parts.append(part)
+                part = [key]
+            }
+            part.append(column)
+        }
+        return parts + [part]
+    }
+
+    private func identifiesRows(_ column: Int) -> Bool {
+        !columns[column].isNumber && Set(rows.map { $0[column] }).subtracting([""]).count == rows.count
+    }
+
+    /// Narrows the widest columns first. Changes nothing if the columns cannot fit: the terminal then wraps the lines.
+    private static func narrowed(_ full: [Int], least: [Int], screen: Int) -> [Int] {
+        guard span(least) <= screen else { return full }
+        var widths = full.map { min($0, screen) }
+        while span(widths) > screen,
+            let widest = widths.indices.filter({ widths[$0] > least[$0] }).max(by: { widths[$0] < widths[$1] })
+        {
+            widths[widest] -= 1
+        }
+        return widths
+    }
+
+    // MARK: Lines
+
+    private func text(of part: [Int], widths: [Int]) -> String {
+        ([columns.map(\.title)] + rows).flatMap { row in
+            let cells = zip(part, widths).map { Self.lines(of: row[$0], width: $1) }
+            return (0..<cells.reduce(1) { max($0, $1.count) }).map { place in
+                line(cells.map { place < $0.count ? $0[place] : "" }, of: part, widths: widths)
+            }
+        }.joined(separator: "\n")
+    }
+
+    private func line(_ cells: [String], of part: [Int], widths: [Int]) -> String {
         var line = ""
         for (index, cell) in cells.enumerated() {
-            if index > 0 { line += "  " }
-            let space = String(repeating: " ", count: widths[index] - DisplayText.width(cell))
-            line += columns[index].isNumber ? space + cell : cell + space
+            if index > 0 { line += Self.gap }
+            let space = String(repeating: " ", count: max(0, widths[index] - DisplayText.width(cell)))
+            line += columns[part[index]].isNumber ? space + cell : cell + space
         }
         while line.last == " " { line.removeLast() }
         return line
     }
-}
 
-/// Formatting of numbers, sizes, ages and foreign text for a terminal.
-package enum DisplayText {
-    /// Formats a level. It is unknown if the node is not connected or runs the first release.
-    package static func level(_ number: UInt64?) -> String { number.map(String.init) ?? "?" }
+    private static func lines(of cell: String, width: Int) -> [String] {
+        guard DisplayText.width(cell) > width else { return [cell] }
+        return joined(words(cell)) { DisplayText.width($0) + 1 + DisplayText.width($1) <= width }
+    }
 
-    /// Returns the number of terminal columns that a text takes. East Asian characters take two, combining marks none.
-    package static func width(_ text: String) -> Int {
-        text.reduce(0) { width, character in
-            guard let scalar = character.unicodeScalars.first else { return width }
-            return width + (isWide(scalar) ? 2 : 1)
+    /// Splits a text where a line may end. An indent stays with its word, and `1 200 000` is one word.
+    private static func words(_ text: String) -> [String] {
+        joined(text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)) { before, next in
+            before.allSatisfy { $0 == " " }
+                || before.last?.isNumber == true && next.prefix(while: \.isNumber).count == 3
         }
     }
 
-    private static func isWide(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.value {
-        case 0x1100...0x115F, 0x2E80...0xA4CF, 0xAC00...0xD7A3, 0xF900...0xFAFF, 0xFE30...0xFE6F, 0xFF00...0xFF60,
-            0xFFE0...0xFFE6, 0x1F300...0x1FAFF, 0x20000...0x3FFFD:
-            true
-        default: false
-        }
-    }
-
-    /// Returns the text with a replacement for each character that could control the terminal.
-    package static func printable(_ text: String) -> String {
-        String(
-            String.UnicodeScalarView(
-                text.unicodeScalars.map { scalar in
-                    switch scalar.properties.generalCategory {
-                    case .control, .format, .lineSeparator, .paragraphSeparator, .surrogate: "\u{FFFD}"
-                    default: scalar
-                    }
-                }))
-    }
-
-    /// Does the same as `printable`, but keeps line ends.
-    package static func printableLines(_ text: String) -> String {
-        text.split(omittingEmptySubsequences: false) { $0 == "\n" || $0 == "\r\n" }.map { printable(String($0)) }
-            .joined(separator: "\n")
-    }
-
-    /// Returns digits in groups, such as `1 234 567`.
-    package static func grouped(_ number: UInt64) -> String {
-        var digits = Array(String(number))
-        var index = digits.count - 3
-        while index > 0 {
-            digits.insert("\u{A0}", at: index)
-            index -= 3
-        }
-        return String(digits)
-    }
-
-    /// Returns a size such as `1.4 MiB`.
-    package static func bytes(_ count: UInt64) -> String {
-        let units = ["B", "KiB", "MiB", "GiB", "TiB"]
-        var value = Double(count)
-        var unit = 0
-        while value >= 1024, unit < units.count - 1 {
-            value /= 1024
-            unit += 1
-        }
-        let tenths = (value * 10).rounded() / 10
-        return unit == 0 ? "\(count) B" : "\(tenths) \(units[unit])"
-    }
-
-    /// Returns an age such as `12 s`, `3 min`, `5 h` or `2 d`; `never` for nil.
-    package static func age(_ seconds: UInt64?) -> String {
-        guard let seconds else { return "never" }
-        return switch seconds {
-        case 0..<120: "\(seconds) s"
-        case 120..<7200: "\(seconds / 60) min"
-        case 7200..<172_800: "\(seconds / 3600) h"
-        default: "\(seconds / 86_400) d"
+    /// Joins neighbouring pieces with a space where they belong together.
+    private static func joined(_ pieces: [String], where belong: (String, String) -> Bool) -> [String] {
+        pieces.reduce(into: []) { result, piece in
+            if let last = result.last, belong(last, piece) {
+                result[result.count - 1] += " " + piece
+            } else {
+                result.append(piece)
+            }
         }
     }
 }

@@ -141,7 +141,8 @@ struct AccountShow: NodeCommand {
 
 struct AccountCount: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "count", abstract: "Count the open entries of each special account.")
+        commandName: "count", abstract: "Count the open entries of each special account.",
+        discussion: "The table has short names. `esep catalogue codes account_type` shows the law's full names.")
 
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
@@ -154,7 +155,7 @@ struct AccountCount: NodeCommand {
             let names = try await Names(words, connection)
             var table = names.language.table(.text("account"), .number("open"), .text("name"))
             for count in answer.counts {
-                table.add(count.type, DisplayText.grouped(count.count), names.account(count.type))
+                table.add(count.type, DisplayText.grouped(count.count), names.shortAccount(count.type))
             }
             Console.say(table.text)
             Console.say(await client.freshness() + DerivationText.note(answer.derivedPercent))

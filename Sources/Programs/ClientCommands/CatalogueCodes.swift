@@ -1,8 +1,9 @@
 import ArgumentParser
+import Contract
 import Law
 import Terminal
 
-struct CatalogueCodes: Command {
+struct CatalogueCodes: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "codes", abstract: "Show the codes of a list with their names, or all lists.",
         discussion: """
@@ -12,17 +13,43 @@ struct CatalogueCodes: Command {
               esep catalogue codes correction_reason --language ru
               esep catalogue codes article 188
               esep catalogue codes adm_article speed limit
+              esep catalogue codes account_type --json
             """)
 
     @Argument(help: "The name of a list. Default: show all lists.") var list: String?
     @Argument(help: "A number, or words of a name in any language. Articles are then shown with their parts.")
     var find: [String] = []
     @OptionGroup var words: WordsOption
-    @OptionGroup var connection: Connection
+    @OptionGroup var target: NodeOptions
+
+    func validate() throws {
+        if target.json, list == nil { throw ValidationError("With --json, name a list.") }
+    }
 
     func execute() async throws {
         let edition = try await EditionFolder.editions(connection).edition(on: today)
-        Console.say(try Self.text(of: list, finding: find, in: edition, words.language))
+        guard json, let list else {
+            return Console.say(try Self.text(of: list, finding: find, in: edition, words.language))
+        }
+        let found = try Self.codes(of: list, finding: find, in: edition)
+        Console.say(CatalogueViews.codes(found.codes[...], of: found.list, in: edition))
+    }
+
+    /// Returns the codes that are valid today; with `words`, only those that match.
+    private static func codes(
+        of name: String, finding words: [String], in edition: Edition
+    ) throws -> (list: CodeList, codes: [Code]) {
+        guard let list = edition.codeList(name) else {
+            throw Failure("There is no list \(name).", remedy: "`esep catalogue codes` shows all lists.", exit: 64)
+        }
+        guard !words.isEmpty else { return (list, list.codes.filter { $0.isValid(on: today) }) }
+        let found = list.codes(matching: words.joined(separator: " "), on: today)
+        guard !found.isEmpty else {
+            throw Failure(
+                "The list \(name) has no code with this number or these words.",
+                remedy: "Try fewer words. `esep catalogue codes \(name)` shows all codes.", exit: 1)
+        }
+        return (list, found)
     }
 
     static func text(
@@ -33,23 +60,10 @@ struct CatalogueCodes: Command {
             for list in edition.codeLists { table.add(list.name, "\(list.codes.count)", list.labels[language]) }
             return table.text
         }
-        guard let list = edition.codeList(name) else {
-            throw Failure("There is no list \(name).", remedy: "`esep catalogue codes` shows all lists.", exit: 64)
-        }
         var table = language.table(.text("code"), .text("name"))
-        guard !words.isEmpty else {
-            for code in list.codes where code.isValid(on: today) { table.add(code.code, code.labels[language]) }
-            return table.text
-        }
-        let text = words.joined(separator: " ")
-        let found = list.codes(matching: text, on: today)
-        guard !found.isEmpty else {
-            throw Failure(
-                "The list \(name) has no code with this number or these words.",
-                remedy: "Try fewer words. `esep catalogue codes \(name)` shows all codes.", exit: 1)
-        }
-        for code in found {
+        for code in try codes(of: name, finding: words, in: edition).codes {
             table.add(code.code, code.labels[language])
+            guard !words.isEmpty else { continue }
             let own = details(code.attributes.filter { $0.name != "known_as" }, to: code.to)
             if !own.isEmpty { table.add("", own) }
             for part in code.parts ?? [] {

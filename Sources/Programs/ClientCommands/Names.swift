@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Pages
 import Terminal
 
 /// Names of codes in the user's language. People see both code and name; programs get only the codes.
@@ -29,9 +30,14 @@ struct Names {
     /// Returns the rule from the newest edition that has it.
     func rule(_ code: String) -> Rule? { newest { $0.rule(code) } }
 
-    /// Returns the name of an account type; empty for an unknown type.
+    /// Returns the law's full name of an account type; empty for an unknown type.
     func account(_ type: String) -> String {
         accountType(type)?.labels[language] ?? ""
+    }
+
+    /// Returns the name of an account type for a table; empty for an unknown type.
+    func shortAccount(_ type: String) -> String {
+        accountType(type)?.shortName(in: language) ?? ""
     }
 
     /// Returns name and code of a state, such as `accused (ACCU)`.

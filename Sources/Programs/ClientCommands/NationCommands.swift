@@ -104,7 +104,7 @@ struct PersonFind: NodeCommand {
                     .text("account"), .text("number"), .text("state"), .text("name of the account"), .text("about"))
                 for account in subject.accounts {
                     accounts.add(
-                        account.type, account.number, names.state(of: account), names.account(account.type),
+                        account.type, account.number, names.state(of: account), names.shortAccount(account.type),
                         names.about(account.substance))
                 }
                 parts.append(accounts.text)
@@ -130,7 +130,7 @@ extension PersonFind {
     private static func perhaps(_ subject: SubjectAnswer, _ names: Names) -> String {
         let lines = subject.perhaps.map { other in
             let states = other.accounts.map { account in
-                "\(names.account(account.type)): \(names.state(of: account))"
+                "\(names.shortAccount(account.type)): \(names.state(of: account))"
             }
             let facts = FactWords.comparison(other.facts, in: names.language)
             let title = "\(FactWords.perhaps[names.language]): \(names.language.word("subject")) \(other.subject)"

@@ -18,6 +18,8 @@ enum CodeNames {
         case decision
         /// Title of a problem, and the next step.
         case problem, remedy
+        /// Short name of a special account.
+        case account
     }
 
     /// Returns nil if the code is unknown.
@@ -53,4 +55,16 @@ extension Visit {
 extension OfficerRole {
     /// Name of the role, shown beside the officer's name.
     package var labels: Labels { CodeNames.name(.value, rawValue) }
+}
+
+extension AccountType {
+    /// Returns the name for a table. An account that an edition has added or renamed keeps its full name, because a
+    /// short name fits only the text of the law in this program.
+    package func shortName(in language: Language) -> String {
+        let isKnown = Self.embedded.contains { $0.code == code && $0.labels[language] == labels[language] }
+        guard isKnown, let short = CodeNames.known(.account, code) else { return labels[language] }
+        return short[language]
+    }
+
+    private static let embedded = (try? Catalogue.embedded())?.newest.accountTypes ?? []
 }
