@@ -200,7 +200,7 @@ struct ConvictionCertificateTests {
             queries: service.recordQueries, claim: try await service.proceedingQueries.openProceeding(number, officer))
         _ = try await nodes.certificate("850707100017", "Әбдірахманов", "Қайрат", "1985-07-07")
         try await nodes.centre.until("the journal has the certificate") {
-            try !service.persons.store.journal.rows(action: Disclosure.action, limit: 1).isEmpty
+            try !service.persons.store.journal.rows(action: AccessEntry.disclosure, limit: 1).isEmpty
         }
         #expect(try claim.find(.shown, .init()) == nil)
         let request = DisclosureRequest(iin: "850707100017", basis: "request 1", purpose: "answer")

@@ -188,8 +188,10 @@ package struct AccessEntry: Hashable, Sendable {
 
     /// The slot of `terms`; `block` has slot 0.
     package static let termsSlot: UInt16 = 1
+    /// Action of answer sheets and certificates.
+    package static let disclosure = "person.disclose"
     /// Actions whose search terms can name a person. The terms of other actions are numbers of records and entries.
-    package static let searches: Set<String> = ["journal.show", "person.disclose", "person.find", "personal.plan"]
+    package static let searches: Set<String> = ["journal.show", disclosure, "person.find", "personal.plan"]
 
     package init(
         officer: String, action: String, subjects: [UInt64], position: UInt64, block: SealedBlock?,

@@ -1,3 +1,4 @@
+import Basics
 import JSON
 
 /// Values of one name, as Prometheus reads them.

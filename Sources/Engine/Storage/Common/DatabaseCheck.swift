@@ -1,5 +1,5 @@
 import CSQLite
-import JSON
+import Basics
 import Synchronization
 
 /// SQLite's own check of a whole database file (`PRAGMA integrity_check`). It finds damaged pages, and rows that an

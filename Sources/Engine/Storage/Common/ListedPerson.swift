@@ -9,8 +9,6 @@ package protocol OpenedDocument {
     var opened: [OpenedBlock] { get }
 }
 
-extension CentreDocument: OpenedDocument {}
-
 extension Sequence where Element: OpenedDocument {
     /// Returns the open blocks that hold persons of lists.
     package func listedPersons(_ kind: CardKind) -> [RewrittenPersons.Block] {

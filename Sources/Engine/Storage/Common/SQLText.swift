@@ -1,4 +1,4 @@
-import JSON
+import Basics
 
 /// Texts inside an SQL statement, where no value can be bound: names of columns, and paths of attached files.
 package enum SQLText {

@@ -88,10 +88,3 @@ struct DatabaseVerification {
         }
     }
 }
-
-extension LocalNodeFactory {
-    /// Mends damaged indexes in the databases of a stopped node. Returns what was done. Throws if a table is damaged.
-    package func repairDatabases(in directory: String) async throws(NodeError) -> [String] {
-        try DatabaseVerification(directory).repair()
-    }
-}

@@ -103,16 +103,6 @@ struct LastBackup: Codable, Hashable, Sendable {
     }
 }
 
-extension NodeDirectory {
-    var lastBackup: String { root.appendingPathComponent("backup.json").path }
-
-    /// Deletes the copy of the store that an interrupted backup of release 3 has left.
-    func removeBackupCopy() {
-        let copy = root.appendingPathComponent("store.backup").path
-        for suffix in ["", "-wal", "-shm", "-journal"] { unlink(copy + suffix) }
-    }
-}
-
 extension NodeStatusAnswer {
     /// Adds the last backup, and warnings if it is old or cannot be opened.
     mutating func add(_ last: LastBackup, _ files: OpenedFiles) {

@@ -65,20 +65,6 @@ struct KnownDecisions {
     }
 }
 
-extension DocumentService {
-    var answersLooksWithoutBasis: Bool { law.current.answersLooksWithoutBasis }
-
-    var personalActs: Int { law.current.personal.closings }
-
-    func name(ofSender code: String) -> String? {
-        law.current.senders.sender(code).flatMap { $0.name.isEmpty ? nil : $0.name }
-    }
-
-    func name(ofOfficer name: String) -> String? {
-        law.current.officers.officer(named: name).flatMap { $0.name.isEmpty ? nil : $0.name }
-    }
-}
-
 extension EditionFilesAnswer {
     fileprivate init(_ source: EditionSource) {
         let files = source.files.sorted { $0.key < $1.key }

@@ -55,12 +55,6 @@ extension LocalNodeFactory {
 }
 
 extension NodeError {
-    static func noNode(_ directory: String) -> NodeError {
-        NodeError(
-            .notFound, "\(directory) contains no node.",
-            remedy: "Create one with `esep node init` (new centre) or `esep node join`.", field: "data")
-    }
-
     fileprivate static let listensOnlyAtCentre = NodeError(
         .wrongRole, "A territory's node has no address for other nodes. Nothing was changed.",
         remedy: "To change the address of the centre, give --centre.", field: "listen")

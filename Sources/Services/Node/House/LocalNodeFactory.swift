@@ -401,3 +401,10 @@ extension NodeIdentity {
             routes: configuration.routes)
     }
 }
+
+extension LocalNodeFactory {
+    /// Mends damaged indexes in the databases of a stopped node. Returns what was done. Throws if a table is damaged.
+    package func repairDatabases(in directory: String) async throws(NodeError) -> [String] {
+        try DatabaseVerification(directory).repair()
+    }
+}

@@ -209,3 +209,21 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
 
     var beginning: FormerLaw.Beginning { FormerLaw.Beginning(catalogueLevel: catalogueLevel) }
 }
+
+extension NodeDirectory {
+    var lastBackup: String { root.appendingPathComponent("backup.json").path }
+
+    /// Deletes the copy of the store that an interrupted backup of release 3 has left.
+    func removeBackupCopy() {
+        let copy = root.appendingPathComponent("store.backup").path
+        for suffix in ["", "-wal", "-shm", "-journal"] { unlink(copy + suffix) }
+    }
+}
+
+extension NodeError {
+    static func noNode(_ directory: String) -> NodeError {
+        NodeError(
+            .notFound, "\(directory) contains no node.",
+            remedy: "Create one with `esep node init` (new centre) or `esep node join`.", field: "data")
+    }
+}

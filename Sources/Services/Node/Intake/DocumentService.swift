@@ -1,7 +1,10 @@
+import Contract
 import Law
+import Logging
 import Records
 import Roles
 import Storage
+import Wire
 
 /// Registration of single documents: check, seal, store, answer. Territories and the centre share it.
 protocol DocumentService: DraftStore, ProceedingStore {
@@ -181,4 +184,30 @@ extension DocumentService {
         }
         return try await store(drafted)
     }
+}
+
+extension DocumentService {
+    var answersLooksWithoutBasis: Bool { law.current.answersLooksWithoutBasis }
+
+    var personalActs: Int { law.current.personal.closings }
+
+    func name(ofSender code: String) -> String? {
+        law.current.senders.sender(code).flatMap { $0.name.isEmpty ? nil : $0.name }
+    }
+
+    func name(ofOfficer name: String) -> String? {
+        law.current.officers.officer(named: name).flatMap { $0.name.isEmpty ? nil : $0.name }
+    }
+}
+
+extension DocumentService {
+    func unsentForms() throws(NodeError) -> [Int64: [UInt8]] {
+        try NodeError.translated(forms.all(acts: personalActs, now: now()))
+    }
+
+    func keepUnsentForm(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws(NodeError) {
+        try NodeError.translated(forms.keep(form, number: number, acts: acts, until: until))
+    }
+
+    func tendForms() async { await forms.tend(acts: { personalActs }, now: now) }
 }

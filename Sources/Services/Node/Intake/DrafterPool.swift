@@ -67,7 +67,7 @@ enum AccessNote {
         }
         let isGiven = caller.basis.isReason || caller.purpose.isReason
         let ground: LookGround? =
-            action == Disclosure.action ? LookGround.ownRequest : LookGround.named(by: caller.purpose)
+            action == AccessEntry.disclosure ? LookGround.ownRequest : LookGround.named(by: caller.purpose)
         return writes(
             basis: isGiven ? caller.basis : noBasis, purpose: caller.purpose, terms: terms,
             ground: ground?.code ?? LookGround.unlisted)

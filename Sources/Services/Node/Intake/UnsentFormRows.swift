@@ -47,15 +47,3 @@ struct UnsentFormRows {
 
     func close() { try? file?.close() }
 }
-
-extension DocumentService {
-    func unsentForms() throws(NodeError) -> [Int64: [UInt8]] {
-        try NodeError.translated(forms.all(acts: personalActs, now: now()))
-    }
-
-    func keepUnsentForm(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws(NodeError) {
-        try NodeError.translated(forms.keep(form, number: number, acts: acts, until: until))
-    }
-
-    func tendForms() async { await forms.tend(acts: { personalActs }, now: now) }
-}

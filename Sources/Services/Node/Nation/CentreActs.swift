@@ -1,9 +1,11 @@
 import Accounts
 import Consensus
 import Contract
+import Logging
 import Records
 import Roles
 import Storage
+import Synchronization
 
 /// Commits the acts of this node of the centre. An answer that names persons needs three steps (design §3.8): read
 /// applied state, commit an access entry that names the subjects, then answer.
@@ -114,5 +116,18 @@ struct CentreActs {
         return AccessEntry(
             officer: officer.text, action: action, subjects: subjects.map(\.number), position: position,
             block: sealed.notes, terms: sealed.terms)
+    }
+}
+
+extension CentreNode {
+    /// Returns true while a recovered centre can have data in clear that were blocked or destroyed after its last
+    /// entry. Call this only after the node has confirmed a position to read from.
+    nonisolated func awaitsLostActs() throws(StorageError) -> Bool {
+        if let known = knownLostActs.withLock({ $0 }) { return known }
+        let isAwaiting = try store.seats().contains(where: \.isAwaited)
+        return knownLostActs.withLock { known in
+            known = known ?? isAwaiting
+            return known ?? isAwaiting
+        }
     }
 }

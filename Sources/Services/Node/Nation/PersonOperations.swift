@@ -369,3 +369,15 @@ extension AccountAnswer.Change {
         self.init(state: step.state, day: step.day.text, basis: ConfirmedNumber(step.basis).text)
     }
 }
+
+package struct AccountFilter: Hashable, Sendable {
+    package var type: String?
+    package var state: String?
+    package var limit: Int
+
+    package init(type: String? = nil, state: String? = nil, limit: Int) {
+        self.type = type
+        self.state = state
+        self.limit = limit
+    }
+}

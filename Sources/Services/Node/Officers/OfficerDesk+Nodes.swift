@@ -60,14 +60,3 @@ extension OfficerDesk {
                 claimCode: nil, logger: logger, moment: { clock.moment }))
     }
 }
-
-extension TerritoryService {
-    /// Tells the centre of wrong one-time codes, within a second or as soon as there is a line, until the task is
-    /// cancelled.
-    func reportWrongCodes() async {
-        while !Task.isCancelled {
-            await officerDesk.reportWrongCodes()
-            do { try await Task.sleep(for: .seconds(1)) } catch { return }
-        }
-    }
-}

@@ -17,19 +17,6 @@ struct IssuedCredential: Sendable {
     var oneTimeSecret: String?
 }
 
-/// Names of officers' secrets in a keyring. An id is drawn at random and never used again.
-enum OfficerSecretName {
-    static let credentialMark = "officer "
-    static let requestMark = "request "
-    static let loginMark = "login "
-    static let idLength = 16
-
-    static func credential(_ id: [UInt8]) -> String { credentialMark + Hex.encode(id) }
-    /// Name under which a list of credentials has the login that belongs to one of them. No keyring stores it.
-    static func login(_ id: [UInt8]) -> String { loginMark + Hex.encode(id) }
-    static func request(_ id: [UInt8]) -> String { requestMark + Hex.encode(id) }
-}
-
 /// Passwords, one-time secrets, and requests that wait for a second officer. They are secrets of the keyring and never
 /// part of a log. A quorum stores each one before a decision names its id.
 struct OfficerSecrets {
@@ -117,9 +104,4 @@ extension NationLaw {
             .map { OfficerSecretName.request($0.request) }
         return Set(credentials + requests)
     }
-}
-
-extension Officer {
-    /// True if a keyring must hold the officer's password. A disabled officer needs a new one to return.
-    var hasUsableCredential: Bool { !isDisabled && !credential.isEmpty }
 }

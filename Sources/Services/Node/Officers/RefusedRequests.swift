@@ -16,9 +16,3 @@ struct RefusedRequests {
         }
     }
 }
-
-extension TerritoryService {
-    func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
-        await RefusedRequests(journal: ownJournal, logger: logger).note(operation, caller)
-    }
-}

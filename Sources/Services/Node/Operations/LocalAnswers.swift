@@ -1,5 +1,13 @@
+import Consensus
 package import Contract
+import Foundation
 package import Law
+import Records
+import Roles
+import Storage
+import Synchronization
+import Transport
+import Wire
 
 /// Answers that both roles of node give from their own files. The handlers in `localHandlers` call them.
 package protocol LocalAnswers: NodeService {
@@ -46,4 +54,17 @@ extension LocalAnswers {
         NodeOperations(node: self).add(to: &handlers)
         return handlers
     }
+}
+
+extension LocalAnswers {
+    package var expiryWarnings: [ExpiryWarning] { [] }
+}
+
+extension LocalAnswers {
+    package var unusualLookers: Int? { nil }
+}
+
+extension LocalAnswers {
+    package func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await nodeStatus() }
+    package var condition: NodeCondition { NodeCondition() }
 }

@@ -38,7 +38,7 @@ struct Disclosure {
         // The journal shows the purpose, so everybody who may read it can compare the digest.
         caller.purpose += " [sha256:\(digest)]"
         try await acts.journal(
-            Self.action, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
+            AccessEntry.disclosure, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
         try acts.requireLead(in: term)
         return DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
     }
@@ -54,9 +54,7 @@ struct Disclosure {
         return found
     }
 
-    /// Action of sheets and certificates in the journal.
-    static let action = "person.disclose"
-    /// Beginning of the search terms of a sheet. Those of a certificate begin with another word.
+    /// Beginning of the search terms of a sheet in the journal. Those of a certificate begin with another word.
     static let terms = "iin "
 
     /// Returns the person with this number; nil if the centre knows none.

@@ -96,16 +96,3 @@ struct ReturnedDestructions {
         return !seats.contains(where: \.isAwaited) || seats.contains { $0.gathering?.told != nil }
     }
 }
-
-extension CentreNode {
-    /// Returns true while a recovered centre can have data in clear that were blocked or destroyed after its last
-    /// entry. Call this only after the node has confirmed a position to read from.
-    nonisolated func awaitsLostActs() throws(StorageError) -> Bool {
-        if let known = knownLostActs.withLock({ $0 }) { return known }
-        let isAwaiting = try store.seats().contains(where: \.isAwaited)
-        return knownLostActs.withLock { known in
-            known = known ?? isAwaiting
-            return known ?? isAwaiting
-        }
-    }
-}

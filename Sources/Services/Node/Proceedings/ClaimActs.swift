@@ -99,7 +99,7 @@ struct ClaimActs {
         guard let person = try person() else { return false }
         return try NodeError.translating { () throws(StorageError) in
             try !store.journal.rows(
-                action: Disclosure.action, subjects: person.members, in: .init(from: since), limit: 1
+                action: AccessEntry.disclosure, subjects: person.members, in: .init(from: since), limit: 1
             ) { AccessNote.text(AccessNote.terms, in: $0.opened).hasPrefix(Disclosure.terms) }.isEmpty
         }
     }

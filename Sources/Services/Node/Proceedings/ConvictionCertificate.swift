@@ -58,7 +58,7 @@ struct ConvictionCertificate {
         let digest = Digest.of(Array(text.utf8)).hex
         caller.purpose += " [sha256:\(digest)]"
         try await acts.journal(
-            Disclosure.action, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
+            AccessEntry.disclosure, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
         try acts.requireLead(in: term)
         return DisclosureAnswer(text: text, digest: digest)
     }

@@ -2,6 +2,9 @@ import Contract
 import Law
 import Records
 import Reports
+import Roles
+import Storage
+import Vault
 
 /// Proceeding as a node reads it: the state, and the records behind it.
 struct FoundProceeding {
@@ -188,7 +191,16 @@ extension ReadDocument {
     fileprivate var rank: OpeningRank { OpeningRank(isSuspect: isSuspect, stamp: stamp, at: at) }
 }
 
-extension ReadRecord {
-    /// Present values of the record, as far as the node can open them.
-    var values: Values { Values(merged.shownValues) }
+extension FoundProceeding {
+    /// Throws if another step was taken since the officer looked.
+    ///
+    /// - Parameter number: number of the last step that the officer saw; nil if the request names none.
+    func requireLast(_ number: String?) throws(NodeError) {
+        guard let number, number != self.number(of: state.last) else { return }
+        throw NodeError(
+            .conflict,
+            "Another step was taken meanwhile: \(state.state.labels.en) (\(state.state.code)). Nothing was registered.",
+            remedy: "Look at the proceeding again: `esep desk show`.", field: "after",
+            words: .stepTaken(state.state.labels))
+    }
 }

@@ -31,9 +31,3 @@ struct ProceedingPlace: Hashable, Comparable {
         (one.until, one.opening) < (other.until, other.opening)
     }
 }
-
-extension NodeError {
-    static func wrongPlace(_ text: String) -> NodeError {
-        NodeError(.invalid, "after is \(text).", remedy: "Give `next` of the previous page.", field: "after")
-    }
-}

@@ -77,8 +77,23 @@ extension NodeError: CustomStringConvertible {
     }
 }
 
+// Errors that several modules throw.
 extension NodeError {
     static let noLeader = NodeError(
         .noLeader, "The centre has no leader now.",
         remedy: "Try again in a moment. `esep cluster status` shows which nodes are connected.")
+
+    static let noLine = NodeError(
+        .noLine, "There is no line to the centre, and only the centre can answer this query.",
+        remedy: "Repeat the query when the line is back. `esep cluster status` shows the line.", isDefinite: false)
+
+    static func wrongPlace(_ text: String) -> NodeError {
+        NodeError(.invalid, "after is \(text).", remedy: "Give `next` of the previous page.", field: "after")
+    }
+
+    static func noProceeding(_ number: String) -> NodeError {
+        NodeError(
+            .notFound, "\(number) takes part in no proceeding.",
+            remedy: "`esep desk list` shows the open ones.", field: "number", words: .noProceeding(number))
+    }
 }

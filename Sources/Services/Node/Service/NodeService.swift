@@ -1,6 +1,6 @@
 package import Contract
 package import Law
-package import ServiceLifecycle
+import ServiceLifecycle
 
 /// Interface between the HTTP API and a node. The API uses nothing else of a node.
 ///
@@ -165,22 +165,4 @@ package struct NodeIdentity: Hashable, Sendable {
     /// Routes as configured in the node's directory. A directory of the first release has no such setting, which means
     /// all routes.
     package var routes: Routes = .all
-}
-
-/// Node that runs as a `Service` of the program's group until a graceful shutdown.
-package protocol RunningNode: LocalAnswers, Service {
-    /// True if `run` ended because the node's files were replaced. The program must then open the same directory again.
-    var wantsRestart: Bool { get }
-    /// Returns when the node can do its work, or has found that it cannot. A territory's node waits some seconds for
-    /// the first answer of the centre.
-    func settled() async
-    /// True from the moment at which the node begins to stop.
-    var isStopping: Bool { get }
-    /// Returns when the node begins to stop, whatever the reason.
-    func stopBegins() async
-}
-
-extension RunningNode {
-    package func settled() async {}
-    package var wantsRestart: Bool { false }
 }

@@ -3,6 +3,7 @@ import Contract
 import JSON
 import Law
 import Records
+import Reports
 import Storage
 
 /// Document of a record, decoded and with opened blocks. Views and histories are made of these.
@@ -306,4 +307,9 @@ extension Value {
         case .group: preconditionFailure("a group is no register's value")
         }
     }
+}
+
+extension ReadRecord {
+    /// Present values of the record, as far as the node can open them.
+    var values: Values { Values(merged.shownValues) }
 }

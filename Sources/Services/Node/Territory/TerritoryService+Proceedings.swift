@@ -1,9 +1,11 @@
 import Contract
 import Law
+import Logging
 import Records
 import Roles
 import Storage
 import Vault
+import Wire
 
 /// Proceedings whose cards are in a territory's shard. All of this works without a line to the centre.
 extension TerritoryService {
@@ -42,7 +44,7 @@ extension TerritoryService {
             return ProceedingListAnswer(proceedings: [], next: nil)
         }
         let today = Day(milliseconds: now())
-        let lines = try await node.openProceedings.lines(
+        let lines = try await openProceedings.lines(
             after: try filter.after.map { text throws(NodeError) in try ProceedingPlace(text: text) },
             codes: filter.codes, lateOn: filter.isLate ? today : nil, limit: filter.limit, self)
         let rendering = ProceedingRendering(language: filter.language, today: today)
@@ -65,7 +67,7 @@ extension TerritoryService {
         let today = Day(milliseconds: now())
         let codes = catalogue.proceedings(decidedBy: caller.stepRole)
         func lines(after place: ProceedingPlace?, lateOn day: Day) async throws(NodeError) -> [OpenProceedings.Line] {
-            try await node.openProceedings.lines(
+            try await openProceedings.lines(
                 after: place, codes: codes, lateOn: day, limit: DeskAnswer.Line.most + 1, self,
                 patience: .milliseconds(100))
         }
@@ -139,24 +141,47 @@ extension TerritoryService: OpenProceedings.Cards {
     }
 }
 
-extension FoundProceeding {
-    /// Throws if another step was taken since the officer looked.
-    ///
-    /// - Parameter number: number of the last step that the officer saw; nil if the request names none.
-    func requireLast(_ number: String?) throws(NodeError) {
-        guard let number, number != self.number(of: state.last) else { return }
-        throw NodeError(
-            .conflict,
-            "Another step was taken meanwhile: \(state.state.labels.en) (\(state.state.code)). Nothing was registered.",
-            remedy: "Look at the proceeding again: `esep desk show`.", field: "after",
-            words: .stepTaken(state.state.labels))
+extension TerritoryService {
+    /// Also names the author, because a new one begins a new log, and counts the editions, because a new one can move
+    /// last days.
+    var proceedingRules: String {
+        let editions = law.current.enacted.count
+        return "\(node.seat.author.number) \(Release.software) \(levelInForce.group.number) \(editions)"
     }
-}
 
-extension NodeError {
-    static func noProceeding(_ number: String) -> NodeError {
-        NodeError(
-            .notFound, "\(number) takes part in no proceeding.",
-            remedy: "`esep desk list` shows the open ones.", field: "number", words: .noProceeding(number))
+    func saved() throws(NodeError) -> (lines: [OpenProceedings.Line], changed: [LogAddress])? {
+        guard let saved = SavedProceedings(path: files.directory.proceedings, rules: proceedingRules).read() else {
+            return nil
+        }
+        let (last, downlink) = (node.store.recovered.last, node.store.recovered.downlink)
+        // An older copy of the store can lack cards that the list has.
+        guard saved.position.last <= last, saved.position.downlink <= downlink else { return nil }
+        let changed = try NodeError.translated(
+            node.store.records(changedAfter: saved.position.last, withOthers: saved.position.downlink < downlink) {
+                catalogue.isInProceeding($0)
+            })
+        return (saved.lines, changed)
+    }
+
+    /// Saves the list of open proceedings if it is complete.
+    func saveProceedings() {
+        guard let (lines, rules, position) = openProceedings.complete() else { return }
+        do throws(StorageError) {
+            try SavedProceedings(path: files.directory.proceedings, rules: rules).write(lines, position)
+        } catch {
+            logger.warning("the list of open proceedings was not saved, so the next start takes longer: \(error)")
+        }
+    }
+
+    /// Saves the list from time to time, for a start after a crash.
+    func tendProceedings() async {
+        while !Task.isCancelled {
+            do {
+                try await Task.sleep(for: .seconds(600))
+            } catch {
+                return
+            }
+            saveProceedings()
+        }
     }
 }

@@ -97,38 +97,6 @@ extension TerritoryService {
     }
 }
 
-extension TerritoryNode {
-    /// Sends a question to the centre and returns the answer.
-    nonisolated func askCentre(_ question: [UInt8], patience: Duration) async throws(NodeError) -> [UInt8] {
-        guard let session = lines.newest else { throw .noLine }
-        let (number, reply) = questions.open()
-        let begun = ContinuousClock.now
-        lines.send(.question(number: number, bytes: question), to: session)
-        // A line that was closed before the question was noted has not ended it.
-        if lines.newest != session { questions.give(number, nil) }
-        let questions = questions
-        let giveUp = Task {
-            try await Task.sleep(for: patience)
-            questions.give(number, nil)
-        }
-        defer { giveUp.cancel() }
-        guard let answer = await reply.value() else {
-            throw ContinuousClock.now - begun < patience ? .noLine : .centreTimedOut
-        }
-        return answer
-    }
-}
-
-extension NodeError {
-    fileprivate static let centreTimedOut = NodeError(
-        .timedOut, "The centre did not answer within 30 seconds.",
-        remedy: "Ask for less, for example a smaller limit, or repeat the query later.", isDefinite: false)
-
-    static let noLine = NodeError(
-        .noLine, "There is no line to the centre, and only the centre can answer this query.",
-        remedy: "Repeat the query when the line is back. `esep cluster status` shows the line.", isDefinite: false)
-}
-
 extension NodeStatusAnswer {
     init(
         _ identity: NodeIdentity, _ files: OpenedFiles, _ own: OwnCertificate, traffic: Traffic,

@@ -16,6 +16,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     let law: LawInForce
     let levelInForce: LevelInForce
     let node: TerritoryNode
+    let openProceedings = OpenProceedings()
     let drafters: DrafterPool
     let forms: UnsentFormRows
     let link: CentreLink
@@ -49,7 +50,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.levelInForce = levelInForce
         let salt = SystemRandom.number()
         self.salt = salt
-        let stopping = stopping
+        let (stopping, openProceedings) = (stopping, openProceedings)
         let reseating = TerritoryReseating(files: files, stopping: stopping, logger: logger)
         self.reseating = reseating
         let law = LawInForce(
@@ -111,6 +112,10 @@ final class TerritoryService: SignalledNode, DocumentService {
                 moving: moving,
                 reseating: reseating,
                 directory: files.directory.root.path, logger: logger,
+                onCommit: { logs, state in
+                    for entries in logs { openProceedings.note(entries, law.catalogue) }
+                    openProceedings.reach(.init(last: state.last, downlink: state.downlink))
+                },
                 onFatal: { stopping.fail($0) })
             return (node, drafters, indexing)
         }
@@ -191,7 +196,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     private func keepIndex() async {
         let keeping = IndexKeeping(index: node.index, stopping: stopping) {
             // The list of proceedings reads a card again that could not be read here, and reports the reason.
-            (try? self.node.openProceedings.work(self)) ?? false
+            (try? self.openProceedings.work(self)) ?? false
         }
         await keeping.run()
     }

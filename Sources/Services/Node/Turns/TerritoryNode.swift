@@ -25,7 +25,8 @@ actor TerritoryNode: TurnTaking {
     nonisolated let directory: String
     nonisolated let opener: BlockOpener
     nonisolated let law: LawInForce
-    nonisolated let openProceedings = OpenProceedings()
+    /// Gets the entries of each committed turn after the index has them, and the state that the turn has reached.
+    private let onCommit: @Sendable ([[AppendedEntry]], TerritoryState) -> Void
     private let blind: BlindIndexKey
     nonisolated let lines = OpenConnections()
     nonisolated let watch = TurnWatch()
@@ -63,7 +64,7 @@ actor TerritoryNode: TurnTaking {
     init(
         role: Territory, store: TerritoryStore, index: NodeIndex, keyring: Keyring, opener: BlockOpener,
         law: LawInForce, blind: BlindIndexKey, moving: Moving, reseating: TerritoryReseating, directory: String,
-        logger: Logger,
+        logger: Logger, onCommit: @escaping @Sendable ([[AppendedEntry]], TerritoryState) -> Void,
         onFatal: @escaping @Sendable (String) -> Void
     ) {
         self.blind = blind
@@ -78,6 +79,7 @@ actor TerritoryNode: TurnTaking {
         self.law = law
         self.directory = directory
         self.logger = logger
+        self.onCommit = onCommit
         self.onFatal = onFatal
         (dialing, dial) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
     }
@@ -170,14 +172,14 @@ actor TerritoryNode: TurnTaking {
                 committed = .now - decided
                 // The decisions come first: an entry of the same turn can need a new edition for its search terms.
                 let marks = putInForce(decisions)
-                for entries in [turn.appended, foreign(of: turn), turn.former] {
+                let logs = [turn.appended, foreign(of: turn), turn.former]
+                for entries in logs {
                     // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
                     // complete, the node appends no documents.
                     if index.lacks == 0 { try index.insert(entries) }
-                    openProceedings.note(entries, law.catalogue)
                 }
                 if !turn.taken.isEmpty { try index.cover(downlink: role.state.downlink) }
-                openProceedings.reach(.init(last: role.state.last, downlink: role.state.downlink))
+                onCommit(logs, role.state)
                 // The turn is committed, so a full disk must not undo it here.
                 carryOut { () throws(StorageError) in try store.mark(marks) }
             }

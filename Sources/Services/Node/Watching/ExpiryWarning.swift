@@ -169,11 +169,3 @@ package struct ExpiryWarning: Hashable, Sendable {
             })
     }
 }
-
-extension LocalAnswers {
-    package var expiryWarnings: [ExpiryWarning] { [] }
-}
-
-extension TerritoryService {
-    var expiryWarnings: [ExpiryWarning] { own.warnings.map { ExpiryWarning(kind: .node, sentence: $0) } }
-}

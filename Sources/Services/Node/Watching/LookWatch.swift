@@ -55,7 +55,3 @@ extension MetricFamily {
             [.init([], Double(count))])
     }
 }
-
-extension LocalAnswers {
-    package var unusualLookers: Int? { nil }
-}

@@ -1,5 +1,5 @@
 import Consensus
-package import Contract
+import Contract
 import Foundation
 import Roles
 import Storage
@@ -12,27 +12,6 @@ package struct NodeCondition: Hashable, Sendable {
     package var hindrance: String?
     /// False if the node's turns stand still, so that only a restart can help.
     package var isAlive: Bool = true
-}
-
-extension LocalAnswers {
-    package func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await nodeStatus() }
-    package var condition: NodeCondition { NodeCondition() }
-}
-
-extension TerritoryService {
-    var condition: NodeCondition {
-        let stop = node.registrationStop.withLock { $0 }?.sentence
-        return NodeCondition(hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
-    }
-
-    func health(_ standing: TerritoryNode.Standing) -> HealthAnswer {
-        let line = node.lines.line
-        let contact = line.since ?? lastContact.time
-        var health = HealthAnswer(condition, files.directory)
-        health.clockAheadMilliseconds = standing.clockOffset.map { -$0 }
-        health.lastContactSeconds = line.isOpen ? 0 : contact.map { (now() - min(now(), $0)) / 1_000 }
-        return health
-    }
 }
 
 extension Unavailability {

@@ -233,12 +233,3 @@ extension CentreApply {
         try numbers.beginGathering(recovery, at: at)
     }
 }
-
-extension Serial {
-    /// `year << 32 | serial`: sorts as numbers do.
-    var packed: Int64 { Int64(year) << 32 | Int64(serial) }
-
-    init(packed: Int64) {
-        self.init(year: UInt16(clamping: packed >> 32), serial: UInt32(truncatingIfNeeded: packed))
-    }
-}

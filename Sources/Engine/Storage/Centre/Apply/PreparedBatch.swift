@@ -230,3 +230,5 @@ extension [CentreDocument] {
         }
     }
 }
+
+extension CentreDocument: OpenedDocument {}

@@ -1,5 +1,13 @@
 package import Contract
-import Law
+package import Law
+
+/// Search term for persons and organisations.
+package enum PersonQuery: Hashable, Sendable {
+    case iin(String)
+    case bin(String)
+    /// Matches present and previous names, in any known spelling. Missing parts are empty.
+    case name(surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "")
+}
 
 extension PersonQuery {
     /// Reads a request to find persons. Throws unless it has a basis and a purpose, and names the person in one way.

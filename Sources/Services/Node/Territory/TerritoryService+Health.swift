@@ -1,0 +1,30 @@
+import Consensus
+import Contract
+import Foundation
+import Law
+import Records
+import Roles
+import Storage
+import Synchronization
+import Transport
+import Wire
+
+extension TerritoryService {
+    var condition: NodeCondition {
+        let stop = node.registrationStop.withLock { $0 }?.sentence
+        return NodeCondition(hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
+    }
+
+    func health(_ standing: TerritoryNode.Standing) -> HealthAnswer {
+        let line = node.lines.line
+        let contact = line.since ?? lastContact.time
+        var health = HealthAnswer(condition, files.directory)
+        health.clockAheadMilliseconds = standing.clockOffset.map { -$0 }
+        health.lastContactSeconds = line.isOpen ? 0 : contact.map { (now() - min(now(), $0)) / 1_000 }
+        return health
+    }
+}
+
+extension TerritoryService {
+    var expiryWarnings: [ExpiryWarning] { own.warnings.map { ExpiryWarning(kind: .node, sentence: $0) } }
+}

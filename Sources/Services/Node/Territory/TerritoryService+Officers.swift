@@ -1,0 +1,26 @@
+import Consensus
+import Contract
+import Logging
+import Roles
+import Storage
+import Synchronization
+import Transport
+import Vault
+import Wire
+
+extension TerritoryService {
+    /// Tells the centre of wrong one-time codes, within a second or as soon as there is a line, until the task is
+    /// cancelled.
+    func reportWrongCodes() async {
+        while !Task.isCancelled {
+            await officerDesk.reportWrongCodes()
+            do { try await Task.sleep(for: .seconds(1)) } catch { return }
+        }
+    }
+}
+
+extension TerritoryService {
+    func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
+        await RefusedRequests(journal: ownJournal, logger: logger).note(operation, caller)
+    }
+}
