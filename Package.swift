@@ -81,7 +81,7 @@ let package = Package(
         // Law: the law as data and pure rules.
         .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         module("Law/JSON"),
-        module("Law/LawData", exclude: ["Editions", "Former", "Stories"]),
+        module("Law/LawData", exclude: ["Editions", "Released", "Stories"]),
         module("Law/Law", ["Basics", "JSON", "LawData"]),
         module("Law/Accounts", ["Law", "Records"]),
         module("Law/Reports", ["Law"]),

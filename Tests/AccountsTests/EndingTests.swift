@@ -163,7 +163,7 @@ struct EndingTests {
         let ended = unnumbered(Self.decided("TERM-R", "2026-03-05", names: false))
         expect(suspects + [ended], ["1": ["ACCU", "ACCU"]], "nobody")
         expect(suspects + [unnumbered(Self.decided("TERM-R", "2026-03-05"))], ["1": ["ACCU", "TERM"]], "one")
-        let former = Derivation(try FormerLaw.catalogue(at: 3))
+        let former = Derivation(try ReleasedLaw.catalogue(at: 3))
         #expect(former.entries(suspects + [ended], type: "1").map(\.state) == ["TERM", "TERM"])
     }
 

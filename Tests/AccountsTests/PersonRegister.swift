@@ -4,7 +4,7 @@ import Law
 /// A store of subjects in memory. It looks at the subjects of one change only, as the centre does.
 final class PersonRegister: SubjectSource {
     private struct Entry {
-        var said: Said
+        var said: StatedIdentity
         /// Days of the events on the cards that describe the subject now.
         var events: [Day?] = []
         var same: [SubjectNumber] = []
@@ -54,7 +54,7 @@ final class PersonRegister: SubjectSource {
         let number = cores[core] ?? SubjectNumber(UInt64(entries.count))
         if cores[core] == nil {
             cores[core] = number
-            var said = Said(facts, hash: Self.hash)
+            var said = StatedIdentity(facts, hash: Self.hash)
             said.isOfAnother = owner?.hasPrefix("act") ?? false
             entries.append(Entry(said: said))
             for tie in Set(said.ties) { index[tie, default: []].append(number) }

@@ -10,7 +10,7 @@ struct SearchKeyTests {
         var party = PartyIdentity(slot: 1, isEntity: false)
         party.name = PartyIdentity.Name(surname: surname, name: name, patronymic: patronymic)
         if birth { party.birthDay = Day(year: 1890, month: 5, day: 21) }
-        let said = Said(try #require(PersonFacts(party)), hash: PersonRegister.hash)
+        let said = StatedIdentity(try #require(PersonFacts(party)), hash: PersonRegister.hash)
         return Set(said.datedKeys + said.wordKeys)
     }
 
@@ -26,6 +26,6 @@ struct SearchKeyTests {
         for (place, question) in questions.enumerated() { #expect(!card.isDisjoint(with: question), "\(place)") }
         #expect(try card.isDisjoint(with: keys("Петрова", "Жанель", birth: false)))
         #expect(try keys("Suharjono", "", birth: false) == keys("", "Suharjono", birth: false))
-        #expect(Said.nothing.datedKeys + Said.nothing.wordKeys + Said.nothing.ties == [])
+        #expect(StatedIdentity.nothing.datedKeys + StatedIdentity.nothing.wordKeys + StatedIdentity.nothing.ties == [])
     }
 }

@@ -59,8 +59,8 @@ import Testing
             fires: "MeasureTests.aLargeChangeFromLastYearIsAWarning",
             quiet: "MeasureTests.aSmallChangeFromLastYearIsNoWarning"),
         "V906": .init(
-            fires: "PlacedReportsTests.onlyChangedFiguresNeedANote",
-            quiet: "PlacedReportsTests.aReportIsFiledAndRevised"),
+            fires: "FiledReportsTests.onlyChangedFiguresNeedANote",
+            quiet: "FiledReportsTests.aReportIsFiledAndRevised"),
     ]
 
     /// The codes of the 112 numbered rules.

@@ -29,7 +29,7 @@ enum FirstRelease {
     }
 
     static func edition(from day: Day) throws -> EditionSource {
-        var source = try #require(FormerLaw.sources(at: 3, of: .first).first)
+        var source = try #require(ReleasedLaw.sources(at: 3, of: .first).first)
         source.from = day
         for (name, bytes) in source.files {
             source.files[name] = Array(

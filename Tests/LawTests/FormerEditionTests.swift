@@ -39,12 +39,12 @@ import Testing
         #expect(kept.filter { $0.hasPrefix("rules.json") } == [])
         #expect(EditionProof(source: source, base: base).defects() == [])
         #expect(
-            renewed.level == FormerLaw.presentLevel && renewed.renewed().source.files == renewed.files,
+            renewed.level == ReleasedLaw.presentLevel && renewed.renewed().source.files == renewed.files,
             "it is renewed once")
     }
 
     @Test func anEditionOfRelease3TakesThePresentTextWhole() throws {
-        let former = try #require(FormerLaw.sources(at: 3).last)
+        let former = try #require(ReleasedLaw.sources(at: 3).last)
         let (renewed, kept) = former.renewed()
         #expect(kept == [])
         let edition = try renewed.load()
@@ -53,7 +53,7 @@ import Testing
     }
 
     @Test mutating func itsFormsGetTheCodesOfTheOrder() throws {
-        source = try #require(FormerLaw.sources(at: 3).last)
+        source = try #require(ReleasedLaw.sources(at: 3).last)
         try change("forms.json", #""order_code":"1-М","#, to: "")
         #expect(try source.load().form("1-M")?.code(in: .ru) == "1-M")
         let (renewed, kept) = source.renewed()
@@ -92,7 +92,7 @@ import Testing
     }
 
     @Test mutating func anAccountRuleThatIsChangedInOneOfTwoPlacesIsADefect() throws {
-        source = try #require(FormerLaw.sources(at: 3).last)
+        source = try #require(ReleasedLaw.sources(at: 3).last)
         source.from = EditionProofTests.day
         let rule = #""kind":"CT-1","effect":"open","state":"CONV","if":["#
         try change("account_types.json", rule + #""all","#, to: rule + #""all",["present","case_no"],"#)
@@ -109,9 +109,9 @@ import Testing
     ]
 
     /// Release 3.0.0 derives the same rows from these rules.
-    @Test(arguments: FormerLaw.Beginning.allCases)
-    func mostAccountsOfRelease3FollowTheSameRules(beginning: FormerLaw.Beginning) throws {
-        let former = try FormerLaw.catalogue(at: 3, of: beginning).newest
+    @Test(arguments: ReleasedLaw.Beginning.allCases)
+    func mostAccountsOfRelease3FollowTheSameRules(beginning: ReleasedLaw.Beginning) throws {
+        let former = try ReleasedLaw.catalogue(at: 3, of: beginning).newest
         #expect(former.accountTypes.map(\.code) == base.newest.accountTypes.map(\.code))
         for (old, new) in zip(former.accountTypes, base.newest.accountTypes) {
             #expect((old.rules != new.rules) == Self.changed.contains(new.code), "account \(new.code)")
@@ -122,7 +122,7 @@ import Testing
     }
 
     @Test mutating func belowLevelFourItHasTheAdditionsOfRelease3() throws {
-        let former = try FormerLaw.catalogue(at: 3, of: .first)
+        let former = try ReleasedLaw.catalogue(at: 3, of: .first)
         #expect(EditionProof(source: source, base: former).defects() == [])
         let completed = former.adding(try source.load()).newest
         #expect(completed.accountTypes.map(\.rules) == former.newest.accountTypes.map(\.rules))
@@ -146,10 +146,10 @@ import Testing
     mutating func anEditionWithADefectInLaterMembersStillLoads(
         file: String, text: String, other: String, reason: String
     ) throws {
-        source = try #require(FormerLaw.sources(at: 3, of: .first).last)
+        source = try #require(ReleasedLaw.sources(at: 3, of: .first).last)
         source.from = EditionProofTests.day
         try change(file, text, to: other)
-        let former = try FormerLaw.catalogue(at: 3, of: .first)
+        let former = try ReleasedLaw.catalogue(at: 3, of: .first)
         #expect(EditionProof(source: source, base: former).defects().map(\.reason) == [reason])
         #expect(throws: Never.self) { try EditionProof(source: source, base: former).requireSound() }
         #expect(former.adding(try source.load()).newest.rule("R301") != nil)

@@ -10,15 +10,15 @@ import Testing
             .reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
     }
 
-    /// If this fails, a file of `Editions` has changed, and `Former/4` lacks the released one.
+    /// If this fails, a file of `Editions` has changed, and `Released/4` lacks the released one.
     @Test func earlierLevelsHaveTheReleasedFiles() {
-        #expect(FormerLaw.sources(at: 4).map(Self.sum) == [0xd50e_522b_da16_15b3])
-        #expect(FormerLaw.sources(at: 3).map(Self.sum) == [0x9a4d_1de7_6116_fdfc])
-        #expect(FormerLaw.sources(at: 3, of: .first).map(Self.sum) == [0x9f7d_e8a0_fc7d_0a07])
+        #expect(ReleasedLaw.sources(at: 4).map(Self.sum) == [0xd50e_522b_da16_15b3])
+        #expect(ReleasedLaw.sources(at: 3).map(Self.sum) == [0x9a4d_1de7_6116_fdfc])
+        #expect(ReleasedLaw.sources(at: 3, of: .first).map(Self.sum) == [0x9f7d_e8a0_fc7d_0a07])
     }
 
-    @Test(arguments: 3...FormerLaw.presentLevel) func anEditionKnowsItsLevel(level: Int) throws {
-        let source = try #require(FormerLaw.sources(at: level).last)
+    @Test(arguments: 3...ReleasedLaw.presentLevel) func anEditionKnowsItsLevel(level: Int) throws {
+        let source = try #require(ReleasedLaw.sources(at: level).last)
         #expect(source.level == level)
         #expect(try source.load().level == level)
     }
@@ -26,18 +26,18 @@ import Testing
     /// Blocks are compressed with the dictionary of their edition, which keeps its first day at every level.
     @Test func storedBlocksOpenAtEveryLevel() throws {
         let present = try Catalogue.embedded().newest.kinds[0].dictionary
-        #expect(try FormerLaw.catalogue(at: 4).newest.kinds[0].dictionary == present)
+        #expect(try ReleasedLaw.catalogue(at: 4).newest.kinds[0].dictionary == present)
     }
 
     @Test func anEditionOfRelease4TakesThePresentTextOnlyAtThePresentLevel() throws {
-        var source = try #require(FormerLaw.sources(at: 4).last)
+        var source = try #require(ReleasedLaw.sources(at: 4).last)
         let lists = String(decoding: try #require(source.files["code_lists.json"]), as: UTF8.self)
         source.files["code_lists.json"] = Array(lists.replacing(#""murder""#, with: #""homicide""#).utf8)
         #expect(source.renewed(to: 4).source.files == source.files)
         let (renewed, kept) = source.renewed()
         #expect(kept == ["code_lists.json article CC-99"])
         let (edition, present) = (try renewed.load(), try Catalogue.embedded().newest)
-        #expect(edition.level == FormerLaw.presentLevel)
+        #expect(edition.level == ReleasedLaw.presentLevel)
         #expect(edition.rules == present.rules)
         #expect(edition.kinds.map(\.fields) == present.kinds.map(\.fields))
         #expect(

@@ -30,7 +30,7 @@ import Testing
         var desk = try Desk()
         #expect(!desk.codes(card).contains(late))
         #expect(desk.codes(card.setting("region", .text("KZ-27"))).contains(late))
-        var former = Desk(catalogue: try FormerLaw.catalogue(at: 3))
+        var former = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
         #expect(former.codes(card).contains(late), "groups below level 4 use UTC+5 for all regions")
     }
 
@@ -50,7 +50,7 @@ import Testing
             }
             #expect(document.values == exact.values)
         }
-        var former = Desk(catalogue: try FormerLaw.catalogue(at: 3))
+        var former = Desk(catalogue: try ReleasedLaw.catalogue(at: 3))
         #expect(former.codes(typed).contains("D002 reported_at"))
     }
 

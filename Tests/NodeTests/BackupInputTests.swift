@@ -55,7 +55,7 @@ import Testing
         #expect(try TestFile.bytes(bench.scratch.path("operator.secret")) == BackupBench.secret)
         #expect(try TestFile.bytes(new + "/tls/cert.pem") == Array("certificate".utf8))
         let shard = try TerritoryStore(path: directory.store, seat: Self.seat)
-        #expect(try !PlaceMark(directory: directory).isInPlace(shard))
+        #expect(try !DirectoryMark(directory: directory).isInPlace(shard))
         try shard.close()
         #expect(refusal { _ = try restore.run(to: new, secretFile: nil) }.contains("already contains a node"))
     }

@@ -67,7 +67,7 @@ struct ConvictionCertificateTests {
 
     /// Their rules do not say which states are convictions, so everybody would seem to have none.
     @Test func centresBelowLevelFourWriteNoCertificate() throws {
-        let former = try FormerLaw.catalogue(at: 3).newest
+        let former = try ReleasedLaw.catalogue(at: 3).newest
         #expect(throws: NodeError.self) {
             try ConvictionCertificate.convictions(of: Self.nobody, among: Self.nobody, in: former)
         }

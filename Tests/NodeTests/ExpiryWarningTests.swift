@@ -8,10 +8,10 @@ import Testing
 
 /// The list of what ends soon.
 struct ExpiryWarningTests {
-    private let office: OfficerDeskTests.Office
-    private let today = Day(milliseconds: OfficerDeskTests.Office.start)
+    private let office: SignInsTests.Office
+    private let today = Day(milliseconds: SignInsTests.Office.start)
 
-    init() throws { office = try OfficerDeskTests.Office() }
+    init() throws { office = try SignInsTests.Office() }
 
     private func warnings(after days: Int) -> [ExpiryWarning] {
         ExpiryWarning.all(in: office.law.current, on: today.adding(days: days))

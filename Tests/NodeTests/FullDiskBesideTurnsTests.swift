@@ -18,15 +18,15 @@ struct FullDiskBesideTurnsTests {
     @Test func anEntryThatTheCentreHasStoredIsCommitted() async throws {
         let centre = try await Centre()
         let node = try #require(centre.node as? CentreService).node
-        let last = node.said.last
+        let last = node.published.last
         let look = AccessEntry(officer: "officer", action: "person.find", subjects: [], position: 0, block: nil)
         node.executor.run {
             _ = node.look([look])
             node.failBeside(.full(file: "store.sqlite"))
         }
         try await centre.until("the entry is committed") {
-            let said = node.said
-            return said.last > last && said.committed == said.last
+            let published = node.published
+            return published.last > last && published.committed == published.last
         }
         try await centre.close()
     }
@@ -36,7 +36,7 @@ struct FullDiskBesideTurnsTests {
         let centre = try await Centre()
         let node = try #require(centre.node as? CentreService).node
         _ = node.change { .change($0, [.addLearner(2)]) }
-        try await centre.until("the leader has a follower") { !node.said.followers.isEmpty }
+        try await centre.until("the leader has a follower") { !node.published.followers.isEmpty }
         node.failBeside(.full(file: "raft"))
         let failure = await #expect(throws: StopSignal.Fatal.self) { try await centre.close() }
         #expect(failure?.description.contains("Start it again: that works even while the disk is full") == true)

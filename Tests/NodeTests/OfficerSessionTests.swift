@@ -10,17 +10,17 @@ import Vault
 
 /// Sessions, tokens, certificates and passes of officers.
 struct OfficerSessionTests {
-    private let office: OfficerDeskTests.Office
+    private let office: SignInsTests.Office
 
-    init() throws { office = try OfficerDeskTests.Office() }
+    init() throws { office = try SignInsTests.Office() }
 
     private func session(
-        _ desk: OfficerDesk, _ login: String = "aigul", code: String? = nil
+        _ desk: SignIns, _ login: String = "aigul", code: String? = nil
     ) async throws(NodeError) -> String {
         try await desk.signIn(SignInRequest(login: login, password: login, code: code), from: "10.0.0.1").session
     }
 
-    private func isOpen(_ session: String, at desk: OfficerDesk) async -> Bool {
+    private func isOpen(_ session: String, at desk: SignIns) async -> Bool {
         do throws(NodeError) {
             _ = try await desk.officer(bearing: session)
             return true
@@ -93,7 +93,7 @@ struct OfficerSessionTests {
     // MARK: Tokens and certificates
 
     @Test func aTokenIdentifiesTheProgramOfOneSenderUntilItsLastDay() async throws {
-        let today = Day(milliseconds: OfficerDeskTests.Office.start)
+        let today = Day(milliseconds: SignInsTests.Office.start)
         office.add("police") { officer in
             officer.tokens = [
                 AgencyToken(hash: Digest.of(Array("good".utf8)).bytes, sender: "POL-KZ-75", to: today),
@@ -123,8 +123,8 @@ struct OfficerSessionTests {
     }
 
     @Test func aCertificateIdentifiesItsOfficerOnlyWhileItIsValid() throws {
-        let cluster = OfficerDeskTests.Office.cluster
-        let begin = OfficerDeskTests.Office.start / 1000
+        let cluster = SignInsTests.Office.cluster
+        let begin = SignInsTests.Office.start / 1000
         let bytes = try Authority(cluster: cluster, nowSeconds: begin).sign(
             request: try NodeKey.make(name: "aigul").signingRequest,
             as: PeerName(cluster: cluster, role: .territory, place: "KZ-75", name: "aigul"), nowSeconds: begin,
@@ -149,7 +149,7 @@ struct OfficerSessionTests {
     // MARK: Passes
 
     /// Returns desks of the centre and of KZ-75, connected to each other.
-    private func desks() throws -> (centre: OfficerDesk, territory: OfficerDesk) {
+    private func desks() throws -> (centre: SignIns, territory: SignIns) {
         let centre = office.desk(passKey: OfficerPass.Key(searchKey: SystemRandom.secret()))
         let territory = office.desk(at: "KZ-75") { question throws(NodeError) in
             guard let read = OfficerQuestion(question.bytes) else { return [] }
@@ -192,7 +192,7 @@ struct OfficerSessionTests {
 
     /// Otherwise one stolen node could fetch the answers to all bodies.
     @Test func aTerritorysNodeSpeaksOnlyForSendersWhoseTokensItsOfficersHave() async throws {
-        let today = Day(milliseconds: OfficerDeskTests.Office.start)
+        let today = Day(milliseconds: SignInsTests.Office.start)
         office.add("police") { officer in
             officer.tokens = [
                 AgencyToken(hash: Digest.of(Array("one".utf8)).bytes, sender: "POL-KZ-75", to: today),

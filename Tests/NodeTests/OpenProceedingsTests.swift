@@ -42,7 +42,7 @@ struct OpenProceedingsTests {
             readCount.withLock { $0 += 1 }
             guard let day = days.withLock({ $0[record.index] }) else { return nil }
             guard let day else { return .init(opening: record, line: nil) }
-            let place = ProceedingPlace(until: Day(day), opening: record)
+            let place = ProceedingCursor(until: Day(day), opening: record)
             return .init(opening: record, line: .init(place: place, code: "REQUEST"))
         }
 
@@ -86,7 +86,7 @@ struct OpenProceedingsTests {
         let cards = FakeCards([1: 30, 2: 20, 3: 10, 4: 20, 5: nil, 6: 40])
         let list = OpenProceedings()
         var shown: [EntryIndex] = []
-        var place: ProceedingPlace?
+        var place: ProceedingCursor?
         repeat {
             let page = try await list.lines(after: place, codes: nil, lateOn: nil, limit: limit, cards)
             #expect(page.count <= limit)
@@ -97,7 +97,7 @@ struct OpenProceedingsTests {
         #expect(try await indices(list.lines(after: nil, codes: nil, lateOn: Day(20), limit: 9, cards)) == [3])
         #expect(try await list.lines(after: nil, codes: ["EXCHANGE"], lateOn: nil, limit: 9, cards).isEmpty)
         // The desk counts what is due on the next days.
-        let first = ProceedingPlace(until: Day(20), opening: LogAddress(packed: 0))
+        let first = ProceedingCursor(until: Day(20), opening: LogAddress(packed: 0))
         let due = try await list.lines(after: first, codes: ["CLAIM", "REQUEST"], lateOn: Day(31), limit: 9, cards)
         #expect(indices(due) == [2, 4, 1])
     }

@@ -20,7 +20,7 @@ struct PagingTests {
             (record: Int64(10 * position + 10), shown: (0..<size).map { Self.discrepancy(10 * position + $0) })
         }
         var found: [DiscrepancyAnswer] = []
-        var place = DiscrepancyPlace(record: 0)
+        var place = DiscrepancyCursor(record: 0)
         for _ in 0...sizes.reduce(0, +) {
             let filter = DiscrepancyFilter(limit: limit, after: place)
             let start = place.shown == 0 ? place.record : place.record - 1
@@ -28,7 +28,7 @@ struct PagingTests {
             #expect(page.discrepancies.count <= limit)
             found += page.discrepancies
             guard let next = page.next else { break }
-            place = try #require(DiscrepancyPlace(text: next))
+            place = try #require(DiscrepancyCursor(text: next))
             #expect(place.text == next)
         }
         #expect(found == records.flatMap(\.shown))
@@ -36,7 +36,7 @@ struct PagingTests {
 
     @Test(arguments: ["", "a", "-1", "1.0", "1.-1", "1.2.3", "1.", "99999999999999999999"])
     func aMalformedPlaceIsRefused(text: String) {
-        #expect(DiscrepancyPlace(text: text) == nil)
+        #expect(DiscrepancyCursor(text: text) == nil)
     }
 
     @Test func aSearchWithoutMatchesHasSeveralEmptyPagesAndEnds() async throws {

@@ -19,7 +19,7 @@ struct ProceedingCards: ProceedingStore {
     // MARK: What a node answers
 
     var judgingNode = StepJudgement.Node.centre
-    var placedReports = PlacedReports()
+    var placedReports = FiledReports()
     var senderRegister = SenderRegister()
 
     func record(of document: RecordID) throws(NodeError) -> ReadRecord? {

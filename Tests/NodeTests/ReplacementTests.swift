@@ -26,7 +26,7 @@ struct ReplacementTests {
         let configuration = NodeConfiguration(
             name: "centre-2", role: .centre, place: "centre", cluster: "", author: 2, seat: 1, listen: "h:1", http: nil,
             centre: [])
-        let place = CentrePlace(directory: NodeDirectory("/srv/centre-2"), configuration: configuration)
+        let place = CentreDirectoryTrust(directory: NodeDirectory("/srv/centre-2"), configuration: configuration)
         #expect(place.refusal(voters: [2]).remedy.contains("esep node moved --data /srv/centre-2"))
         #expect(place.refusal(voters: [1, 2, 3]).remedy.contains("replace centre-2 centre-2b"))
         #expect(place.refusal(voters: [1, 3]).remedy.contains("remove centre-2 "))

@@ -128,7 +128,7 @@ struct ReportCompletenessTests {
         let card = CountRow(groups: [.text("KZ-75")], value: 1)
         let report = counting.report(
             territories: ["KZ-10", "KZ-39", "KZ-75"], answers: counting.plans.map { _ in [card] })
-        let act = PlacedReport(
+        let act = FiledReport(
             form: "1-M", period: "2026-03", note: "", position: 1,
             figures: [.init(indicator: "1M.01", territory: "KZ-10", value: 0)])
         #expect(ReportCompleteness.joined(after: act, in: report) == ["KZ-39"])

@@ -55,9 +55,9 @@ struct ReportSectionTests {
             answers[0] = [CountRow(groups: [.text(territory)], value: 1)]
             return counting.table(answers: answers)
         }
-        var act = PlacedReport(form: "1-M", period: "2026-03", note: "", position: 1, figures: [])
+        var act = FiledReport(form: "1-M", period: "2026-03", note: "", position: 1, figures: [])
         #expect(act.changedSections(in: [table("KZ-10")]).isEmpty)
-        act.figures = [PlacedReport.Figure(table("KZ-75"))]
+        act.figures = [FiledReport.Figure(table("KZ-75"))]
         #expect(act.changedSections(in: [table("KZ-75")]).isEmpty && act.changedParts(in: []).isEmpty)
         #expect(act.changedSections(in: [table("KZ-10")]).map(\.indicator) == ["section 1"])
     }

@@ -13,7 +13,7 @@ struct ReportedPositionTests {
         #expect(!changing(&position) { $0.admits(life: 2, logEnd: 99, now: now) })
         #expect(position.hasOlderFiles(now: now))
         #expect(!changing(&position) { $0.admits(life: 2, logEnd: 99, now: now + .seconds(60)) })
-        #expect(!position.hasOlderFiles(now: now + .seconds(60) + PeerLives.patience))
+        #expect(!position.hasOlderFiles(now: now + .seconds(60) + DuplicatePeers.patience))
     }
 
     @Test func aRestartedNodeWithItsWholeLogIsAccepted() {
@@ -24,7 +24,7 @@ struct ReportedPositionTests {
         position.report(applied: 40, by: 2)
         #expect(!changing(&position) { $0.admits(life: 3, logEnd: 99, now: now) })
         #expect(changing(&position) { $0.admits(life: 3, logEnd: 120, now: now) })
-        #expect(!position.hasOlderFiles(now: now + PeerLives.patience))
+        #expect(!position.hasOlderFiles(now: now + DuplicatePeers.patience))
     }
 
     @Test func aSecondConnectionOfOneProcessAndAnOlderProgramAreAccepted() {

@@ -41,7 +41,7 @@ struct StepDocumentTests {
         for isFiled in [false, true] {
             var cards = ProceedingCards(catalogue)
             if isFiled {
-                let report = PlacedReport(form: "1-M", period: "2026-Q3", note: "", position: 1, figures: [])
+                let report = FiledReport(form: "1-M", period: "2026-Q3", note: "", position: 1, figures: [])
                 let act = Decision.Act(number: "41", date: Self.today, basis: "Order 25", officer: "a")
                 cards.placedReports.apply(Decision(act: act, matter: .reportPlaced(report)))
             }

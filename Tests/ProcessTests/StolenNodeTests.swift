@@ -14,7 +14,7 @@ extension ProcessTests {
 
             /// - Parameter stolen: a stopped node of the centre.
             init(of stolen: Seat) throws {
-                let files = try OpenedFiles.open(OpenOptions(directory: stolen.directory), isLooking: true)
+                let files = try OpenedFiles.open(OpenOptions(directory: stolen.directory), isReadOnly: true)
                 defer { try? files.keyring.close() }
                 let key = try #require(try files.keyring.secret(CentreNode.authorityKeyName))
                 let text = String(decoding: try TestFile.bytes(files.directory.authority), as: UTF8.self)

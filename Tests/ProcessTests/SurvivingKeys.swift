@@ -14,7 +14,7 @@ struct SurvivingKeys {
 
     init(of seats: [Seat]) throws {
         for seat in seats {
-            let files = try OpenedFiles.open(OpenOptions(directory: seat.directory), isLooking: true)
+            let files = try OpenedFiles.open(OpenOptions(directory: seat.directory), isReadOnly: true)
             let copy = try files.keyring.copy { _ in true }
             secrets.formUnion(copy.nodes.map(\.key))
             secrets.formUnion(copy.secrets.compactMap { Secret($0.bytes) })

@@ -155,7 +155,7 @@ struct PeriodTests {
     @Test func aPeriodIsListedByTheEditionOfItsLastDay() throws {
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2026, month: 5, day: 1)
-        let catalogue = Catalogue(editions: [try FormerLaw.catalogue(at: 3, of: .first).newest, try source.load()])
+        let catalogue = Catalogue(editions: [try ReleasedLaw.catalogue(at: 3, of: .first).newest, try source.load()])
         let days = Day(year: 2026, month: 1, day: 1)...Day(year: 2026, month: 12, day: 31)
         let rows = ReportSchedule.rows(catalogue: catalogue, due: days, asOf: days.upperBound)
         let added = rows.filter { $0.form == "2-G" }
@@ -165,7 +165,7 @@ struct PeriodTests {
     }
 
     @Test func aFormThatCannotBeCountedIsRefusedWithWhatItLacks() throws {
-        let edition = try FormerLaw.catalogue(at: 3, of: .first).newest
+        let edition = try ReleasedLaw.catalogue(at: 3, of: .first).newest
         let form = try #require(edition.forms.first { $0.indicators.isEmpty })
         let period = try #require(ReportPeriod("2026-Q1"))
         let lacks = try #require(form.lacks)

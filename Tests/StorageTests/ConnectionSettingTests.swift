@@ -7,8 +7,9 @@ struct ConnectionSettingTests {
     private static let schema = Schema(
         kind: "test", steps: ["CREATE TABLE rows(id INTEGER PRIMARY KEY, parent INTEGER REFERENCES rows(id))"])
 
-    private func open(_ path: String, isLooking: Bool = false) throws(StorageError) -> DatabaseFile {
-        try DatabaseFile(path: path, schema: Self.schema, owner: Fixture.owner, promise: .durable, isLooking: isLooking)
+    private func open(_ path: String, isReadOnly: Bool = false) throws(StorageError) -> DatabaseFile {
+        try DatabaseFile(
+            path: path, schema: Self.schema, owner: Fixture.owner, promise: .durable, isReadOnly: isReadOnly)
     }
 
     /// 787 is `SQLITE_CONSTRAINT_FOREIGNKEY`.
@@ -47,7 +48,7 @@ struct ConnectionSettingTests {
         let scratch = try Scratch()
         let path = scratch.file("test.sqlite")
         try open(path).close()
-        let file = try open(path, isLooking: true)
+        let file = try open(path, isReadOnly: true)
         #expect(throws: StorageError.self) { try file.read { try $0.execute("INSERT INTO rows(id) VALUES(1)") } }
         try file.turn { try $0.execute("INSERT INTO rows(id) VALUES(2)") }
         #expect(try file.read { try $0.texts("SELECT id FROM rows") } == ["2"])

@@ -160,7 +160,7 @@ struct KeptAnswerTests {
     private static let rows = [CountRow(groups: [], value: 7)]
 
     @Test func anAnswerHoldsForLaterSnapshotsUntilItsRowsChange() {
-        var answers = KeptAnswers()
+        var answers = KeptCounts()
         var history = FactHistory()
         func isKept(at index: LogIndex, editions: Int = 1) -> Bool {
             answers.answers(to: [Self.plans[0]], at: index, editions: editions, history) == [Self.rows]
@@ -192,7 +192,7 @@ struct KeptAnswerTests {
     }
 
     @Test func theLeastRecentlyUsedAnswersLeaveFirst() {
-        var answers = KeptAnswers(limit: 11_000)
+        var answers = KeptCounts(limit: 11_000)
         let history = FactHistory()
         for plan in Self.plans.prefix(5) { answers.insert(Self.rows, to: plan, from: [], at: 1, editions: 1) }
         _ = answers.answers(to: [Self.plans[1]], at: 1, editions: 1, history)

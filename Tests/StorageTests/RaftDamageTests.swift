@@ -191,9 +191,9 @@ struct RaftRecoveryTests {
         try fixture.log.commit([write], seats: [], synced: true)
     }
 
-    private func files(_ fixture: CentreFixture, isLooking: Bool) throws -> StoppedCentreFiles {
+    private func files(_ fixture: CentreFixture, isReadOnly: Bool) throws -> StoppedCentreFiles {
         try StoppedCentreFiles(
-            path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, isLooking: isLooking)
+            path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, isReadOnly: isReadOnly)
     }
 
     /// - Parameter applied: entries that the store has applied. The lost entry can be one of them.
@@ -211,12 +211,12 @@ struct RaftRecoveryTests {
             bytes[written.bytes - 100] ^= 1
             try bytes.write(to: URL(fileURLWithPath: written.file))
 
-            let looking = try files(fixture, isLooking: true)
+            let looking = try files(fixture, isReadOnly: true)
             #expect(looking.damage?.description == "entry 4 of the Raft log is not what was written")
             #expect(try looking.stored().last == whole)
             try looking.close()
 
-            let recovering = try files(fixture, isLooking: false)
+            let recovering = try files(fixture, isReadOnly: false)
             #expect(try recovering.stored().last == whole)
             try recovering.append(
                 [RaftEntry(index: whole.next, term: 4, payload: .membership(own))],

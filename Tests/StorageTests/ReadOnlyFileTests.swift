@@ -8,13 +8,13 @@ import Vault
 struct ReadOnlyFileTests {
     private static let schema = Schema(kind: "test", steps: ["CREATE TABLE rows(id INTEGER PRIMARY KEY)"])
 
-    private func open(_ path: String, steps: [String] = [], isLooking: Bool = false) throws(StorageError)
+    private func open(_ path: String, steps: [String] = [], isReadOnly: Bool = false) throws(StorageError)
         -> DatabaseFile
     {
         var schema = Self.schema
         schema.steps += steps
         return try DatabaseFile(
-            path: path, schema: schema, owner: Fixture.owner, promise: .durable, isLooking: isLooking)
+            path: path, schema: schema, owner: Fixture.owner, promise: .durable, isReadOnly: isReadOnly)
     }
 
     @Test func aReadOnlyFileIncludesItsLogAndStaysUnchanged() throws {
@@ -31,7 +31,7 @@ struct ReadOnlyFileTests {
         }
         let before = try other.bytes()
         // A newer program runs its schema steps and writes.
-        let seen = try open(other.file("left.sqlite"), steps: ["INSERT INTO rows VALUES(3)"], isLooking: true)
+        let seen = try open(other.file("left.sqlite"), steps: ["INSERT INTO rows VALUES(3)"], isReadOnly: true)
         #expect(try seen.countRows() == 3)
         try seen.turn { try $0.execute("INSERT INTO rows VALUES(4)") }
         #expect(try seen.countRows() == 4)
@@ -51,7 +51,7 @@ struct ReadOnlyFileTests {
         let file = try open(scratch.file("closed.sqlite"))
         try file.turn { try $0.execute("INSERT INTO rows VALUES(1)") }
         try file.close()
-        let seen = try open(scratch.file("closed.sqlite"), isLooking: true)
+        let seen = try open(scratch.file("closed.sqlite"), isReadOnly: true)
         #expect(try seen.countRows() == 1)
         try seen.close()
         #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path) == ["closed.sqlite"])

@@ -160,7 +160,7 @@ enum Samples {
             (
                 "decision-report-placed",
                 .reportPlaced(
-                    PlacedReport(
+                    FiledReport(
                         form: "1-M", period: "2026-03", note: "late cards", position: 12,
                         figures: [
                             .init(indicator: "1M.01", territory: "", value: 7),

@@ -37,7 +37,7 @@ package struct Decision: Hashable, Sendable {
         case editionEnacted(EditionText)
         /// Says that the cards of a sender that are dated before a day come from an earlier register.
         case earlierRegister(sender: String, until: Day)
-        case reportPlaced(PlacedReport)
+        case reportPlaced(FiledReport)
         /// Switches a rule on or off.
         case setting(Setting, isOn: Bool)
         /// Lets another territory register late documents from the region of a closed body.

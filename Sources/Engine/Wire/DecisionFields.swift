@@ -229,8 +229,8 @@ extension EditionText.File: StrictMessage {
     }
 }
 
-extension PlacedReport: StrictMessage {
-    static var blank: PlacedReport { PlacedReport(form: "", period: "", note: "", position: 0, figures: []) }
+extension FiledReport: StrictMessage {
+    static var blank: FiledReport { FiledReport(form: "", period: "", note: "", position: 0, figures: []) }
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.value(1, &form, "form")
@@ -241,7 +241,7 @@ extension PlacedReport: StrictMessage {
     }
 }
 
-extension PlacedReport.Figure: StrictMessage {
+extension FiledReport.Figure: StrictMessage {
     static var blank: Self { Self(indicator: "", territory: "", value: nil) }
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {

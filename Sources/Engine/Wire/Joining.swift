@@ -51,7 +51,7 @@ package struct JoinAnswer: Hashable, Sendable {
     package var author: UInt32
     /// Number of the seat, counted from 1 in each territory. Provisional numbers show it from the second seat on.
     package var seat: UInt32
-    /// Cards with which the cluster began (`FormerLaw.Beginning`), in one byte; empty for those of release 0.1.0.
+    /// Cards with which the cluster began (`ReleasedLaw.Beginning`), in one byte; empty for those of release 0.1.0.
     package var catalogue: [UInt8]
     package var peers: [Peer]
     /// Logs of the territory's former seats. If the node restores the shard, their keys follow in the next message.

@@ -310,136 +310,136 @@ struct esep_law_file esep_law_file_at(size_t position) { return files[position];
 
 // Files of earlier releases that differ from those of the next one. A release did not have the files of length 0.
 static const unsigned char o_account_types[] = {
-#embed "Former/3/account_types.json"
+#embed "Released/3/account_types.json"
 };
 static const unsigned char o_ad_1[] = {
-#embed "Former/3/AD-1.json"
+#embed "Released/3/AD-1.json"
 };
 static const unsigned char o_blocks[] = {
-#embed "Former/3/blocks.json"
+#embed "Released/3/blocks.json"
 };
 static const unsigned char o_cr_1[] = {
-#embed "Former/3/CR-1.json"
+#embed "Released/3/CR-1.json"
 };
 static const unsigned char o_cr_2[] = {
-#embed "Former/3/CR-2.json"
+#embed "Released/3/CR-2.json"
 };
 static const unsigned char o_cr_4[] = {
-#embed "Former/3/CR-4.json"
+#embed "Released/3/CR-4.json"
 };
 static const unsigned char o_ct_1[] = {
-#embed "Former/3/CT-1.json"
+#embed "Released/3/CT-1.json"
 };
 static const unsigned char o_cv_2[] = {
-#embed "Former/3/CV-2.json"
+#embed "Released/3/CV-2.json"
 };
 static const unsigned char o_casefile[] = {
-#embed "Former/3/CASEFILE.json"
+#embed "Released/3/CASEFILE.json"
 };
 static const unsigned char o_claim[] = {
-#embed "Former/3/CLAIM.json"
+#embed "Released/3/CLAIM.json"
 };
 static const unsigned char o_in_1[] = {
-#embed "Former/3/IN-1.json"
+#embed "Released/3/IN-1.json"
 };
 static const unsigned char o_inspection[] = {
-#embed "Former/3/INSPECTION.json"
+#embed "Released/3/INSPECTION.json"
 };
 static const unsigned char o_request[] = {
-#embed "Former/3/REQUEST.json"
+#embed "Released/3/REQUEST.json"
 };
 static const unsigned char o_exchange[] = {
-#embed "Former/3/EXCHANGE.json"
+#embed "Released/3/EXCHANGE.json"
 };
 static const unsigned char o_publication[] = {
-#embed "Former/3/PUBLICATION.json"
+#embed "Released/3/PUBLICATION.json"
 };
 static const unsigned char o_ed_1[] = {
-#embed "Former/3/ED-1.json"
+#embed "Released/3/ED-1.json"
 };
 static const unsigned char o_fc_1[] = {
-#embed "Former/3/FC-1.json"
+#embed "Released/3/FC-1.json"
 };
 static const unsigned char o_ra_2[] = {
-#embed "Former/3/RA-2.json"
+#embed "Released/3/RA-2.json"
 };
 static const unsigned char o_rules[] = {
-#embed "Former/3/rules.json"
+#embed "Released/3/rules.json"
 };
 static const unsigned char o_1_ad_1[] = {
-#embed "Former/1/AD-1.json"
+#embed "Released/1/AD-1.json"
 };
 static const unsigned char o_1_cr_1[] = {
-#embed "Former/1/CR-1.json"
+#embed "Released/1/CR-1.json"
 };
 static const unsigned char o_1_cr_2[] = {
-#embed "Former/1/CR-2.json"
+#embed "Released/1/CR-2.json"
 };
 static const unsigned char o_1_cr_3[] = {
-#embed "Former/1/CR-3.json"
+#embed "Released/1/CR-3.json"
 };
 static const unsigned char o_1_ct_1[] = {
-#embed "Former/1/CT-1.json"
+#embed "Released/1/CT-1.json"
 };
 static const unsigned char o_1_cv_2[] = {
-#embed "Former/1/CV-2.json"
+#embed "Released/1/CV-2.json"
 };
 static const unsigned char o_1_in_1[] = {
-#embed "Former/1/IN-1.json"
+#embed "Released/1/IN-1.json"
 };
 static const unsigned char o_1_uc_2[] = {
-#embed "Former/1/UC-2.json"
+#embed "Released/1/UC-2.json"
 };
 static const unsigned char o_1_up_2[] = {
-#embed "Former/1/UP-2.json"
+#embed "Released/1/UP-2.json"
 };
 static const unsigned char o_1_code_lists[] = {
-#embed "Former/1/code_lists.json"
+#embed "Released/1/code_lists.json"
 };
 static const unsigned char o_1_envelope[] = {
-#embed "Former/1/envelope.json"
+#embed "Released/1/envelope.json"
 };
 static const unsigned char o_1_examples[] = {
-#embed "Former/1/examples.json"
+#embed "Released/1/examples.json"
 };
 static const unsigned char o_1_forms[] = {
-#embed "Former/1/forms.json"
+#embed "Released/1/forms.json"
 };
 static const unsigned char o_1_likeness[] = {
-#embed "Former/1/likeness.json"
+#embed "Released/1/likeness.json"
 };
 static const unsigned char o_1_rules[] = {
-#embed "Former/1/rules.json"
+#embed "Released/1/rules.json"
 };
 static const unsigned char o_4_account_types[] = {
-#embed "Former/4/account_types.json"
+#embed "Released/4/account_types.json"
 };
 static const unsigned char o_4_blocks[] = {
-#embed "Former/4/blocks.json"
+#embed "Released/4/blocks.json"
 };
 static const unsigned char o_4_code_lists[] = {
-#embed "Former/4/code_lists.json"
+#embed "Released/4/code_lists.json"
 };
 static const unsigned char o_4_cr_1[] = {
-#embed "Former/4/CR-1.json"
+#embed "Released/4/CR-1.json"
 };
 static const unsigned char o_4_cr_2[] = {
-#embed "Former/4/CR-2.json"
+#embed "Released/4/CR-2.json"
 };
 static const unsigned char o_4_ct_1[] = {
-#embed "Former/4/CT-1.json"
+#embed "Released/4/CT-1.json"
 };
 static const unsigned char o_4_envelope[] = {
-#embed "Former/4/envelope.json"
+#embed "Released/4/envelope.json"
 };
 static const unsigned char o_4_forms[] = {
-#embed "Former/4/forms.json"
+#embed "Released/4/forms.json"
 };
 static const unsigned char o_4_rules[] = {
-#embed "Former/4/rules.json"
+#embed "Released/4/rules.json"
 };
 
-static const struct esep_law_file former[] = {
+static const struct esep_law_file released[] = {
     {"4", "account_types.json", o_4_account_types, sizeof o_4_account_types},
     {"4", "blocks.json", o_4_blocks, sizeof o_4_blocks},
     {"4", "code_lists.json", o_4_code_lists, sizeof o_4_code_lists},
@@ -514,9 +514,9 @@ static const struct esep_law_file former[] = {
     {"1", "RF-1.json", o_account_types, 0},
 };
 
-size_t esep_former_file_count(void) { return sizeof former / sizeof former[0]; }
+size_t esep_released_file_count(void) { return sizeof released / sizeof released[0]; }
 
-struct esep_law_file esep_former_file_at(size_t position) { return former[position]; }
+struct esep_law_file esep_released_file_at(size_t position) { return released[position]; }
 
 // What the generator tells beside the editions: no part of any of them, and read by it alone.
 static const unsigned char s_recipes[] = {

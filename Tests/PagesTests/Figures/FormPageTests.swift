@@ -182,7 +182,7 @@ struct FormPageTests {
         node.gaps = Self.gaps(node.edition)
         let names = ["form": "1-M", "period": "2026-11"]
         func page() async throws -> String {
-            guard case .page(_, let page, 200) = try await PlaceForm().show(node.visit(.en, names: names)) else {
+            guard case .page(_, let page, 200) = try await FilingForm().show(node.visit(.en, names: names)) else {
                 return ""
             }
             return page.text
@@ -209,7 +209,7 @@ struct FormPageTests {
 
     @Test(arguments: Language.allCases)
     func aFormThatCannotBeCountedSaysWhy(language: Language) async throws {
-        let node = CountedNode(edition: try FormerLaw.catalogue(at: 3, of: .first).newest)
+        let node = CountedNode(edition: try ReleasedLaw.catalogue(at: 3, of: .first).newest)
         let form = try #require(node.edition.forms.first { $0.indicators.isEmpty })
         let visit = node.visit(language, names: ["form": form.key, "period": "2026-11"])
         guard case .page(_, let content, 200) = try await FormOfPeriod().show(visit) else {
@@ -238,7 +238,7 @@ struct FormPageTests {
         let node = CountedNode(edition: try Self.edition.get())
         var visit = node.visit(language, names: ["form": "1-M", "period": "2026-11"])
         visit.form = [FormField("act", "112-ө"), FormField("date", "4.12.2026"), FormField("basis", "<b>")]
-        guard case .page(_, let content, 400) = try await PlaceForm().act(visit) else {
+        guard case .page(_, let content, 400) = try await FilingForm().act(visit) else {
             Issue.record("the refusal shows no page")
             return
         }

@@ -206,7 +206,7 @@ struct OpenFiguresTests {
         let newest = try Catalogue.embedded().newest
         let place = try #require(newest.form("1-N")?.indicators.firstIndex { $0.code == "1N.21" })
         let node = CountedNode(edition: newest, counts: [3 * Int64(place + 1)])
-        let known = try isKnown ? Catalogue.embedded() : FormerLaw.catalogue(at: 3, of: .first)
+        let known = try isKnown ? Catalogue.embedded() : ReleasedLaw.catalogue(at: 3, of: .first)
         let site = try await OpenSite(
             forms: ["1-N"], node: node.withDue("1-N"), catalogue: known, now: 1_797_750_000_000)
         let table = try #require(site.files.first { $0.path == "en/1-N/2026-11.csv" })

@@ -17,7 +17,7 @@ extension ConsensusWorld {
 
     /// Clones the machine of a voter, so that nothing in the files reveals the copy. Both processes run. The other
     /// nodes are connected to the voter. Each of them refuses both processes once the clone has greeted it as well
-    /// (`PeerLives`).
+    /// (`DuplicatePeers`).
     ///
     /// No other fault is injected until all of them have seen both. If each half of the group saw only one of the two,
     /// nothing could detect the clone.

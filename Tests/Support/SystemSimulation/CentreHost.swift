@@ -55,7 +55,7 @@ final class CentreHost {
     /// True after a byte of its Raft log changed while the node was stopped.
     var isDamaged = false
     /// Identity of the mark file beside the Raft log. A copy of the directory has another one.
-    private var placeFile: FilePlace?
+    private var placeFile: FileIdentity?
     private var backup: DiskImage?
     /// The highest level that its program supports.
     var newest: Level
@@ -129,9 +129,9 @@ final class CentreHost {
         return (store, log)
     }
 
-    /// Returns false if the files were copied here, as `CentrePlace.check` finds.
+    /// Returns false if the files were copied here, as `CentreDirectoryTrust.check` finds.
     func isInPlace() throws -> Bool {
-        guard let kept = try RaftPlace(log: disk.file(Self.logFolder)).place() else { return true }
+        guard let kept = try RaftDirectoryMark(log: disk.file(Self.logFolder)).place() else { return true }
         return kept == placeFile
     }
 
@@ -144,8 +144,8 @@ final class CentreHost {
         // The process can end after it applied a seat and before it stored the key tree.
         for seat in try store.seats() { try keys.plant(seat.author) }
         run += 1
-        let place = FilePlace(inode: id.number << 32 | UInt64(run), born: 0, written: 0)
-        try RaftPlace(log: disk.file(Self.logFolder)).keep(place)
+        let place = FileIdentity(inode: id.number << 32 | UInt64(run), born: 0, written: 0)
+        try RaftDirectoryMark(log: disk.file(Self.logFolder)).keep(place)
         placeFile = place
         var limits = ReplicaLimits()
         limits.cacheCost = 64 << 10

@@ -125,7 +125,7 @@ extension SystemWorld {
         try crash(host, restartAfter: chance.next(in: 10_000...2_000_000), losesPower: true)
     }
 
-    private func unknownFile() -> FilePlace { FilePlace(inode: chance.next(), born: 1, written: 1) }
+    private func unknownFile() -> FileIdentity { FileIdentity(inode: chance.next(), born: 1, written: 1) }
 
     func loseDisk(_ host: TerritoryHost) throws {
         say("\(host.label) loses its disk")

@@ -78,7 +78,7 @@ struct JSONCutter {
     }
 
     private mutating func end(_ batch: inout DocumentBatch) {
-        let source = FilePlace(line: documentLine)
+        let source = FileIdentity(line: documentLine)
         if isTooLarge {
             batch.rejects.append(.tooLarge(at: source, in: language))
         } else {

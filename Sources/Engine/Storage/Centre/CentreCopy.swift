@@ -94,7 +94,7 @@ package struct StagedStore: Sendable {
             logPath, owner: owner,
             stored: StoredState(
                 hardState: hardState, base: head, last: head.mark.index, terms: [], memberships: [], applied: 0))
-        try RaftPlace(log: log).copy(to: RaftPlace(log: logPath))
+        try RaftDirectoryMark(log: log).copy(to: RaftDirectoryMark(log: logPath))
         try SmallFile.sync(path)
         try SmallFile.replace(plan, with: Array("replace\n".utf8))
     }

@@ -43,16 +43,16 @@ package final class CentreStore: Sendable {
     ///   - authorities: keys that may sign decisions of the nation.
     ///   - verified: note of the decisions whose signatures need no further check; nil to verify all.
     ///   - highest: highest level that this node supports.
-    ///   - isLooking: true for a command that only reads: no node has the store open, and the file stays unchanged.
+    ///   - isReadOnly: true for a command that only reads: no node has the store open, and the file stays unchanged.
     package init(
         path: String, owner: FileOwner, centre: String, catalogue: Catalogue,
         authorities: [SenderKey] = [], verified: VerifiedDecisions? = nil,
         blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, highest: Level = .newest,
-        isLooking: Bool = false
+        isReadOnly: Bool = false
     ) throws(StorageError) {
         let file = try DatabaseFile(
             path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes,
-            paced: true, isLooking: isLooking
+            paced: true, isReadOnly: isReadOnly
         ) {
             // This check comes before the first change, even of the schema: an older program must still open the file.
             _ = try Self.level($0, highest: highest)
@@ -75,7 +75,7 @@ package final class CentreStore: Sendable {
             // mostly scan.
             try connection.execute("PRAGMA cache_size=-32000")
             for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
-            if !isLooking {
+            if !isReadOnly {
                 for index in CentreSchema.laterIndexes { try connection.execute(index) }
                 for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.makeIndexes(in: connection) }
             }
@@ -101,10 +101,10 @@ package final class CentreStore: Sendable {
         beginLikeness()
         let sum = try file.read { try StateWalk.last($0) }
         lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
-        if !isLooking {
+        if !isReadOnly {
             index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try CentreStore.makeDurable(file) } }
         }
-        try CentreIndexRebuild(store: self).begin(isLooking: isLooking)
+        try CentreIndexRebuild(store: self).begin(isReadOnly: isReadOnly)
     }
 
     /// Adds what the index still lacks after a start (`NodeIndex.lacks`). Entries can be applied only afterwards,

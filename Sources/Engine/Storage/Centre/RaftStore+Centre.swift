@@ -18,8 +18,9 @@ extension RaftStore {
     }
 
     /// Opens a log read-only beside a store that is read-only, too.
-    package convenience init(lookingAt path: String, owner: FileOwner, beside store: CentreStore) throws(StorageError) {
-        try self.init(folder: path, owner: owner, applied: try store.applied(), use: .looking)
+    package convenience init(readOnlyAt path: String, owner: FileOwner, beside store: CentreStore) throws(StorageError)
+    {
+        try self.init(folder: path, owner: owner, applied: try store.applied(), use: .readOnly)
     }
 
     /// - Parameter store: file of the same node's store. If the store is new, the log begins.

@@ -46,18 +46,18 @@ package final class DatabaseFile: Sendable {
     ///   choice, which depends on its build.
     /// - Parameter paced: true to run checkpoints more slowly, so that syncs of other files on the same disk do not
     ///   wait long.
-    /// - Parameter isLooking: true to leave the file unchanged. Changes are lost at the end. No other connection may
+    /// - Parameter isReadOnly: true to leave the file unchanged. Changes are lost at the end. No other connection may
     ///   have the file open.
     /// - Parameter admits: throws if this node must not use an existing file. Called before the first schema step.
     package init(
         path: String, schema: Schema, owner: FileOwner, promise: Promise, readers: Int = 4, pageSize: Int = 4096,
-        cacheKilobytes: Int = 2_000, erasing: Bool? = nil, paced: Bool = false, isLooking: Bool = false,
+        cacheKilobytes: Int = 2_000, erasing: Bool? = nil, paced: Bool = false, isReadOnly: Bool = false,
         admits: (Connection) throws -> Void = { _ in }
     ) throws(StorageError) {
         self.path = path
-        readOnlyFile = try isLooking ? ReadOnlyFile(path: path) : nil
+        readOnlyFile = try isReadOnly ? ReadOnlyFile(path: path) : nil
         self.promise = promise
-        var pragmas = isLooking ? ["locking_mode=EXCLUSIVE"] : []
+        var pragmas = isReadOnly ? ["locking_mode=EXCLUSIVE"] : []
         pragmas += ["page_size=\(pageSize)", "wal_autocheckpoint=0"]
         // A log that grew behind a long reader becomes short again when it restarts.
         pragmas += ["journal_size_limit=\(2 * DatabaseFile.longestLog)", "cache_size=-\(cacheKilobytes)"]
@@ -66,14 +66,14 @@ package final class DatabaseFile: Sendable {
         checkpointer = WALCheckpointer(path: path, settings: settings, paced: paced, growth: growth)
         writing = try SerialConnection(path: path, settings: settings)
         do {
-            if !isLooking { try writing.use(Self.startLog) }
+            if !isReadOnly { try writing.use(Self.startLog) }
             // The page size of a file never changes after its creation.
             let found = try writing.use { try $0.texts("PRAGMA page_size") }
             self.pageSize = found.first.flatMap { Int($0) } ?? pageSize
         } catch {
             throw StorageError(error, file: path)
         }
-        reading = isLooking ? nil : ReadingConnections(path: path, count: readers, cacheKilobytes: cacheKilobytes)
+        reading = isReadOnly ? nil : ReadingConnections(path: path, count: readers, cacheKilobytes: cacheKilobytes)
         try setSyncLevel()
         try migrate(schema, owner: owner, admits)
         writing.use { growth.watch($0.handle) }

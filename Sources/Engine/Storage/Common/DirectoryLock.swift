@@ -17,20 +17,20 @@ package final class DirectoryLock: Sendable {
 
     /// Locks the directory. Throws `.locked` if another process, or another holder in this process, has the lock.
     ///
-    /// - Parameter isLooking: true for a shared lock that changes nothing, so that it works on a read-only copy.
+    /// - Parameter isReadOnly: true for a shared lock that changes nothing, so that it works on a read-only copy.
     ///   Several holders may share it.
-    package init(directory: String, isLooking: Bool = false) throws(StorageError) {
+    package init(directory: String, isReadOnly: Bool = false) throws(StorageError) {
         let path = directory + "/lock"
-        let descriptor = open(path, (isLooking ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 || isLooking && errno == ENOENT else { throw SmallFile.failure(path) }
+        let descriptor = open(path, (isReadOnly ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 || isReadOnly && errno == ENOENT else { throw SmallFile.failure(path) }
         do throws(StorageError) {
-            if descriptor >= 0, flock(descriptor, (isLooking ? LOCK_SH : LOCK_EX) | LOCK_NB) != 0 {
+            if descriptor >= 0, flock(descriptor, (isReadOnly ? LOCK_SH : LOCK_EX) | LOCK_NB) != 0 {
                 throw errno == EWOULDBLOCK ? .locked(file: directory) : SmallFile.failure(path)
             }
             if !Self.wasClosedInOrder(descriptor) { try PageCache.drop(under: directory) }
             // The mark is removed durably before any other write, so that the next holder notices a crash of this one.
-            guard isLooking || ftruncate(descriptor, 0) == 0 else { throw SmallFile.failure(path) }
-            guard isLooking || fsync(descriptor) == 0 else { throw .failedSync(file: path) }
+            guard isReadOnly || ftruncate(descriptor, 0) == 0 else { throw SmallFile.failure(path) }
+            guard isReadOnly || fsync(descriptor) == 0 else { throw .failedSync(file: path) }
         } catch {
             close(descriptor)
             throw error

@@ -10,7 +10,7 @@ package import Wire
 package struct NationLaw: Sendable {
     package private(set) var catalogue: Catalogue
     package private(set) var senders = SenderRegister()
-    package private(set) var placed = PlacedReports()
+    package private(set) var placed = FiledReports()
     package private(set) var successions = Successions()
     package private(set) var officers = OfficerRegister()
     package private(set) var approvals = ApprovalRegister()
@@ -66,7 +66,7 @@ package struct NationLaw: Sendable {
     ///   - authorities: keys that may sign decisions until one replaces the authority. Without keys, every decision is
     ///     refused.
     package init(
-        catalogue: Catalogue, at level: Level = .newest, beginning: FormerLaw.Beginning = .later, cluster: [UInt8],
+        catalogue: Catalogue, at level: Level = .newest, beginning: ReleasedLaw.Beginning = .later, cluster: [UInt8],
         authorities: [SenderKey], highest: Level = .newest
     ) {
         self.highest = highest
@@ -80,10 +80,10 @@ package struct NationLaw: Sendable {
     /// Level whose texts are in force. Levels 1 and 2 have those of level 3.
     package private(set) var level: Level
 
-    private static func own(at level: Level, of beginning: FormerLaw.Beginning, present: Catalogue) -> Catalogue {
+    private static func own(at level: Level, of beginning: ReleasedLaw.Beginning, present: Catalogue) -> Catalogue {
         guard level < .newest else { return present }
         do throws(CatalogueDefect) {
-            return try FormerLaw.catalogue(at: Int(level.number), of: beginning)
+            return try ReleasedLaw.catalogue(at: Int(level.number), of: beginning)
         } catch {
             // The files are a part of the program. Another law in their place would make voters differ.
             preconditionFailure("the law of level \(level.number) does not load: \(error)")

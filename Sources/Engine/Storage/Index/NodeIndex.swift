@@ -21,7 +21,7 @@ package final class NodeIndex: Sendable {
     let file: DatabaseFile
     /// Folder of a temporary index, used when the store is opened read-only.
     private let scratch: ScratchFolder?
-    private let isLooking: Bool
+    private let isReadOnly: Bool
     let limits: IndexLimits
     /// Reason why the file was deleted at this opening, so that everything is indexed again. Nil if it was not.
     package let deletion: String?
@@ -66,36 +66,36 @@ package final class NodeIndex: Sendable {
     /// Opens or creates the index. Deletes a file that is damaged or of another release, and notes the reason in
     /// `deletion`. The caller reads `indexedUpTo` and inserts what is missing.
     ///
-    /// - Parameter isLooking: true to open the index read-only while no node uses it. If it is damaged or missing, a
+    /// - Parameter isReadOnly: true to open the index read-only while no node uses it. If it is damaged or missing, a
     ///   temporary one is created elsewhere.
     package init(
-        path: String, owner: FileOwner, isLooking: Bool = false, limits: IndexLimits = IndexLimits()
+        path: String, owner: FileOwner, isReadOnly: Bool = false, limits: IndexLimits = IndexLimits()
     ) throws(StorageError) {
         var deletion: String?
         var opened: DatabaseFile
         var contents: (state: State, worker: Worker)
         var scratch: ScratchFolder?
         do throws(StorageError) {
-            guard !isLooking || SmallFile.exists(path) else { throw .damaged(file: path, what: "it is missing") }
-            opened = try NodeIndex.open(path, owner: owner, isLooking: isLooking)
+            guard !isReadOnly || SmallFile.exists(path) else { throw .damaged(file: path, what: "it is missing") }
+            opened = try NodeIndex.open(path, owner: owner, isReadOnly: isReadOnly)
             contents = try IndexFile.load(opened)
         } catch {
             switch error {
             case .damaged, .newer:
                 deletion = if case .damaged(_, let what) = error { what } else { "a newer release wrote it" }
-                if isLooking {
+                if isReadOnly {
                     scratch = try ScratchFolder()
                 } else {
                     try SmallFile.remove([path, path + "-wal", path + "-shm"])
                 }
-                opened = try NodeIndex.open(scratch.map { $0.path + "/index" } ?? path, owner: owner, isLooking: false)
+                opened = try NodeIndex.open(scratch.map { $0.path + "/index" } ?? path, owner: owner, isReadOnly: false)
                 contents = try IndexFile.load(opened)
             default:
                 throw error
             }
         }
         self.scratch = scratch
-        self.isLooking = isLooking
+        self.isReadOnly = isReadOnly
         self.limits = limits
         self.deletion = deletion
         file = opened
@@ -106,7 +106,7 @@ package final class NodeIndex: Sendable {
     /// Writes the rows in memory and closes the file, so that the next start need not index them again.
     package func close() throws(StorageError) {
         do throws(StorageError) {
-            if !isLooking { try writeStaged() }
+            if !isReadOnly { try writeStaged() }
         } catch {
             switch error {
             // The next start indexes these rows again.
@@ -148,7 +148,7 @@ package final class NodeIndex: Sendable {
         do throws(StorageError) {
             return try body()
         } catch {
-            guard case .damaged(_, let what) = error, !isLooking else { throw error }
+            guard case .damaged(_, let what) = error, !isReadOnly else { throw error }
             let found = StorageError.deletedIndex(file: file.path, what: what)
             damage.withLock { $0 = found }
             try NodeIndex.remove(path: file.path)
@@ -192,12 +192,12 @@ package final class NodeIndex: Sendable {
     }
 
     private static func open(
-        _ path: String, owner: FileOwner, isLooking: Bool
+        _ path: String, owner: FileOwner, isReadOnly: Bool
     ) throws(StorageError) -> DatabaseFile {
         // Blocks are deleted after a merge has written the same rows again, so there is nothing to erase.
         try DatabaseFile(
             path: path, schema: IndexFile.schema, owner: owner, promise: .rebuildable, readers: 4,
-            pageSize: IndexLimits.pageBytes, erasing: false, isLooking: isLooking, admits: IndexFile.check)
+            pageSize: IndexLimits.pageBytes, erasing: false, isReadOnly: isReadOnly, admits: IndexFile.check)
     }
 
     // MARK: Inserting

@@ -20,18 +20,18 @@ package final class Keyring: Sendable {
     /// - Parameters:
     ///   - slot: path of `epoch.slot`.
     ///   - secret: operator's secret, of any length.
-    ///   - isLooking: true to open the keyring read-only while no node uses it.
+    ///   - isReadOnly: true to open the keyring read-only while no node uses it.
     ///   - draw: returns the given number of random bytes from the system.
     package init(
         path: String, slot: String, owner: FileOwner, secret: [UInt8], cost: EpochSlot.Cost = .standard,
-        isLooking: Bool = false, draw: @escaping @Sendable (Int) -> [UInt8]
+        isReadOnly: Bool = false, draw: @escaping @Sendable (Int) -> [UInt8]
     ) throws(StorageError) {
         self.draw = draw
         let epoch = try Keyring.openSlot(slot, keyring: path, secret: secret, cost: cost, draw: draw)
         self.epoch = epoch
         let file = try DatabaseFile(
             path: path, schema: Keyring.schema, owner: owner, promise: .durable, readers: 1, erasing: true,
-            isLooking: isLooking)
+            isReadOnly: isReadOnly)
         self.file = file
         do throws(StorageError) {
             // An earlier process may have ended before it emptied its log.

@@ -9,15 +9,15 @@ struct OwnSeat: Hashable, Sendable {
     var pass: [UInt8]
     var previousPass: [UInt8]
     var passUsed: Bool
-    var taken: DownlinkPosition
-    var told: EntryIndex
+    var downlinkPosition: DownlinkPosition
+    var reportedIndex: EntryIndex
 
     /// Returns this value with positions no lower than the former ones, because an older report can arrive later.
     func following(_ former: OwnSeat?) -> OwnSeat {
         guard let former else { return self }
         var seat = self
-        seat.taken = max(taken, former.taken)
-        seat.told = max(told, former.told)
+        seat.downlinkPosition = max(downlinkPosition, former.downlinkPosition)
+        seat.reportedIndex = max(reportedIndex, former.reportedIndex)
         return seat
     }
 
@@ -27,8 +27,8 @@ struct OwnSeat: Hashable, Sendable {
         seat.pass = pass
         seat.previousPass = previousPass
         seat.passUsed = passUsed
-        seat.downlinkTaken = taken
-        seat.told = told
+        seat.downlinkTaken = downlinkPosition
+        seat.told = reportedIndex
         return seat
     }
 }
@@ -37,13 +37,15 @@ extension OwnSeat {
     init(_ seat: CentreSeat) {
         self.init(
             author: seat.author, pass: seat.pass, previousPass: seat.previousPass, passUsed: seat.passUsed,
-            taken: seat.downlinkTaken, told: seat.told)
+            downlinkPosition: seat.downlinkTaken, reportedIndex: seat.told)
     }
 
     /// Creates a seat that accepts any pass in the territory's next hello, because another leader has issued passes
     /// since.
     init(forgetting author: AuthorNumber) {
-        self.init(author: author, pass: CentreSeat.unknownPass, previousPass: [], passUsed: true, taken: 0, told: 0)
+        self.init(
+            author: author, pass: CentreSeat.unknownPass, previousPass: [], passUsed: true, downlinkPosition: 0,
+            reportedIndex: 0)
     }
 }
 
@@ -53,8 +55,8 @@ extension OwnSeat {
     func write(to bytes: inout [UInt8]) {
         bytes.put(author.number)
         bytes.append(passUsed ? 1 : 0)
-        bytes.put(UInt64(taken))
-        bytes.put(UInt64(told))
+        bytes.put(UInt64(downlinkPosition))
+        bytes.put(UInt64(reportedIndex))
         for pass in [pass, previousPass] {
             bytes.append(UInt8(pass.count))
             bytes.append(contentsOf: pass)
@@ -62,14 +64,16 @@ extension OwnSeat {
     }
 
     init?(_ rest: inout ByteCursor) {
-        guard let author: UInt32 = rest.number(), let used: UInt8 = rest.number(), let taken: UInt64 = rest.number(),
-            let told: UInt64 = rest.number(), let length: UInt8 = rest.number(), let pass = rest.part(Int(length)),
+        guard let author: UInt32 = rest.number(), let used: UInt8 = rest.number(),
+            let downlinkPosition: UInt64 = rest.number(),
+            let reportedIndex: UInt64 = rest.number(), let length: UInt8 = rest.number(),
+            let pass = rest.part(Int(length)),
             let formerLength: UInt8 = rest.number(), let former = rest.part(Int(formerLength))
         else { return nil }
         self.author = AuthorNumber(author)
         passUsed = used != 0
-        self.taken = DownlinkPosition(taken)
-        self.told = EntryIndex(told)
+        self.downlinkPosition = DownlinkPosition(downlinkPosition)
+        self.reportedIndex = EntryIndex(reportedIndex)
         self.pass = Array(pass)
         previousPass = Array(former)
     }

@@ -35,7 +35,7 @@ struct RaftReplay {
     /// True if frames before this point are lost. The next frame then cannot be compared with its predecessor.
     private var hasGap = true
 
-    init(folder: String, owner: FileOwner, isLooking: Bool) throws(StorageError) {
+    init(folder: String, owner: FileOwner, isReadOnly: Bool) throws(StorageError) {
         self.folder = folder
         self.owner = owner
         let tag = try RaftTag.read(in: folder)
@@ -43,7 +43,7 @@ struct RaftReplay {
         let numbers = try RaftSegment.numbers(in: folder)
         for (place, number) in numbers.enumerated() {
             let next = place + 1 < numbers.count ? numbers[place + 1] : nil
-            try read(try RaftSegment(number: number, folder: folder, isLooking: isLooking), next: next)
+            try read(try RaftSegment(number: number, folder: folder, isReadOnly: isReadOnly), next: next)
         }
         if image == nil, !numbers.isEmpty {
             throw .damagedLog(folder: folder, what: "nothing of the Raft log can be read")

@@ -19,11 +19,11 @@ package final class RaftSegment: Sendable {
 
     /// Opens or creates the file.
     ///
-    /// - Parameter isLooking: true to open an existing file read-only.
-    init(number: UInt64, folder: String, isLooking: Bool = false) throws(StorageError) {
+    /// - Parameter isReadOnly: true to open an existing file read-only.
+    init(number: UInt64, folder: String, isReadOnly: Bool = false) throws(StorageError) {
         self.number = number
         path = Self.path(number, in: folder)
-        descriptor = open(path, (isLooking ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
+        descriptor = open(path, (isReadOnly ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw SmallFile.failure(path) }
     }
 
@@ -97,11 +97,11 @@ struct SpareSegments: Sendable {
     /// Greatest number of spare files. Compacting the log frees several segments at once; further files are deleted.
     private static let limit = 4
 
-    /// - Parameter isLooking: true if the log is opened read-only, so that the files must stay.
-    init(folder: String, isLooking: Bool) throws(StorageError) {
+    /// - Parameter isReadOnly: true if the log is opened read-only, so that the files must stay.
+    init(folder: String, isReadOnly: Bool) throws(StorageError) {
         self.folder = folder
         paths = []
-        guard !isLooking else { return }
+        guard !isReadOnly else { return }
         let found = try SmallFile.names(in: folder).filter { $0.hasPrefix(Self.start) }
         // Old spare files are removed, because the machine may have stopped while one was being renamed.
         try SmallFile.remove(found.map { folder + "/" + $0 })

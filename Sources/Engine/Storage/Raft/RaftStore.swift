@@ -20,7 +20,7 @@ package final class RaftStore: Sendable {
     private let owner: FileOwner
     /// Size from which on a turn begins the next segment.
     private let segmentBytes: Int
-    private let isLooking: Bool
+    private let isReadOnly: Bool
     private let held: Mutex<OpenLog>
     private let end: Mutex<RaftEnd>
     private let spares: Mutex<SpareSegments>
@@ -36,7 +36,7 @@ package final class RaftStore: Sendable {
         /// A node votes and acknowledges entries with the log. A damaged log is refused.
         case voting
         /// The files stay unchanged.
-        case looking
+        case readOnly
         /// A recovery continues from what can be read. `removeDamage` comes before the first write.
         case recovering
     }
@@ -49,9 +49,9 @@ package final class RaftStore: Sendable {
     ) throws(StorageError) {
         self.folder = folder
         self.segmentBytes = segmentBytes
-        isLooking = use == .looking
+        isReadOnly = use == .readOnly
         self.owner = owner
-        let replay = try RaftReplay(folder: folder, owner: owner, isLooking: isLooking)
+        let replay = try RaftReplay(folder: folder, owner: owner, isReadOnly: isReadOnly)
         guard var image = replay.image, var end = replay.end else {
             throw .damagedLog(folder: folder, what: "the Raft log is missing")
         }
@@ -61,14 +61,14 @@ package final class RaftStore: Sendable {
             guard use != .voting else { throw .damagedLog(folder: folder, what: "\(damage)") }
             image.end(before: damage.first, applied: applied)
         }
-        if isLooking {
+        if isReadOnly {
             end.syncedOffset = end.offset
         } else if replay.tag == nil {
             try end.tag.save(in: folder)
         }
         held = Mutex(OpenLog(image: image, segments: replay.segments))
         self.end = Mutex(end)
-        let spares = try SpareSegments(folder: folder, isLooking: isLooking)
+        let spares = try SpareSegments(folder: folder, isReadOnly: isReadOnly)
         self.spares = Mutex(spares)
         remains = replay.remains
         mended = missing.compactMap { range in
@@ -108,7 +108,7 @@ package final class RaftStore: Sendable {
         try end.withLock { end throws(StorageError) in
             if end.syncedOffset < end.offset { try end.segment.sync() }
             end.syncedOffset = end.offset
-            guard !isLooking, end.tag.lastFrame < end.number - 1 else { return }
+            guard !isReadOnly, end.tag.lastFrame < end.number - 1 else { return }
             (end.tag.lastFrame, end.tag.lastEntry) = (end.number - 1, held.withLock { $0.image.log.last })
             do throws(StorageError) {
                 try end.tag.save(in: folder)
@@ -266,14 +266,14 @@ package final class RaftStore: Sendable {
             }
     }
 
-    private typealias FoundPlace = (place: RaftImage.Place, segment: RaftSegment)
+    private typealias FoundMark = (place: RaftImage.Place, segment: RaftSegment)
 
     /// Finds the frames of these entries, until their size exceeds `bytes` but at least one. The result holds the
     /// segments, so that their files are not reused meanwhile.
-    private func places(from first: LogIndex, through last: LogIndex, bytes: Int) -> [FoundPlace] {
+    private func places(from first: LogIndex, through last: LogIndex, bytes: Int) -> [FoundMark] {
         held.withLock { held in
             var sum = 0
-            var found: [FoundPlace] = []
+            var found: [FoundMark] = []
             for place in held.image.places(from: first, through: last) {
                 guard found.isEmpty || sum < bytes, let segment = held.segments[place.at.segment] else { break }
                 found.append((place, segment))
@@ -283,7 +283,7 @@ package final class RaftStore: Sendable {
         }
     }
 
-    private func entries(in found: FoundPlace) throws(StorageError) -> [RaftEntry] {
+    private func entries(in found: FoundMark) throws(StorageError) -> [RaftEntry] {
         let (place, segment) = found
         let bytes = try segment.read(at: place.at.offset, count: place.at.size)
         let records = bytes.withUnsafeBytes { bytes in RaftFrame(bytes).flatMap { try? $0.records(in: bytes) } }
@@ -307,12 +307,12 @@ package final class RaftStore: Sendable {
     func copy(to other: String) throws(StorageError) {
         try SmallFile.renewFolder(other)
         for number in try RaftSegment.numbers(in: folder) {
-            let segment = try RaftSegment(number: number, folder: folder, isLooking: true)
+            let segment = try RaftSegment(number: number, folder: folder, isReadOnly: true)
             try SmallFile.replace(
                 RaftSegment.path(number, in: other), with: try segment.read(at: 0, count: try segment.size()))
         }
         try RaftTag.read(in: folder)?.save(in: other)
-        try RaftPlace(log: folder).copy(to: RaftPlace(log: other))
+        try RaftDirectoryMark(log: folder).copy(to: RaftDirectoryMark(log: other))
     }
 
     /// Current segment file, its size, and the number of synced bytes, which a power loss preserves.

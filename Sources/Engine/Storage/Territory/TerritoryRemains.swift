@@ -3,7 +3,7 @@ import Roles
 
 /// Entries that a territory can send to a recovered centre again, with their confirmed numbers.
 extension TerritoryStore {
-    package struct Told: Hashable, Sendable {
+    package struct ResendableEntries: Hashable, Sendable {
         package var index: EntryIndex
         package var bytes: [UInt8]
         /// Number that the centre has confirmed.
@@ -11,7 +11,7 @@ extension TerritoryStore {
     }
 
     /// Returns the last `limit` own entries, ascending.
-    package func lastEntries(limit: Int) throws(StorageError) -> [Told] {
+    package func lastEntries(limit: Int) throws(StorageError) -> [ResendableEntries] {
         try file.read { connection in
             return try connection.rows(
                 """
@@ -21,7 +21,7 @@ extension TerritoryStore {
                 LogAddress(author: seat.author, index: 0).packed + 1 << 40, Int64(limit)
             ) { select in
                 let at = LogAddress(packed: select.integer(0))
-                return Told(
+                return ResendableEntries(
                     index: at.index, bytes: select.bytes(1), confirmed: try ReceiptRows.confirmed(at, connection))
             }
         }

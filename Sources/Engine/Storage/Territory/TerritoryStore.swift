@@ -16,32 +16,32 @@ package final class TerritoryStore: Sendable {
     package let recovered: TerritoryState
 
     let file: DatabaseFile
-    /// Last index of the own log that this node has acknowledged (`ToldMark`). If the stored log is shorter, the store
+    /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the store
     /// was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
-    private let toldMark: ToldMark
+    private let toldMark: ReportedMark
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
 
     /// Opens or creates the shard, and checks that the end of the log matches the stored state.
     ///
     /// - Parameters:
-    ///   - path: path of `store.sqlite`. The file `told` beside it holds the `ToldMark`.
+    ///   - path: path of `store.sqlite`. The file `told` beside it holds the `ReportedMark`.
     ///   - formers: logs of the territory's earlier seats; empty for the first seat.
     ///   - level: level of the centre's group.
-    ///   - isLooking: true for a command that only reads: no node has the shard open, and the file stays unchanged.
+    ///   - isReadOnly: true for a command that only reads: no node has the shard open, and the file stays unchanged.
     package init(
         path: String, seat: TerritorySeat, formers: [FormerLog] = [], level: LevelInForce = LevelInForce(),
-        isLooking: Bool = false
+        isReadOnly: Bool = false
     ) throws(StorageError) {
         self.seat = seat
         self.level = level
         let owner = FileOwner(cluster: seat.cluster, node: "territory \(seat.territory)")
         let file = try DatabaseFile(
-            path: path, schema: TerritorySchema.schema, owner: owner, promise: .durable, isLooking: isLooking)
+            path: path, schema: TerritorySchema.schema, owner: owner, promise: .durable, isReadOnly: isReadOnly)
         self.file = file
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
-        let toldMark = try ToldMark(path: folder + "told", isLooking: isLooking)
+        let toldMark = try ReportedMark(path: folder + "told", isReadOnly: isReadOnly)
         self.toldMark = toldMark
         if !formers.isEmpty {
             let mark = formers.map { [toldMark] in toldMark.lastAcknowledged(by: $0.author) }.max() ?? 0

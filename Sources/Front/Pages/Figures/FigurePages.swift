@@ -1,7 +1,7 @@
 /// Pages for report forms, trends and due dates.
 enum FigurePages {
     static let all: [any Page] = [
-        FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), PlaceForm(), DueDates(), TrendList(), Trends(),
+        FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), FilingForm(), DueDates(), TrendList(), Trends(),
         MissingCards(), CollectionList(), CollectionOfPeriod(),
     ]
 }

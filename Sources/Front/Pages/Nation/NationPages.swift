@@ -3,7 +3,7 @@ enum NationPages {
     static let all: [any Page] = [
         PersonPage(), AccountsPage(), AccountListPage(), AccountEntryPage(), ConflictsPage(), CandidatesPage(),
         ComparePage(), DisclosurePage(), CertificatePage(), PersonalMattersPage(), PersonalMatterPage(),
-        PersonalBlockPage(), PersonalExpiredPage(),
+        RestrictionPage(), PersonalExpiredPage(),
         PublicListPage(), JournalPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),
         OfficersPage(),
     ]

@@ -12,7 +12,7 @@ struct AlikeSubjects {
 
     /// A subject without the numbers and papers that only the subject has.
     private struct Likeness: Hashable {
-        var said: Said
+        var said: StatedIdentity
         var hasOwnNumber: Bool
         var hasOwnPaper: Bool
         /// The number of deaths in the set before the subject's last event.

@@ -3,7 +3,7 @@ package import Law
 /// A subject that cards describe, as far as it must be known to tell who is who.
 package struct KnownSubject: Hashable, Sendable {
     package var number: SubjectNumber
-    package var said: Said
+    package var said: StatedIdentity
     /// The latest day of an event on the subject's cards. It matters only beside a death.
     package var lastEvent: Day?
     /// Subjects that officials have declared to be the same person.
@@ -12,7 +12,7 @@ package struct KnownSubject: Hashable, Sendable {
     package var others: [SubjectNumber]
 
     package init(
-        number: SubjectNumber, said: Said, lastEvent: Day? = nil, same: [SubjectNumber] = [],
+        number: SubjectNumber, said: StatedIdentity, lastEvent: Day? = nil, same: [SubjectNumber] = [],
         others: [SubjectNumber] = []
     ) {
         self.number = number
@@ -29,11 +29,11 @@ package struct PersonGroup: Sendable {
     package private(set) var subjects: [SubjectNumber] = []
     private(set) var numbers: [UInt64] = []
     private(set) var papers: [UInt64] = []
-    private(set) var surnames: [Said.Word] = []
-    private(set) var names: [Said.Word] = []
-    private(set) var nameParts: [Said.Word] = []
-    private(set) var fathers: [Said.Word] = []
-    private(set) var births: [Said.Birth] = []
+    private(set) var surnames: [StatedIdentity.Word] = []
+    private(set) var names: [StatedIdentity.Word] = []
+    private(set) var nameParts: [StatedIdentity.Word] = []
+    private(set) var fathers: [StatedIdentity.Word] = []
+    private(set) var births: [StatedIdentity.Birth] = []
     private(set) var sexes: [UInt32] = []
     private(set) var citizenships: [UInt32] = []
     private(set) var birthCountries: [UInt32] = []
@@ -76,7 +76,7 @@ package struct PersonGroup: Sendable {
     /// organisation.
     package init?(asked party: PartyIdentity, hash: ([UInt8]) -> UInt64) {
         guard let facts = PersonFacts(party) else { return nil }
-        self.init([KnownSubject(number: SubjectNumber(0), said: Said(facts, hash: hash))])
+        self.init([KnownSubject(number: SubjectNumber(0), said: StatedIdentity(facts, hash: hash))])
     }
 
     /// True if a card states the death of the person.
@@ -99,7 +99,7 @@ extension PersonGroup {
         !one.isEmpty && !other.isEmpty && !share(one, other)
     }
 
-    private static func areNear(_ one: [Said.Word], _ other: [Said.Word]) -> Bool {
+    private static func areNear(_ one: [StatedIdentity.Word], _ other: [StatedIdentity.Word]) -> Bool {
         one.contains { word in other.contains { word.isNearly($0) } }
     }
 

@@ -4,7 +4,7 @@ import Law
 ///
 /// Words are compared by their sound, in any place of the name. So joint surnames, exchanged names, former names and
 /// other spellings need no rules of their own. Such keys only find: `SoughtPerson` compares those who were found.
-extension Said {
+extension StatedIdentity {
     /// Keys of a word and the birth date. They have few bearers, so a search tries them first.
     package var datedKeys: [PersonTie] {
         let sounds = sounds
@@ -44,11 +44,11 @@ extension Said {
 
     /// Statement of a card that nothing ties to others: one about an organisation, or about somebody else than it
     /// names.
-    package static let nothing: Said = {
+    package static let nothing: StatedIdentity = {
         guard let facts = PersonFacts(PartyIdentity(slot: 0, isEntity: false)) else {
             preconditionFailure("a person without facts is no organisation")
         }
-        var said = Said(facts) { _ in 0 }
+        var said = StatedIdentity(facts) { _ in 0 }
         said.isOfAnother = true
         return said
     }()

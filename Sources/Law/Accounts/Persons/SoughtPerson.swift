@@ -7,13 +7,13 @@ package struct SoughtPerson: Sendable {
     private struct Part: Sendable {
         var place: Place
         /// The word as a surname or first name, and as a father's name.
-        var word: Said.Word
-        var father: Said.Word
+        var word: StatedIdentity.Word
+        var father: StatedIdentity.Word
         var isInitial: Bool
     }
 
     private var parts: [Part] = []
-    private var birth: Said.Birth?
+    private var birth: StatedIdentity.Birth?
     private var papers: [UInt64]
 
     /// Points of a fact that agrees.
@@ -33,17 +33,17 @@ package struct SoughtPerson: Sendable {
             for word in words + initials {
                 parts.append(
                     Part(
-                        place: place, word: Said.Word(Names.spell(word), hash: hash),
-                        father: Said.Word(Names.father(word), hash: hash), isInitial: word.count == 1))
+                        place: place, word: StatedIdentity.Word(Names.spell(word), hash: hash),
+                        father: StatedIdentity.Word(Names.father(word), hash: hash), isInitial: word.count == 1))
             }
         }
-        birth = party.birthDay.map { Said.Birth($0, hash: hash) }
-        papers = PersonFacts(party).map { Said($0, hash: hash).papers } ?? []
+        birth = party.birthDay.map { StatedIdentity.Birth($0, hash: hash) }
+        papers = PersonFacts(party).map { StatedIdentity($0, hash: hash).papers } ?? []
     }
 
     /// Returns a measure of how well a subject fits: 5 points for each word that is the same, 4 if it stands in another
     /// place of the name, 3 if it is nearly the same, 5 for the birth date. Facts that differ cost 3 points.
-    package func points(for said: Said) -> Int {
+    package func points(for said: StatedIdentity) -> Int {
         var points = 0
         for part in parts {
             let own = part.place == .surname ? said.surnames : part.place == .name ? said.names : said.fathers
@@ -58,7 +58,7 @@ package struct SoughtPerson: Sendable {
             let isElsewhere =
                 names.contains { $0.key == part.word.key }
                 || said.fathers.contains { $0.key == part.father.key }
-            func isSimilar(_ one: Said.Word, _ word: Said.Word) -> Bool {
+            func isSimilar(_ one: StatedIdentity.Word, _ word: StatedIdentity.Word) -> Bool {
                 one.sound == word.sound || one.isNearly(word)
             }
             if isSame {
@@ -87,7 +87,7 @@ package struct SoughtPerson: Sendable {
     }
 }
 
-extension Said {
+extension StatedIdentity {
     /// Keys of the number and the papers. Each finds a person alone.
     package var numberKeys: [PersonTie] { (number.map { [PersonTie.number($0)] } ?? []) + papers.map(PersonTie.paper) }
 }

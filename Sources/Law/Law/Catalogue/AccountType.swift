@@ -24,7 +24,7 @@ package struct AccountType: Hashable, Sendable {
     package var states: [State]
     package var rules: [AccountRule]
     /// The rules as an edition that was made before level 4 has them. `rules` follows from them.
-    package var former: FormerRules?
+    package var former: ReleasedRules?
     /// State of an entry whose opening cards were all cancelled. No type lists it.
     package static let cancelledState = "CANCELLED"
     /// End states whose ground is not known yet. A card that states the ground replaces them.

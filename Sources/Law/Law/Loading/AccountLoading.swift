@@ -81,8 +81,8 @@ struct AccountLoader {
     }
 
     /// Reads `rules` and `rules_2` of an edition that was made before level 4.
-    private func formerRules(_ cell: Cell) throws(CatalogueDefect) -> FormerRules {
-        var rules = FormerRules(first: [], later: [])
+    private func formerRules(_ cell: Cell) throws(CatalogueDefect) -> ReleasedRules {
+        var rules = ReleasedRules(first: [], later: [])
         for rule in try cell.elements("rules") { rules.first.append(try self.rule(rule, isLater: false)) }
         guard readsLater else { return rules }
         for cell in try cell.elements("rules_2") {

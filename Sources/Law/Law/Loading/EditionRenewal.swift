@@ -134,7 +134,7 @@ struct EditionRenewal {
     private mutating func causes(
         _ own: Cell, _ old: Cell, _ new: Cell, _ place: String
     ) throws(CatalogueDefect) -> String {
-        let (rules, before) = (try FormerCells(own), try FormerCells(old))
+        let (rules, before) = (try ReleasedCells(own), try ReleasedCells(old))
         let present = try new.elements()
         var texts: [String] = []
         var changed: [String] = []
@@ -148,7 +148,7 @@ struct EditionRenewal {
     }
 
     /// The rules of one account type as an edition that was made before level 4 has them.
-    private struct FormerCells {
+    private struct ReleasedCells {
         let first: [(kind: String, cell: Cell)]
         let later: [(kind: String, cell: Cell)]
 
@@ -165,7 +165,7 @@ struct EditionRenewal {
         }
 
         /// True if both types have the same rules for a kind. An edition of release 0.1.0 has no `rules_2`.
-        func equals(_ other: FormerCells, for kind: String) throws(CatalogueDefect) -> Bool {
+        func equals(_ other: ReleasedCells, for kind: String) throws(CatalogueDefect) -> Bool {
             guard try Self.equal(first, other.first, kind) else { return false }
             return later.isEmpty ? true : try Self.equal(later, other.later, kind)
         }

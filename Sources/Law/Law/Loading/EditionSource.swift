@@ -58,7 +58,7 @@ package struct EditionSource: Sendable {
     /// of the texts that the nation changed. It passes through each level, as it does in a cluster that is upgraded
     /// release by release. It stays at a level if the next text does not fit it, for example because the nation removed
     /// a card that a new rule reads.
-    package func renewed(to wanted: Int = FormerLaw.presentLevel) -> (source: EditionSource, kept: [String]) {
+    package func renewed(to wanted: Int = ReleasedLaw.presentLevel) -> (source: EditionSource, kept: [String]) {
         var result = (source: self, kept: [String]())
         for level in stride(from: max(3, level), to: wanted, by: 1) {
             guard let next = result.source.renewed(from: level) else { break }
@@ -68,9 +68,9 @@ package struct EditionSource: Sendable {
     }
 
     private func renewed(from level: Int) -> (source: EditionSource, kept: [String])? {
-        let own = FormerLaw.sources(at: level + 1)
+        let own = ReleasedLaw.sources(at: level + 1)
         guard let present = own.last(where: { $0.from <= from }) ?? own.first else { return nil }
-        let formers = FormerLaw.sources(at: level, of: FormerLaw.beginning(of: files))
+        let formers = ReleasedLaw.sources(at: level, of: ReleasedLaw.beginning(of: files))
         guard let released = formers.first(where: { $0.from == present.from }) else { return nil }
         do throws(CatalogueDefect) {
             let (files, kept) = try DataFiles(files: files).reading { own throws(CatalogueDefect) in

@@ -202,7 +202,7 @@ package struct EditionProof {
 
     /// Finds account rules of an earlier release that were changed in `rules`, but not in `rules_2`, which comes first.
     private func forgottenRules(of edition: Edition) -> [CatalogueDefect] {
-        let released = try? FormerLaw.catalogue(at: 3).edition(on: edition.from).accountTypes
+        let released = try? ReleasedLaw.catalogue(at: 3).edition(on: edition.from).accountTypes
         var found: [CatalogueDefect] = []
         for type in edition.accountTypes {
             guard let own = type.former, let earlier = released?.first(where: { $0.code == type.code })?.former else {

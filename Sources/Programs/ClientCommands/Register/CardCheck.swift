@@ -55,7 +55,9 @@ struct CardCheck {
         }
     }
 
-    private mutating func reject(_ source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws {
+    private mutating func reject(_ source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+        throws
+    {
         rejected += 1
         reasons.add(problems)
         try rejects.append(at: source, problems, document)

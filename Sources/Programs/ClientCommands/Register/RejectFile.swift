@@ -49,7 +49,8 @@ package struct RejectFile {
         kept = place
     }
 
-    package mutating func append(at source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) throws
+    package mutating func append(at source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+        throws
     {
         hasRejects = true
         try file.append(Self.line(source, problems, document))
@@ -65,7 +66,9 @@ package struct RejectFile {
 
     /// Returns the line of a reject. The member `check` is a checksum of the rest of the line, by which a later run
     /// detects edits.
-    private static func line(_ source: FilePlace, _ problems: [DocumentProblemAnswer], _ document: [UInt8]) -> [UInt8] {
+    private static func line(_ source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+        -> [UInt8]
+    {
         let main = problems.first
         var members: [JSONValue.Member] = [
             .init("line", .integer(Int64(source.line))), .init("code", .text(main?.code)),

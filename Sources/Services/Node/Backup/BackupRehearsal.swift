@@ -78,13 +78,13 @@ package struct BackupRehearsal {
         let found = try NodeError.translating { () throws(StorageError) -> UInt64 in
             guard configuration.role == .centre else {
                 let store = try TerritoryStore(
-                    path: directory.store, seat: configuration.territorySeat, isLooking: true)
+                    path: directory.store, seat: configuration.territorySeat, isReadOnly: true)
                 defer { try? store.close() }
                 return store.recovered.last
             }
             let files = try StoppedCentreFiles(
                 path: directory.store, log: directory.raftLog, owner: configuration.owner,
-                isLooking: true)
+                isReadOnly: true)
             defer { try? files.close() }
             return try files.stored().applied.number
         }

@@ -278,7 +278,7 @@ package struct BackupRestore {
     }
 
     /// Identity of a file that never exists. A store that remembers it was copied.
-    private static let nowhere = FilePlace(inode: 1, born: 1, written: 1)
+    private static let nowhere = FileIdentity(inode: 1, born: 1, written: 1)
 
     private func markCopied(_ directory: NodeDirectory, _ configuration: NodeConfiguration) throws(StorageError) {
         guard configuration.role == .centre else {
@@ -296,7 +296,7 @@ package struct BackupRestore {
             stored: StoredState(
                 hardState: HardState(term: head.mark.term, vote: nil, last: head.mark.index), base: head,
                 last: head.mark.index, terms: [], memberships: [], applied: 0))
-        try RaftPlace(log: directory.raftLog).keep(Self.nowhere)
+        try RaftDirectoryMark(log: directory.raftLog).keep(Self.nowhere)
         try SmallFile.replace(directory.storeMark, with: [])
     }
 
@@ -309,7 +309,7 @@ package struct BackupRestore {
                 """
         }
         do throws(NodeError) {
-            try CentrePlace(directory: directory, configuration: configuration).check()
+            try CentreDirectoryTrust(directory: directory, configuration: configuration).check()
             return "Start it: esep node start --data \(data)"
         } catch {
             let lost = "If all members of the centre are lost, continue from this one: esep centre recover plan --data "

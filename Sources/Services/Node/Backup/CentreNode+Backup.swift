@@ -8,18 +8,18 @@ extension CentreNode {
     /// begins there.
     nonisolated func holdForBackup(
         goesOn: @escaping @Sendable () throws(StorageError) -> Void
-    ) async throws -> BackupDesk.Held {
+    ) async throws -> Backups.Held {
         // A sole node cuts its log at the durable index, so the log is held until its head is known. Other groups
         // always keep enough of the log, and there only `CopySender` holds it.
-        let isAlone = (said.membership?.members.count ?? 0) < 2
+        let isAlone = (published.membership?.members.count ?? 0) < 2
         if isAlone { give(.holdLog(true)) }
         defer { if isAlone { give(.holdLog(false)) } }
-        let (file, applied) = try await BackupDesk.inBackground { [self] in try store.hold(goesOn: goesOn) }
+        let (file, applied) = try await Backups.inBackground { [self] in try store.hold(goesOn: goesOn) }
         guard let head = await head(at: applied) else {
             file.close()
             throw NodeError(
                 .busy, "The Raft log no longer reaches back to the state of the store.", remedy: "Repeat the command.")
         }
-        return BackupDesk.Held(file: file, position: applied.number, log: head)
+        return Backups.Held(file: file, position: applied.number, log: head)
     }
 }

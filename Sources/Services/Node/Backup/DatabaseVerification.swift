@@ -19,7 +19,7 @@ struct DatabaseVerification {
     /// Checks all databases without changing them. Throws `.conflict` if the node runs.
     func run() throws(NodeError) -> [VerifyReport.Check] {
         try NodeError.translating { () throws(StorageError) in
-            let lock = try DirectoryLock(directory: directory.root.path, isLooking: true)
+            let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
             defer { _ = lock }
             var checks: [VerifyReport.Check] = []
             for path in paths {

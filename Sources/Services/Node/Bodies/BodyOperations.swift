@@ -80,7 +80,7 @@ struct BodyOperations {
         var outcome = BodyAnswer(
             territory: change.territory, isDone: false, closes: [], records: 0, warning: "", token: nil)
         guard change.verb == .retire || change.verb == .reseat else { return outcome }
-        let contacts = node.said.contacts
+        let contacts = node.published.contacts
         let now = SystemClock.wallMilliseconds
         outcome.closes = seats.map { seat in
             let contact = contacts[seat.author].flatMap {
@@ -228,7 +228,7 @@ struct BodyOperations {
     /// Disables the officers of closed bodies, and transfers the records to the successors, some with each entry, until
     /// none is left. Continues where an earlier leader stopped.
     func handOverClosed() async throws {
-        guard node.said.standing?.role == .leader else { return }
+        guard node.published.standing?.role == .leader else { return }
         try await disableOfficers()
         // The successor must know of the succession first. Before that it registers nothing of the closed region.
         try await decideSuccessors()

@@ -10,7 +10,7 @@ import Wire
 struct NodeReporting: Sendable {
     let files: OpenedFiles
     let certificate: OwnCertificate
-    let backups: BackupDesk
+    let backups: Backups
     let refused: RefusedCards
 
     /// Least time between two reports. A report has less than a hundred bytes, and at most 300 with an error. Each

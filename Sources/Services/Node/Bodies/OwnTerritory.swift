@@ -12,7 +12,7 @@ struct OwnTerritory {
     func answer(_ caller: Caller) async throws(NodeError) -> OwnTerritoryAnswer {
         guard let code = caller.territory ?? caller.reach.holder, !code.isEmpty else { throw .noOwnTerritory }
         let seat = try overview.seats().first { $0.territory == code }
-        let contact = seat.flatMap { overview.node.said.contacts[$0.author] }
+        let contact = seat.flatMap { overview.node.published.contacts[$0.author] }
         // The last message of a lost line is the best sign of its end.
         let since = contact.map { $0.connectedMilliseconds ?? $0.heardMilliseconds }
         let frontier = seat?.frontier ?? 0

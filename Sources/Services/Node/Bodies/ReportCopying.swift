@@ -20,7 +20,7 @@ struct ReportCopying {
         var hasFailed = false
         while true {
             try? await Task.sleep(for: Self.reportsPause)
-            if !Task.isCancelled, let leader = node.said.standing?.leader, leader != replica, !files.awaitsKeys,
+            if !Task.isCancelled, let leader = node.published.standing?.leader, leader != replica, !files.awaitsKeys,
                 let answer = await peers.ask(leader, KnownReports.question)
             {
                 nodeReports.learn(answer)

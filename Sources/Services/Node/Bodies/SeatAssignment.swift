@@ -38,7 +38,7 @@ struct SeatAssignment {
     func spread(_ seed: Secret, secret hash: [UInt8]) async throws -> SeedName? {
         let name = SeedName(tokenHash: hash, seed: SeedName.number(of: seed))
         let isKept = try await keys.spread(
-            seed.bytes, named: name.text, to: node.said.membership ?? .empty, by: peers)
+            seed.bytes, named: name.text, to: node.published.membership ?? .empty, by: peers)
         return isKept ? name : nil
     }
 

@@ -15,7 +15,7 @@ struct TerritoryOverview {
 
     func list() throws(NodeError) -> [TerritoryAnswer] {
         let now = SystemClock.wallMilliseconds
-        let contacts = node.said.contacts
+        let contacts = node.published.contacts
         var views: [TerritoryAnswer] = []
         for seat in try seats() {
             let contact = contacts[seat.author]
@@ -43,7 +43,7 @@ struct TerritoryOverview {
 
     func freshness() throws(NodeError) -> [FreshnessAnswer] {
         let now = SystemClock.wallMilliseconds
-        let contacts = node.said.contacts
+        let contacts = node.published.contacts
         var lines: [FreshnessAnswer] = []
         for seat in try seats() {
             let heard = contacts[seat.author]?.heardMilliseconds
@@ -69,7 +69,7 @@ struct TerritoryOverview {
     func nodes(of territory: String) throws(NodeError) -> (all: [String], connected: [String]) {
         let all = try NodeError.translated(store.seats())
         let seats = all.filter { $0.territory == territory && $0.successor == nil }
-        let contacts = node.said.contacts
+        let contacts = node.published.contacts
         return (seats.map(\.name), seats.filter { contacts[$0.author]?.isConnected ?? false }.map(\.name))
     }
 
@@ -115,7 +115,9 @@ struct TerritoryOverview {
             let adopt = "If the disk of the former node still exists, run `esep node adopt DIR` at the new one."
             view.next = view.next.isEmpty ? adopt : adopt + " " + view.next
         }
-        let fenced = node.said.contacts.filter { stored.formers.contains($0.key) && $0.value.refusal?.code == .cloned }
+        let fenced = node.published.contacts.filter {
+            stored.formers.contains($0.key) && $0.value.refusal?.code == .cloned
+        }
         if let clone = fenced.max(by: { $0.value.heardMilliseconds < $1.value.heardMilliseconds }) {
             let now = SystemClock.wallMilliseconds
             let seconds = (now - min(now, clone.value.heardMilliseconds)) / 1_000

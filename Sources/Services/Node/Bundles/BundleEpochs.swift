@@ -33,7 +33,7 @@ struct BundleEpochs {
         let isKept: Bool
         do throws(StorageError) {
             isKept = try await keys.spread(
-                secret.bytes, named: CentreKeys.bundleName(epoch), to: node.said.membership ?? .empty, by: peers)
+                secret.bytes, named: CentreKeys.bundleName(epoch), to: node.published.membership ?? .empty, by: peers)
         } catch {
             throw NodeError(error)
         }

@@ -16,7 +16,7 @@ struct BundleImports {
     let acts: CentreActs
     let keys: CentreKeys
     let epochs: BundleEpochs
-    let desk: BundleDesk
+    let desk: BundleStore
     let own: OwnCertificate
     let authority: Authority
     let renewal: CertificateRenewal

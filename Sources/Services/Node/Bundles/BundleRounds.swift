@@ -10,7 +10,7 @@ struct BundleRounds {
     let store: CentreStore
     let node: CentreNode
     let keys: CentreKeys
-    let desk: BundleDesk
+    let desk: BundleStore
     let imports: BundleImports
     let logger: Logger
     /// Transfers the records of closed bodies to their successors.
@@ -27,7 +27,7 @@ struct BundleRounds {
                 node.lines.renew(for: store.levelInForce.current)
                 try keys.dropClosed(store.bundleEpochs())
                 try await handOverClosed()
-                for author in try await desk.authors() where node.said.standing?.role == .leader {
+                for author in try await desk.authors() where node.published.standing?.role == .leader {
                     try await desk.access.runAlone { () async throws(NodeError) in
                         do throws(NodeError) { try await imports.advance(author) } catch {
                             logger.error("a staged bundle of author \(author) is dropped: \(error)")

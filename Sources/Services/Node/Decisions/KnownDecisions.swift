@@ -40,7 +40,7 @@ extension LawInForce {
                 return EditionFilesAnswer(NationLaw.source(of: text, at: level).source)
             }
         }
-        let own = FormerLaw.sources(at: Int(level.number), of: configuration.beginning)
+        let own = ReleasedLaw.sources(at: Int(level.number), of: configuration.beginning)
         return EditionFilesAnswer(own.first { $0.from == from } ?? EditionSource(from: from, files: [:]))
     }
 }

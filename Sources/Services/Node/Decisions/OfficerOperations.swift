@@ -11,7 +11,7 @@ struct OfficerOperations {
     let law: LawInForce
     let decisions: DecisionOperations
     let secrets: OfficerSecrets
-    let desk: OfficerDesk
+    let desk: SignIns
     let tokens: TokenOperations
     let lines: OpenConnections
 

@@ -46,12 +46,12 @@ final class AuthorityAdoption: Sendable {
             return
         }
         let (index, begun) = replacedAuthority.withLock { noticed in
-            let first = noticed ?? (at: node.said.applied, since: .now)
+            let first = noticed ?? (at: node.published.applied, since: .now)
             noticed = first
             return first
         }
         let isAwaited = peers.connected().contains { peer in
-            node.said.isMember(peer) && (peers.lastState(of: peer)?.applied ?? 0) < index
+            node.published.isMember(peer) && (peers.lastState(of: peer)?.applied ?? 0) < index
         }
         let waited = ContinuousClock.now - begun
         guard waited > Self.longestWait || !isAwaited && waited > Self.courtesy,

@@ -54,7 +54,7 @@ struct CentreMember {
         group.addTask { await bundles.tendBundles() }
         group.addTask(executorPreference: BlockingThread.erasures) { await erasure.tendErasures() }
         group.addTask {
-            let place = CentrePlace(directory: files.directory, configuration: files.configuration)
+            let place = CentreDirectoryTrust(directory: files.directory, configuration: files.configuration)
             do { try await place.keepTaking(logger) } catch { stopping.fail("\(error)") }
         }
         group.addTask {
@@ -83,7 +83,7 @@ struct CentreMember {
         }
         let (peers, store, node) = (peers, store, node)
         var configuration = Configuration(level: files.highest) { store.levelInForce.current }
-        configuration.logEnd = { node.said.last.number }
+        configuration.logEnd = { node.published.last.number }
         configuration.takesLapsed = true
         configuration.connectionLimit = OpenFileLimit.current.peers
         do throws(TransportError) {
@@ -110,7 +110,7 @@ struct CentreMember {
         while !Task.isCancelled {
             // Reports of partly received messages are sent once per second.
             ticks = (ticks + 1) % 20
-            if ticks % 4 == 0, let leader = node.said.standing?.leader, peers.isReceivingMore(from: leader) {
+            if ticks % 4 == 0, let leader = node.published.standing?.leader, peers.isReceivingMore(from: leader) {
                 node.give(.reachable(leader))
             }
             if ticks == 0 { for session in node.lines.partialMessage() { node.give(.partialMessage(session)) } }

@@ -48,18 +48,18 @@ final class GroupAddresses: Sendable {
     }
 
     func ownState() -> PeerState {
-        let said = node.said
+        let published = node.published
         let recovery = state.withLock { $0.recovery }
         return PeerState(
             replica: peers.own.replica, name: peers.own.name, address: peers.own.address,
-            applied: said.applied, term: said.standing?.term ?? 0, leader: said.standing?.leader,
+            applied: published.applied, term: published.standing?.term ?? 0, leader: published.standing?.leader,
             generation: recovery?.generation ?? 0, recoveredMilliseconds: recovery?.milliseconds ?? 0)
     }
 
     /// Returns the addresses of the centre's nodes for territories. The leader is the first, or this node if it knows
     /// no leader. The last ones can be addresses at which nodes listen only after their next start.
     func map(_ standing: Replica.RoleStatus?) -> CentreMap {
-        let members = node.said.membership?.members ?? [peers.own.replica]
+        let members = node.published.membership?.members ?? [peers.own.replica]
         let first = standing?.leader ?? peers.own.replica
         let order = members.sorted { ($0 == first ? 0 : 1, $0) < ($1 == first ? 0 : 1, $1) }
         var addresses = order.compactMap { peers.address(of: $0) }.filter { !$0.isEmpty }
@@ -72,7 +72,7 @@ final class GroupAddresses: Sendable {
 
     /// Returns the addresses at which the other connected members listen only after their next start.
     private func nextOfOthers() -> [String] {
-        let members = node.said.membership?.members ?? []
+        let members = node.published.membership?.members ?? []
         return members.compactMap { peers.lastState(of: $0)?.nextAddress }.filter { !$0.isEmpty }
     }
 
@@ -82,14 +82,14 @@ final class GroupAddresses: Sendable {
         while !Task.isCancelled {
             do {
                 try learnMembers()
-                let said = node.said
-                let map = map(said.standing)
+                let published = node.published
+                let map = map(published.standing)
                 if map != sent {
                     sent = map
                     node.lines.broadcast(.centre(map))
                 }
-                if said.standing?.role == .leader { try await writeAddresses() }
-                for peer in peers.connected() where node.said.isRetired(peer) {
+                if published.standing?.role == .leader { try await writeAddresses() }
+                for peer in peers.connected() where node.published.isRetired(peer) {
                     peers.close(peer, reason: "number \(peer) is no member of the centre any more")
                 }
                 try await Task.sleep(for: .milliseconds(300))
@@ -106,7 +106,7 @@ final class GroupAddresses: Sendable {
         let members = try store.members()
         peers.learn(
             members.map { .init(replica: $0.replica, name: $0.name, address: $0.address) },
-            retired: Set(members.map(\.replica).filter(node.said.isRetired)))
+            retired: Set(members.map(\.replica).filter(node.published.isRetired)))
         let held = try store.lastRecovery()
         state.withLock { $0.recovery = held }
         // The operator may be editing an unreadable file. It is read again within a second.
@@ -124,7 +124,7 @@ final class GroupAddresses: Sendable {
     private func writeAddresses() async throws {
         let written = Dictionary(uniqueKeysWithValues: try store.members().map { ($0.replica, $0) })
         var wanted = [(peers.own.replica, peers.own.name, peers.own.address)]
-        for member in node.said.membership?.members ?? [] {
+        for member in node.published.membership?.members ?? [] {
             if let state = peers.lastState(of: member) { wanted.append((member, state.name, state.address)) }
         }
         for (member, name, address) in wanted

@@ -69,7 +69,7 @@ final class GroupLead: Sendable {
     func asksLeader() async -> Bool {
         let begun = ContinuousClock.now
         while true {
-            let standing = node.said.standing
+            let standing = node.published.standing
             if standing?.role == .leader {
                 if isOpen { return false }
             } else if standing?.leader != nil {
@@ -85,7 +85,7 @@ final class GroupLead: Sendable {
     }
 
     func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
-        guard let leader = node.said.standing?.leader, leader != replica else { throw leaderless }
+        guard let leader = node.published.standing?.leader, leader != replica else { throw leaderless }
         guard let answer = await peers.ask(leader, request) else {
             throw NodeError(
                 .noLeader, "\(peers.name(of: leader) ?? "The leader") leads the centre, but does not answer.",
@@ -96,7 +96,7 @@ final class GroupLead: Sendable {
 
     /// Error for a centre without a leader that can answer. It names the missing voters if there is no quorum.
     private var leaderless: NodeError {
-        let voters = node.said.membership?.voters ?? []
+        let voters = node.published.membership?.voters ?? []
         let away = voters.filter { $0 != replica && peers.lastState(of: $0) == nil }
         let names = away.map { peers.name(of: $0) ?? "number \($0.number)" }
         guard let missing = MissingVoters(voters: voters.count, away: names) else {

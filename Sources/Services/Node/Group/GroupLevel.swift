@@ -18,7 +18,7 @@ struct GroupLevel {
     func refusal(of greeting: Greeting, from peer: ReplicaID) -> String? {
         let level = levelInForce.current
         // The level of a node outside the group does not count.
-        if greeting.groupLevel > levelInForce.highest, !node.said.isRetired(peer), !node.isUnknown(peer) {
+        if greeting.groupLevel > levelInForce.highest, !node.published.isRetired(peer), !node.isUnknown(peer) {
             let raise = LevelRaise(level: greeting.groupLevel.number, software: greeting.software)
             let reason = "\(StorageError(above: levelInForce.highest, raise))"
             stopping.fail(reason)

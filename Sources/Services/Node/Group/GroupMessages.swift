@@ -64,11 +64,11 @@ final class GroupMessages: Sendable {
             clock: { self.node.give(.clockHeard($0, wallMilliseconds: $1)) },
             down: { self.node.give(.unreachable($0)) },
             question: { bytes, peer, name in
-                let asker = self.node.said.isMember(peer) ? Asker.centre(name) : .stranger(name)
+                let asker = self.node.published.isMember(peer) ? Asker.centre(name) : .stranger(name)
                 return await answer(bytes, asker) ?? []
             },
             greeting: { self.level.refusal(of: $0, from: $1) }, level: store.levelInForce,
-            logEnd: { self.node.said.last.number })
+            logEnd: { self.node.published.last.number })
     }
 
     private func take(_ message: RaftMessage) {
@@ -83,7 +83,7 @@ final class GroupMessages: Sendable {
         case .askPreVote where outside.withholdsVotes, .preVote where outside.withholdsVotes,
             .askVote where outside.withholdsVotes, .vote where outside.withholdsVotes:
             break
-        case .snapshot(let head) where head.mark.index > node.said.applied && !receiver.holds(head):
+        case .snapshot(let head) where head.mark.index > node.published.applied && !receiver.holds(head):
             peers.refuse(message.from, "it refers to a copy of the store as of \(head.mark), which this node lacks")
         default: node.hear(message)
         }
@@ -93,7 +93,7 @@ final class GroupMessages: Sendable {
     /// them.
     private func lacksKeys(before index: LogIndex) -> Bool {
         let missing = (try? keys.missingBefore()) ?? 0
-        return index < missing && node.said.applied < missing
+        return index < missing && node.published.applied < missing
     }
 
     private func take(_ received: PeerMessage, from peer: ReplicaID) {
@@ -105,7 +105,7 @@ final class GroupMessages: Sendable {
         do throws(StorageError) {
             switch message {
             case .state(let state):
-                if node.said.standing?.role == .leader { node.give(.reachable(peer)) }
+                if node.published.standing?.role == .leader { node.give(.reachable(peer)) }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
             case .refused(let refusal): rivals.take(refusal, from: peer, name: peers.name(of: peer) ?? "number \(peer)")
@@ -120,11 +120,11 @@ final class GroupMessages: Sendable {
                     offered.withLock { $0 = nil }
                 }
             case .keysKept(let number): keys.markStored(number, by: peer)
-            case .keysWanted where node.said.isMember(peer):
+            case .keysWanted where node.published.isMember(peer):
                 for part in try keys.copies() { peers.post(.keys(number: 0, part), to: peer) }
-            case .copyOffered(let held) where node.said.standing?.role == .leader:
+            case .copyOffered(let held) where node.published.standing?.role == .leader:
                 Task { await sender.holds(held, peer) }
-            case .copyOffered(let offer) where offer.head.mark.index <= node.said.applied && !states.wantsCopy:
+            case .copyOffered(let offer) where offer.head.mark.index <= node.published.applied && !states.wantsCopy:
                 // This node already has that state, because it installed the copy or received the entries.
                 peers.post(.copyStaged(digest: offer.digest), to: peer)
             // The log after this copy needs destroyed keys. The leader soon has no such log, and makes another copy.
@@ -133,7 +133,7 @@ final class GroupMessages: Sendable {
                 // A copy never contains keys. The node must have them before it uses the copy.
                 offered.withLock { $0 = (offer, peer) }
                 peers.post(.keysWanted, to: peer)
-            case .copyWanted(let digest, let offset) where node.said.isMember(peer):
+            case .copyWanted(let digest, let offset) where node.published.isMember(peer):
                 sender.wanted(digest, offset: offset, by: peer)
             case .copyPart(let digest, let offset, let bytes):
                 receiver.part(digest, offset: offset, bytes, from: peer)
@@ -186,7 +186,7 @@ extension CentreNode {
     /// Returns true if the group never had this number. Same rule as `Centre.isUnknown`, but with the state that the
     /// last turn published.
     nonisolated func isUnknown(_ peer: ReplicaID) -> Bool {
-        guard let membership = said.membership, let standing = said.standing else { return false }
+        guard let membership = published.membership, let standing = published.standing else { return false }
         let hasLeader = standing.role == .leader || standing.leader != nil
         return !membership.isEmpty && peer > membership.highest && hasLeader && standing.leader != peer
     }

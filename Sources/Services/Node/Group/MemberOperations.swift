@@ -43,16 +43,17 @@ struct MemberOperations {
     }
 
     func status() throws(NodeError) -> ClusterStatusAnswer {
-        let said = node.said
+        let published = node.published
         let views = try list()
-        let isMember = said.membership?.isMember(replica) ?? false
+        let isMember = published.membership?.isMember(replica) ?? false
         let shown = views.filter { !["removed", "joined"].contains($0.role) || !isMember }
         var status = CentreStatusAnswer(
-            leader: said.standing?.leader.flatMap { peers.name(of: $0) }, term: said.standing?.term.number ?? 0,
+            leader: published.standing?.leader.flatMap { peers.name(of: $0) },
+            term: published.standing?.term.number ?? 0,
             members: shown.map {
                 .init(
                     name: $0.name, role: $0.role, state: $0.state, applied: $0.applied,
-                    highestLevel: said.supportedLevels[ReplicaID($0.number)].map { UInt64($0.number) },
+                    highestLevel: published.supportedLevels[ReplicaID($0.number)].map { UInt64($0.number) },
                     trouble: $0.trouble)
             }, territories: try overview.list(), level: UInt64(store.levelInForce.current.number),
             derivedPercent: try NodeError.translated(store.derivedPercent()))
@@ -61,17 +62,17 @@ struct MemberOperations {
     }
 
     private func list() throws(NodeError) -> [GroupMemberAnswer] {
-        let said = node.said
-        let membership = said.membership ?? .empty
+        let published = node.published
+        let membership = published.membership ?? .empty
         let stored = try NodeError.translated(store.members())
         let all = Set(membership.members + stored.map(\.replica) + [replica]).sorted()
         return all.map { one in
-            let follower = said.followers.first { $0.id == one }
+            let follower = published.followers.first { $0.id == one }
             return GroupMemberAnswer(
                 name: name(one, stored), number: one.number, address: peers.address(of: one) ?? "",
-                role: role(one, in: membership), state: state(one, said.standing),
-                applied: one == replica ? said.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
-                behind: follower.map { said.last.number - min(said.last.number, $0.match.number) },
+                role: role(one, in: membership), state: state(one, published.standing),
+                applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
+                behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
                 trouble: peers.trouble(with: one) ?? copies.trouble(with: one) ?? difference(one))
         }
     }
@@ -105,8 +106,8 @@ struct MemberOperations {
     // MARK: Changes
 
     private func knowledge() throws(NodeError) -> MembershipPlan.Knowledge {
-        let said = node.said
-        guard let membership = said.membership, said.standing?.role == .leader else { throw .noLeader }
+        let published = node.published
+        guard let membership = published.membership, published.standing?.role == .leader else { throw .noLeader }
         let stored = try NodeError.translated(store.members())
         var names = Dictionary(uniqueKeysWithValues: stored.map { ($0.replica, $0.name) })
         names[replica] = peers.own.name
@@ -115,7 +116,7 @@ struct MemberOperations {
         return MembershipPlan.Knowledge(
             membership: membership, names: names, live: live, troubles: Dictionary(uniqueKeysWithValues: troubles)
         ) {
-            said.caughtUp.contains($0)
+            published.caughtUp.contains($0)
         }
     }
 
@@ -194,7 +195,7 @@ struct MemberOperations {
 
     /// Waits until the joint phase of a change has ended, but at most 5 seconds. The phase ends without help.
     private func waitForJointPhase() async throws(NodeError) {
-        for _ in 0..<100 where node.said.membership?.isJoint ?? false {
+        for _ in 0..<100 where node.published.membership?.isJoint ?? false {
             do {
                 try await Task.sleep(for: .milliseconds(50))
             } catch {
@@ -209,7 +210,7 @@ struct MemberOperations {
         let known = try knowledge()
         var target: ReplicaID?
         if let wanted { target = try known.replica(wanted) }
-        let followers = node.said.followers.map { (id: $0.id, match: $0.match) }
+        let followers = node.published.followers.map { (id: $0.id, match: $0.match) }
         let successor = try known.successor(target, leader: replica, followers: followers)
         let group = known.group(known.membership.voters, learners: known.membership.learners)
         var outcome = TransferAnswer(
@@ -247,7 +248,7 @@ struct MemberOperations {
                 remedy: "`esep centre member list` shows which nodes are behind.")
         }
         for _ in 0..<400 {
-            if let leader = node.said.standing?.leader, leader != replica { return known.name(leader) }
+            if let leader = node.published.standing?.leader, leader != replica { return known.name(leader) }
             do {
                 try await Task.sleep(for: .milliseconds(5))
             } catch {
@@ -272,7 +273,7 @@ struct MemberOperations {
                 them. Often a sender's program repeats a value: see `esep record show \(number)`.
                 """)
         }
-        let levels = node.said.supportedLevels
+        let levels = node.published.supportedLevels
         for (place, member) in known.membership.members.enumerated() {
             check.verdicts[place].highestLevel = levels[member].map { UInt64($0.number) }
         }

@@ -24,3 +24,16 @@ extension Officer {
     /// True if a keyring must hold the officer's password. A disabled officer needs a new one to return.
     var hasUsableCredential: Bool { !isDisabled && !credential.isEmpty }
 }
+
+extension NationLaw {
+    /// Names of the secrets that the decisions in force need: passwords of officers who may still sign in, and requests
+    /// that can still be approved.
+    func secretNames(on day: Day) -> Set<String> {
+        let credentials = officers.list.filter(\.hasUsableCredential).map {
+            OfficerSecretName.credential($0.credential)
+        }
+        let requests = approvals.list.filter { $0.state == .waiting && day <= $0.until }
+            .map { OfficerSecretName.request($0.request) }
+        return Set(credentials + requests)
+    }
+}

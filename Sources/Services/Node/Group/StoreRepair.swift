@@ -33,10 +33,10 @@ struct StoreRepair {
     /// quorum.
     func tendCopies() async {
         while !Task.isCancelled {
-            let said = node.said
-            if said.standing?.role == .leader {
+            let published = node.published
+            if published.standing?.role == .leader {
                 await sender.removeOutdated()
-                sender.tick(isCaughtUp: said.caughtUp.contains, isRetired: said.isRetired)
+                sender.tick(isCaughtUp: published.caughtUp.contains, isRetired: published.isRetired)
             } else {
                 sender.tidy()
             }
@@ -53,8 +53,8 @@ struct StoreRepair {
     /// Takes the sums of another member, and begins a copy for it if it needs one.
     func compare(with state: PeerState, of peer: ReplicaID) {
         states.note(state.sums, of: peer)
-        let said = node.said
-        guard state.wantsCopy, said.standing?.role == .leader, said.isMember(peer), !isStray(replica),
+        let published = node.published
+        guard state.wantsCopy, published.standing?.role == .leader, published.isMember(peer), !isStray(replica),
             !sender.serves(peer)
         else { return }
         level.copyNeeded(by: peer)
@@ -66,24 +66,24 @@ struct StoreRepair {
 
     /// Compares what is known. Call this at intervals.
     private func compareStates() async {
-        let said = node.said
-        guard let membership = said.membership, membership.isMember(replica) else { return }
+        let published = node.published
+        guard let membership = published.membership, membership.isMember(replica) else { return }
         states.note(store.sums, of: replica)
         let (finding, isNew) = states.compare(among: membership.voters)
         if isNew, let finding { report(finding) }
         if isStray(replica) {
-            if said.standing?.role == .leader {
-                let others = membership.voters.filter { said.caughtUp.contains($0) && !isStray($0) }
+            if published.standing?.role == .leader {
+                let others = membership.voters.filter { published.caughtUp.contains($0) && !isStray($0) }
                 guard let next = others.first, states.beginTransfer() else { return }
                 _ = await node.change { .transfer($0, to: next) }.value()
                 return
             }
         }
-        if followsLeader(finding, said.standing?.role), !hasRenewedStore, states.beginWanting() {
+        if followsLeader(finding, published.standing?.role), !hasRenewedStore, states.beginWanting() {
             node.give(.awaitsCopy)
         }
-        guard states.wantsCopy, said.standing?.role != .leader, let head = receiver.head,
-            head.mark.index <= said.applied
+        guard states.wantsCopy, published.standing?.role != .leader, let head = receiver.head,
+            head.mark.index <= published.applied
         else { return }
         guard await node.head(at: head.mark.index) == head else { return receiver.discard() }
         logger.notice(

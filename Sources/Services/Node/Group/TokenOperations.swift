@@ -55,7 +55,7 @@ struct TokenOperations {
             cluster: authority.cluster, authority: authority.fingerprint,
             secret: SystemRandom.secret(), role: role, territory: role == .centre ? "" : place, name: "",
             expirySeconds: expires / 1_000,
-            addresses: Array(addresses.map(node.said.standing).addresses.prefix(JoinToken.addressLimit)))
+            addresses: Array(addresses.map(node.published.standing).addresses.prefix(JoinToken.addressLimit)))
         let outcome = try await acts.commit([
             .control(
                 .tokenIssued(

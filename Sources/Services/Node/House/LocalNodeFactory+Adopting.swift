@@ -46,11 +46,11 @@ extension LocalNodeFactory {
             }
         }
         let (report, lost) = try NodeError.translating { () throws(StorageError) in
-            let lock = try DirectoryLock(directory: directory.root.path, isLooking: true)
+            let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
             defer { withExtendedLifetime(lock) {} }
             let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
             let foreign = try TerritoryStore(
-                path: directory.store, seat: other.territorySeat, formers: other.logs, isLooking: true)
+                path: directory.store, seat: other.territorySeat, formers: other.logs, isReadOnly: true)
             if isLostSeat, !isTrial { try store.awaitDownlink() }
             let adoption = try store.adopt(foreign, isTrial: isTrial)
             let last = foreign.recovered.last
@@ -86,7 +86,7 @@ extension LocalNodeFactory {
     /// Opens the keyring of another directory, which stays unchanged.
     private static func openKeys(in directory: String) throws(NodeError) -> Keyring {
         do throws(NodeError) {
-            return try OpenedFiles.open(OpenOptions(directory: directory), isLooking: true).keyring
+            return try OpenedFiles.open(OpenOptions(directory: directory), isReadOnly: true).keyring
         } catch {
             guard error.field == "secret-file" else { throw error }
             throw NodeError(

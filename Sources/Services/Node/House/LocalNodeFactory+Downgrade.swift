@@ -14,7 +14,7 @@ extension LocalNodeFactory {
         let directory = files.directory
         // `OpenedFiles` refuses a territory that has worked above the level.
         if files.configuration.role == .centre {
-            try CentrePlace(directory: directory, configuration: files.configuration).check()
+            try CentreDirectoryTrust(directory: directory, configuration: files.configuration).check()
             do throws(StorageError) {
                 try CentreDowngrade.check(path: directory.store, log: directory.raftLog, owner: files.owner, for: level)
             } catch .heldBack(_, let group) {

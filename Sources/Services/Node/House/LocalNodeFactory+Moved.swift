@@ -13,7 +13,8 @@ extension LocalNodeFactory {
     package func declareMoved(_ options: OpenOptions, sentence: String?) async throws(NodeError) -> String {
         let directory = NodeDirectory(options.directory)
         if let own = try? NodeConfiguration.load(directory), own.role == .centre {
-            return try await declareMoved(CentrePlace(directory: directory, configuration: own), options, sentence)
+            return try await declareMoved(
+                CentreDirectoryTrust(directory: directory, configuration: own), options, sentence)
         }
         let files = try OpenedFiles.open(options)
         let own = files.configuration
@@ -21,7 +22,7 @@ extension LocalNodeFactory {
         let isInPlace = try NodeError.translating { () throws(StorageError) -> Bool in
             let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
             defer { try? store.close() }
-            guard try !PlaceMark(directory: files.directory).isInPlace(store) else { return true }
+            guard try !DirectoryMark(directory: files.directory).isInPlace(store) else { return true }
             if sentence == expected { try store.keep(nil) }
             return false
         }
@@ -33,7 +34,7 @@ extension LocalNodeFactory {
     /// Continues a centre with a single voter from copied files. As after a recovery, the node gets a new number and
     /// the centre a new generation, so that other nodes ignore the original.
     private func declareMoved(
-        _ place: CentrePlace, _ options: OpenOptions, _ sentence: String?
+        _ place: CentreDirectoryTrust, _ options: OpenOptions, _ sentence: String?
     ) async throws(NodeError) -> String {
         // The log of a begun recovery can already name the new voter, so the checks below would give wrong advice.
         try RecoveryOrder.checkNoneBegun(place.directory)

@@ -156,7 +156,7 @@ package struct LocalNodeFactory: Sendable {
     private func makeShard(_ directory: NodeDirectory, _ configuration: NodeConfiguration) throws(StorageError) {
         let store = try TerritoryStore(
             path: directory.store, seat: configuration.territorySeat, formers: configuration.logs)
-        try PlaceMark(directory: directory).make(in: store)
+        try DirectoryMark(directory: directory).make(in: store)
         try store.close()
     }
 
@@ -302,7 +302,7 @@ package struct LocalNodeFactory: Sendable {
         let databases = accountsOnly ? [] : try DatabaseVerification(options.directory).run()
         let files: OpenedFiles
         do throws(NodeError) {
-            files = try OpenedFiles.open(options, isLooking: true)
+            files = try OpenedFiles.open(options, isReadOnly: true)
         } catch {
             guard databases.contains(where: { !$0.passed }) else { throw error }
             return VerifyReport(
@@ -327,7 +327,7 @@ package struct LocalNodeFactory: Sendable {
                 cluster: files.configuration.clusterBytes, territory: files.configuration.place,
                 author: AuthorNumber(files.configuration.author), seat: files.configuration.seat)
             do throws(StorageError) {
-                let store = try TerritoryStore(path: files.directory.store, seat: seat, isLooking: true)
+                let store = try TerritoryStore(path: files.directory.store, seat: seat, isReadOnly: true)
                 let entries = try store.verifyLog() + store.verifyFormerLogs()
                 checks.append(
                     VerifyReport.Check(

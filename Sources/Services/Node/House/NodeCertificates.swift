@@ -48,7 +48,7 @@ enum NodeCertificates {
 
     /// Returns the identity of a stopped node, and changes nothing in its directory.
     static func identity(ofStopped directory: String, secretFile: String?) throws(NodeError) -> Identity {
-        let files = try OpenedFiles.open(OpenOptions(directory: directory, secretFile: secretFile), isLooking: true)
+        let files = try OpenedFiles.open(OpenOptions(directory: directory, secretFile: secretFile), isReadOnly: true)
         defer { try? files.keyring.close() }
         return try identity(files)
     }

@@ -33,7 +33,7 @@ package struct NodeDirectory: Sendable {
     package var storeRenewed: String { path("store.renewed") }
     /// Note of the decisions whose signatures were verified (see `VerifiedDecisions`).
     var verifiedDecisions: String { path("decisions.verified") }
-    /// File that reveals a copied directory (see `PlaceMark`).
+    /// File that reveals a copied directory (see `DirectoryMark`).
     package var place: String { path("place") }
     /// Copy of the store that the leader makes for followers (see `CopySender`).
     package var storeCopy: String { path("store.copy") }
@@ -207,7 +207,7 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     /// Routes that the network API serves.
     package var routes: NodeIdentity.Routes { httpRoutes.flatMap { .init(rawValue: $0) } ?? .all }
 
-    var beginning: FormerLaw.Beginning { FormerLaw.Beginning(catalogueLevel: catalogueLevel) }
+    var beginning: ReleasedLaw.Beginning { ReleasedLaw.Beginning(catalogueLevel: catalogueLevel) }
 }
 
 extension NodeDirectory {

@@ -27,14 +27,14 @@ struct OpenedFiles: Sendable {
     var owner: FileOwner { configuration.owner }
     var verifiedDecisions: VerifiedDecisions { VerifiedDecisions(path: directory.verifiedDecisions, key: blind) }
 
-    /// - Parameter isLooking: true to open the directory without changing anything in it.
-    static func open(_ options: OpenOptions, isLooking: Bool = false) throws(NodeError) -> OpenedFiles {
+    /// - Parameter isReadOnly: true to open the directory without changing anything in it.
+    static func open(_ options: OpenOptions, isReadOnly: Bool = false) throws(NodeError) -> OpenedFiles {
         let directory = NodeDirectory(options.directory)
         guard directory.isInitialised else { throw .noNode(options.directory) }
-        let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path, isLooking: isLooking))
-        if !isLooking, FileSystem(of: directory.root.path).copiesOnWrite { LogIndexMemory.leaveFiles() }
+        let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path, isReadOnly: isReadOnly))
+        if !isReadOnly, FileSystem(of: directory.root.path).copiesOnWrite { LogIndexMemory.leaveFiles() }
         // An interrupted backup can have filled the disk.
-        if !isLooking { directory.removeBackupCopy() }
+        if !isReadOnly { directory.removeBackupCopy() }
         let configuration: NodeConfiguration
         do {
             configuration = try NodeConfiguration.load(directory)
@@ -46,12 +46,12 @@ struct OpenedFiles: Sendable {
         let highest = options.highestLevel.map { min(max(Level(number: $0), .oldest), .newest) } ?? .newest
         let versions = UsedVersions(directory: directory, configuration: configuration)
         try versions.check(highest: highest)
-        if !isLooking { versions.noteProgram() }
+        if !isReadOnly { versions.noteProgram() }
         let secret = try operatorsSecret(directory, file: options.secretFile ?? configuration.secretFile)
         return try NodeError.translating { () throws(StorageError) in
             let keyring = try Keyring(
                 path: directory.keyring, slot: directory.epochSlot, owner: configuration.owner, secret: secret,
-                isLooking: isLooking, draw: SystemRandom.bytes)
+                isReadOnly: isReadOnly, draw: SystemRandom.bytes)
             let held = try keyring.secret(blindKeyName).flatMap { Secret($0) }
             let awaitsKeys = configuration.awaitsKeys == true && held == nil
             guard let blind = held ?? (awaitsKeys ? SystemRandom.secret() : nil) else {

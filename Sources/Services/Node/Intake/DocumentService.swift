@@ -32,7 +32,7 @@ extension DocumentService {
     /// Editions that are in force now.
     var catalogue: Catalogue { law.catalogue }
 
-    var placedReports: PlacedReports { law.current.placed }
+    var placedReports: FiledReports { law.current.placed }
 
     var senderRegister: SenderRegister { law.current.senders }
 

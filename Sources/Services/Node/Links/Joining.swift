@@ -85,7 +85,7 @@ struct Joining {
             throw JoinRefusal(code: .wrongCluster, reason: "the token is of another cluster")
         }
         if await lead.asksLeader() {
-            let leader = node.said.standing?.leader.flatMap { peers.name(of: $0) }
+            let leader = node.published.standing?.leader.flatMap { peers.name(of: $0) }
             let who = leader.map { "\($0) does" } ?? "and no other node does now"
             throw JoinRefusal(code: .notLeader, reason: "this node does not lead the centre, \(who)")
         }
@@ -185,7 +185,7 @@ struct Joining {
         guard !request.name.isEmpty else {
             throw JoinRefusal(code: .badRequest, reason: "a node of the centre needs a name: --name centre-2")
         }
-        let live = members.filter { !node.said.isRetired($0.replica) }
+        let live = members.filter { !node.published.isRetired($0.replica) }
         let names = Set(live.map(\.name) + [files.configuration.name])
         guard !names.contains(request.name) else {
             throw JoinRefusal(
@@ -218,7 +218,7 @@ struct Joining {
     /// number must not vote again. The token was not spent.
     private func nameTaken(_ request: JoinRequest, _ names: Set<String>, _ member: CentreStore.StoredMember?) -> String
     {
-        let isVoter = member.map { node.said.membership?.isVoter($0.replica) ?? false } ?? true
+        let isVoter = member.map { node.published.membership?.isVoter($0.replica) ?? false } ?? true
         let replacement = Replacement(
             former: request.name, isVoter: isVoter, address: request.address, taken: names)
         return "the centre already has a node called \(request.name). If that node is lost, join under another name, "
@@ -257,7 +257,7 @@ struct Joining {
 
     /// Returns the addresses of the centre's nodes.
     private func centre() -> [JoinAnswer.Peer] {
-        addresses.map(node.said.standing).addresses.map { JoinAnswer.Peer(name: "", address: $0) }
+        addresses.map(node.published.standing).addresses.map { JoinAnswer.Peer(name: "", address: $0) }
     }
 }
 

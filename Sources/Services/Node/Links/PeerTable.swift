@@ -37,7 +37,7 @@ struct PeerTable {
 
     var handlers: Peers.Handlers?
     var lines: [ReplicaID: [Line]] = [:]
-    var lives: [ReplicaID: PeerLives] = [:]
+    var lives: [ReplicaID: DuplicatePeers] = [:]
     var positions: [ReplicaID: ReportedPosition] = [:]
     var states: [ReplicaID: (state: PeerState, at: ContinuousClock.Instant)] = [:]
     var known: [ReplicaID: Peers.KnownNode] = [:]

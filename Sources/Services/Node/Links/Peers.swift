@@ -261,7 +261,7 @@ final class Peers: Sendable {
     /// under the same number, and then closes the lines to both.
     private func admits(_ connection: Transport.Connection, _ replica: ReplicaID, name: String) -> Bool {
         let isAdmitted = state.withLock { state in
-            state.lives[replica, default: PeerLives()].admits(
+            state.lives[replica, default: DuplicatePeers()].admits(
                 connection.greeting.life, isConnected: state.hasLine(replica), now: .now)
         }
         if isAdmitted {

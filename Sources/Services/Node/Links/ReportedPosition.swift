@@ -30,6 +30,6 @@ package struct ReportedPosition: Sendable {
     /// Returns true if a process was refused lately and probably still runs: a running node dials every few hundred
     /// milliseconds.
     package func hasOlderFiles(now: ContinuousClock.Instant) -> Bool {
-        refusedAt.map { now - $0 < PeerLives.patience } ?? false
+        refusedAt.map { now - $0 < DuplicatePeers.patience } ?? false
     }
 }

@@ -41,7 +41,7 @@ struct Sessions {
         guard let peer = connection.peer else {
             if let ended = connection.certificate {
                 // A removed node can have missed the replacement of the authority.
-                if let removed = ended.name.replica, node.said.isRetired(removed) {
+                if let removed = ended.name.replica, node.published.isRetired(removed) {
                     return await rivals.dismiss(connection, removed, name: ended.name.name)
                 }
                 return await renewal.renew(ended, on: connection)
@@ -52,12 +52,12 @@ struct Sessions {
             guard let replica = peer.replica, replica != peers.own.replica else {
                 return connection.close("the certificate names no other node of the centre")
             }
-            guard !node.said.isRetired(replica) else {
+            guard !node.published.isRetired(replica) else {
                 return await rivals.dismiss(connection, replica, name: peer.name)
             }
             return await peers.serve(connection, replica, name: peer.name)
         }
-        let map = addresses.map(node.said.standing)
+        let map = addresses.map(node.published.standing)
         connection.post(.centre(map), .control)
         guard map.isLeader else { return connection.close("this node does not lead the centre now") }
         if let refusal = connection.greeting.refusalOfTerritory(release: Release.software) {

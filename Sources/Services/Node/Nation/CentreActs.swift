@@ -41,15 +41,15 @@ struct CentreActs {
     /// that does not lead returns a confirmed index and no term. The access entry can need a new level of the group, so
     /// the answer also waits for a raise.
     func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
-        let said = node.said
-        guard let term = said.openTerm, !said.isRising else { return (try await vouched(), nil) }
-        return (said.applied.number, term)
+        let published = node.published
+        guard let term = published.openTerm, !published.isRising else { return (try await vouched(), nil) }
+        return (published.applied.number, term)
     }
 
     /// Throws if this node no longer leads in `term`. Call this after the commit of the access entry: otherwise a newer
     /// leader could have committed newer data before the read.
     func requireLead(in term: Term?) throws(NodeError) {
-        guard let term, node.said.openTerm != term else { return }
+        guard let term, node.published.openTerm != term else { return }
         throw NodeError(
             .noLeader, "The centre's leader changed during the query, so there is no answer.",
             remedy: "Repeat the query.",

@@ -13,7 +13,7 @@ struct CentreExpiries {
     let peers: Peers
     let renewal: CertificateRenewal
     let nodeReports: KnownReports
-    let collections: CollectionDesk
+    let collections: CollectionDelivery
 
     var warnings: [ExpiryWarning] {
         let known = renewal.warnings

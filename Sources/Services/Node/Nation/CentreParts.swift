@@ -52,7 +52,7 @@ struct CentreParts {
         self.store = store
         self.leaves = leaves
         keys = CentreKeys(keyring: files.keyring, opener: opener, store: store, logger: logger)
-        try CentrePlace(directory: files.directory, configuration: files.configuration).take()
+        try CentreDirectoryTrust(directory: files.directory, configuration: files.configuration).take()
     }
 
     func node(

@@ -135,7 +135,7 @@ extension CentreService {
     var catalogue: Catalogue { law.catalogue }
     var answersLooksWithoutBasis: Bool { cards.answersLooksWithoutBasis }
     var personalActs: Int { cards.personalActs }
-    var officers: any OfficerService { officerDesk }
+    var officers: any OfficerService { signIns }
     var unusualLookers: Int? { lookWatch.officers(in: store.journal) }
 
     func name(ofSender code: String) -> String? { cards.name(ofSender: code) }

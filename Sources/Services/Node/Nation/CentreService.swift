@@ -40,15 +40,15 @@ final class CentreService: SignalledNode {
     private let listening = Milestone()
     let accountsCheck = AccountsCheck()
     let addresses: GroupAddresses
-    let desk: BundleDesk
-    let officerDesk: OfficerDesk
+    let desk: BundleStore
+    let signIns: SignIns
     let steps = SerialAccess(waitingMost: 1_000)
     let outboxAccess = SerialAccess(waitingMost: 64)
     let destroyedAddressees = DestroyedAddressees()
     let lookWatch = LookWatch()
     let publishedLooks = PublishedLooks()
     let delivery = CredentialDelivery()
-    let backups: BackupDesk
+    let backups: Backups
     let nodeReports: KnownReports
 
     /// Only voter of a new centre. Further nodes join as learners and are promoted.
@@ -62,7 +62,7 @@ final class CentreService: SignalledNode {
         self.logger = logger
         let configuration = files.configuration
         nodeReports = KnownReports(files.directory)
-        desk = BundleDesk(folder: files.directory.root.path + "/bundles")
+        desk = BundleStore(folder: files.directory.root.path + "/bundles")
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
         let authority = try Authority.held(by: files, own.identity)
@@ -77,7 +77,7 @@ final class CentreService: SignalledNode {
             store: files.directory.store, log: files.directory.raftLog, index: files.directory.index)
         restart = CentreRestart(staging: staging, stopping: stopping)
         try RecoveryBar.check(files.directory)
-        let place = CentrePlace(directory: files.directory, configuration: configuration)
+        let place = CentreDirectoryTrust(directory: files.directory, configuration: configuration)
         try place.check()
         // Before the first write, because the remains of an earlier run may have filled the disk.
         CopySender.clean(files.directory)
@@ -113,10 +113,10 @@ final class CentreService: SignalledNode {
             store: store, node: node, peers: peers, addresses: addresses, outside: outside, sender: copies.sender,
             leaves: parts.leaves, stopping: stopping, logger: logger)
         forms = UnsentFormRows(files, logger)
-        backups = BackupDesk(files, of: node, logger: logger)
-        let officerDesk = try OfficerDesk(
+        backups = Backups(files, of: node, logger: logger)
+        let signIns = try SignIns(
             centre: files, authority, law: law, acts: CentreActs(node: node, drafters: drafters), peers: peers, logger)
-        self.officerDesk = officerDesk
+        self.signIns = signIns
         try NodeError.translating { () throws(StorageError) in
             try keys.plantAll()
             if try keys.eraseMissed() {
@@ -166,7 +166,7 @@ final class CentreService: SignalledNode {
 
     private func startAdministration(in group: inout ThrowingTaskGroup<Void, any Error>) {
         let officers = OfficerRounds(
-            files: files, law: law, node: node, peers: peers, keys: keys, secrets: secrets, officerDesk: officerDesk,
+            files: files, law: law, node: node, peers: peers, keys: keys, secrets: secrets, signIns: signIns,
             delivery: delivery, logger: logger)
         let signing = HeadSigning(node: node, lead: lead, heads: heads, logger: logger)
         let copying = ReportCopying(files: files, node: node, peers: peers, nodeReports: nodeReports, logger: logger)
@@ -192,7 +192,7 @@ final class CentreService: SignalledNode {
         try await stopping.wait()
         forms.close()
         try await node.close()
-        try CentrePlace(directory: files.directory, configuration: files.configuration).takeAgain(logger)
+        try CentreDirectoryTrust(directory: files.directory, configuration: files.configuration).takeAgain(logger)
         try files.keyring.close()
         try restart.installCopy(files)
         files.lock.closeInOrder()
@@ -313,7 +313,7 @@ extension CentreService {
 
     var officerOperations: OfficerOperations {
         OfficerOperations(
-            law: law, decisions: decisions, secrets: secrets, desk: officerDesk, tokens: tokens, lines: node.lines)
+            law: law, decisions: decisions, secrets: secrets, desk: signIns, tokens: tokens, lines: node.lines)
     }
 
     var approvals: ApprovalOperations {
@@ -344,7 +344,7 @@ extension CentreService {
     }
 
     private var questions: NodeQuestions {
-        NodeQuestions(node: node, officerDesk: officerDesk, heads: heads, nodeReports: nodeReports) {
+        NodeQuestions(node: node, signIns: signIns, heads: heads, nodeReports: nodeReports) {
             self.answerer.withLock { $0 }
         }
     }
@@ -352,7 +352,7 @@ extension CentreService {
     var status: CentreStatus {
         CentreStatus(
             files: files, own: own, store: store, node: node, peers: peers, lead: lead, outside: outside,
-            repair: repair, officerDesk: officerDesk, started: started)
+            repair: repair, signIns: signIns, started: started)
     }
 }
 
@@ -388,8 +388,8 @@ extension CentreService {
         ReportOperations(store: store, law: law, node: node, acts: acts, decisions: decisions)
     }
 
-    var collections: CollectionDesk {
-        CollectionDesk(store: store, law: law, acts: acts, access: outboxAccess)
+    var collections: CollectionDelivery {
+        CollectionDelivery(store: store, law: law, acts: acts, access: outboxAccess)
     }
 
     var waitingWork: WaitingWork {

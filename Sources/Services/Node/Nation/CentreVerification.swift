@@ -43,8 +43,9 @@ struct CentreVerification {
             let store = try CentreStore(
                 path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
                 authorities: authorities, blind: files.blind, opening: opener,
-                index: try NodeIndex(path: files.directory.index, owner: files.owner, isLooking: true), isLooking: true)
-            let log = try RaftStore(lookingAt: files.directory.raftLog, owner: files.owner, beside: store)
+                index: try NodeIndex(path: files.directory.index, owner: files.owner, isReadOnly: true),
+                isReadOnly: true)
+            let log = try RaftStore(readOnlyAt: files.directory.raftLog, owner: files.owner, beside: store)
             var checks: [VerifyReport.Check] = []
             if !accountsOnly { checks += try group(store, log) }
             if !accountsOnly { checks.append(check("archive", try store.check.archive(), of: "entries")) }

@@ -244,7 +244,7 @@ struct RecordQueries {
         let found = shown.compactMap { stored in read(stored).map { (stored.anchor, $0.discrepancies(rendering)) } }
         let isLast = rows.count < filter.limit
         return DiscrepancyListAnswer(
-            found, filter, end: isLast ? nil : rows.last.map { DiscrepancyPlace(record: $0.record.anchor) })
+            found, filter, end: isLast ? nil : rows.last.map { DiscrepancyCursor(record: $0.record.anchor) })
     }
 
     func discrepancy(number: String, field: String, caller: Caller) async throws(NodeError) -> DiscrepancyAnswer {

@@ -12,7 +12,7 @@ struct OfficerRounds {
     let peers: Peers
     let keys: CentreKeys
     let secrets: OfficerSecrets
-    let officerDesk: OfficerDesk
+    let signIns: SignIns
     let delivery: CredentialDelivery
     let logger: Logger
 
@@ -45,9 +45,9 @@ struct OfficerRounds {
     /// message.
     func spreadWrongCodes() async {
         while !Task.isCancelled {
-            if let codes = officerDesk.wrongCodes?.bytes {
+            if let codes = signIns.wrongCodes?.bytes {
                 await withDiscardingTaskGroup { group in
-                    for peer in peers.connected() where node.said.isMember(peer) {
+                    for peer in peers.connected() where node.published.isMember(peer) {
                         group.addTask { _ = await self.peers.ask(peer, codes) }
                     }
                 }

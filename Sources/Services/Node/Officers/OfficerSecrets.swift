@@ -72,8 +72,8 @@ struct OfficerSecrets {
         let named = law.current.secretNames(on: SystemClock.today)
         let missing = try NodeError.translated(keys.keepOnly(named))
         guard missing, keys.mayAsk(isSender: false) else { return }
-        let leader = node.said.standing?.leader
-        let others = peers.connected().filter(node.said.isMember)
+        let leader = node.published.standing?.leader
+        let others = peers.connected().filter(node.published.isMember)
         if let other = others.first(where: { $0 == leader }) ?? others.first { peers.post(.keysWanted, to: other) }
     }
 
@@ -81,7 +81,7 @@ struct OfficerSecrets {
     func spread(_ secret: [UInt8], named name: String) async throws(NodeError) {
         let isKept: Bool
         do throws(StorageError) {
-            isKept = try await keys.spread(secret, named: name, to: node.said.membership ?? .empty, by: peers)
+            isKept = try await keys.spread(secret, named: name, to: node.published.membership ?? .empty, by: peers)
         } catch {
             throw NodeError(error)
         }
@@ -90,18 +90,5 @@ struct OfficerSecrets {
                 .noLeader, "Too few nodes of the centre have stored the secret. Nothing else was done.",
                 remedy: "Try again. `esep cluster status` shows which nodes are connected.")
         }
-    }
-}
-
-extension NationLaw {
-    /// Names of the secrets that the decisions in force need: passwords of officers who may still sign in, and requests
-    /// that can still be approved.
-    func secretNames(on day: Day) -> Set<String> {
-        let credentials = officers.list.filter(\.hasUsableCredential).map {
-            OfficerSecretName.credential($0.credential)
-        }
-        let requests = approvals.list.filter { $0.state == .waiting && day <= $0.until }
-            .map { OfficerSecretName.request($0.request) }
-        return Set(credentials + requests)
     }
 }

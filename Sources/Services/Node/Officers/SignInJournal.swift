@@ -20,7 +20,7 @@ struct CentreSignInJournal: SignInJournal {
     let peers: Peers
 
     func write(_ action: String, _ caller: Caller) async throws(NodeError) {
-        guard let standing = acts.node.said.standing else { throw .noLeader }
+        guard let standing = acts.node.published.standing else { throw .noLeader }
         if standing.role == .leader {
             let entry = try acts.access(action, [], at: 0, terms: "", caller)
             guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }

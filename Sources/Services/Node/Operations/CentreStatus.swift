@@ -16,7 +16,7 @@ struct CentreStatus {
     let lead: GroupLead
     let outside: OutsideNodes
     let repair: StoreRepair
-    let officerDesk: OfficerDesk
+    let signIns: SignIns
     let started: ContinuousClock.Instant
 
     private var replica: ReplicaID { peers.own.replica }
@@ -27,11 +27,11 @@ struct CentreStatus {
 
     /// Reason why this node can neither answer a national question nor forward it to the leader.
     private var hindrance: String? {
-        let said = node.said
+        let published = node.published
         if files.awaitsKeys { return "The node is not a member of the group yet." }
-        if said.isWaitingForSpace { return Unavailability.diskFull.sentence }
+        if published.isWaitingForSpace { return Unavailability.diskFull.sentence }
         if let lack = store.index.lack { return lack }
-        guard let leader = said.standing?.leader else { return "The centre has no leader." }
+        guard let leader = published.standing?.leader else { return "The centre has no leader." }
         if leader == replica {
             return lead.isOpen ? nil : "The node leads, but has not applied all earlier entries yet."
         }
@@ -39,12 +39,12 @@ struct CentreStatus {
     }
 
     private var health: HealthAnswer {
-        let said = node.said
+        let published = node.published
         var health = HealthAnswer(condition, files.directory)
-        health.clockAheadMilliseconds = said.clockAhead
+        health.clockAheadMilliseconds = published.clockAhead
         health.group = HealthAnswer.Group(
-            isLeader: said.standing?.role == .leader, term: said.standing?.term.number ?? 0,
-            committed: said.committed.number, applied: said.applied.number)
+            isLeader: published.standing?.role == .leader, term: published.standing?.term.number ?? 0,
+            committed: published.committed.number, applied: published.applied.number)
         return health
     }
 
@@ -65,11 +65,11 @@ struct CentreStatus {
         status.lineFaults = peers.lineFaults
         if let warning = outside.warning { status.warnings.append(warning) }
         if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
-        status.warnings += officerDesk.warnings
+        status.warnings += signIns.warnings
         status.level = UInt64(store.levelInForce.current.number)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
-        if node.said.isWaitingForSpace { status.readOnly("The disk is full.") }
-        if let fault = node.said.clockFault { status.readOnly("This node does not lead: \(fault).") }
+        if node.published.isWaitingForSpace { status.readOnly("The disk is full.") }
+        if let fault = node.published.clockFault { status.readOnly("This node does not lead: \(fault).") }
         if files.awaitsKeys {
             status.state = "starting"
             status.reason =

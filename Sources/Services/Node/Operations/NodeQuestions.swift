@@ -9,7 +9,7 @@ import Wire
 /// Answers of a node of the centre to the questions of other nodes.
 struct NodeQuestions {
     let node: CentreNode
-    let officerDesk: OfficerDesk
+    let signIns: SignIns
     let heads: HeadOperations
     let nodeReports: KnownReports
     /// Returns the function that answers by the HTTP API; nil if the API has not started yet.
@@ -19,7 +19,7 @@ struct NodeQuestions {
     /// HTTP API.
     /// Returns nil if the API has not started yet.
     func answer(_ question: [UInt8], from asker: Asker) async -> [UInt8]? {
-        if let asked = OfficerQuestion(question) { return await officerDesk.answer(asked, from: asker) }
+        if let asked = OfficerQuestion(question) { return await signIns.answer(asked, from: asker) }
         if let asked = HeadQuestion(question), case .territory(let territory) = asker {
             return (try? await heads.answer(asked, from: territory)) ?? []
         }

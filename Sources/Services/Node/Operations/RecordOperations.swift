@@ -85,7 +85,7 @@ struct RecordOperations {
 
     private func listDiscrepancies(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let after = try call.query["after"].map { text throws(NodeError) in
-            guard let place = DiscrepancyPlace(text: text) else {
+            guard let place = DiscrepancyCursor(text: text) else {
                 throw NodeError(
                     .invalid, "after is \(text).", remedy: "Give `next` of the previous page.", field: "after")
             }

@@ -1,6 +1,8 @@
 import Contract
 import Law
 package import ServiceLifecycle
+import Storage
+import Synchronization
 
 /// Node that runs as a `Service` of the program's group until a graceful shutdown.
 package protocol RunningNode: LocalAnswers, Service {
@@ -18,4 +20,17 @@ package protocol RunningNode: LocalAnswers, Service {
 extension RunningNode {
     package func settled() async {}
     package var wantsRestart: Bool { false }
+}
+
+/// Running node that ends by a `StopSignal`.
+protocol SignalledNode: RunningNode {
+    var stopping: StopSignal { get }
+}
+
+extension SignalledNode {
+    func stop() async { stopping.stop() }
+
+    var isStopping: Bool { stopping.isStopped }
+
+    func stopBegins() async { await stopping.begun.reached() }
 }

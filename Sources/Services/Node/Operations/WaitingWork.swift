@@ -11,7 +11,7 @@ struct WaitingWork {
     let members: MemberOperations
     let reports: ReportOperations
     let matters: MatterAnswers
-    let collections: CollectionDesk
+    let collections: CollectionDelivery
 
     func answer(_ caller: Caller) async throws(NodeError) -> DeskAnswer {
         let territory = try caller.territory(asking: nil)

@@ -214,7 +214,7 @@ struct KeyErasure {
 
     /// Returns true if each other member has applied this entry, or has applied nothing and needs a copy anyway.
     private func isApplied(_ index: LogIndex) -> Bool {
-        let others = node.said.membership?.members.filter { $0 != replica } ?? []
+        let others = node.published.membership?.members.filter { $0 != replica } ?? []
         return others.allSatisfy { other in
             peers.lastState(of: other).map { $0.applied == 0 || $0.applied >= index } ?? false
         }

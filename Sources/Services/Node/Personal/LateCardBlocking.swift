@@ -3,7 +3,7 @@ import Records
 import Roles
 import Storage
 
-/// Background task that blocks late cards of blocked and destroyed persons (`BlockWork`).
+/// Background task that blocks late cards of blocked and destroyed persons (`RestrictionWork`).
 struct LateCardBlocking {
     let store: CentreStore
     let law: LawInForce
@@ -17,7 +17,7 @@ struct LateCardBlocking {
     func tendLateCards() async {
         while !Task.isCancelled {
             do {
-                if node.said.openTerm != nil { try await blockLateCards() }
+                if node.published.openTerm != nil { try await blockLateCards() }
                 try await Task.sleep(for: Self.pause)
             } catch is CancellationError {
                 return

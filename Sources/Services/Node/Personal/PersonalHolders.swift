@@ -51,15 +51,15 @@ struct PersonalHolders {
         let (own, lateBlocks, forgotten) = try NodeError.translating { () throws(StorageError) in
             (try erased(), try store.personalData.blocksOfLateCards(), try store.personalData.forgotten())
         }
-        let said = node.said
-        let members = (said.membership?.members ?? []).map { member -> (String, UInt64?) in
+        let published = node.published
+        let members = (published.membership?.members ?? []).map { member -> (String, UInt64?) in
             if member == peers.own.replica { return (peers.own.name, own) }
             return (peers.name(of: member) ?? "number \(member.number)", peers.lastState(of: member)?.erased)
         }
         let territories = try overview.seats().map { seat in
             Territory(
-                code: seat.territory, isConnected: said.contacts[seat.author]?.isConnected ?? false,
-                isClosed: !seat.closed.isEmpty, taken: said.downlinksTaken[seat.author] ?? 0)
+                code: seat.territory, isConnected: published.contacts[seat.author]?.isConnected ?? false,
+                isClosed: !seat.closed.isEmpty, taken: published.downlinksTaken[seat.author] ?? 0)
         }
         return View(members: members, territories: territories, lateBlocks: lateBlocks, forgotten: forgotten)
     }

@@ -114,7 +114,7 @@ struct PersonalPlans {
         guard let person, request.records.isEmpty else { throw .strangeSearch }
         try person.requireOne()
         let after = try request.after.map { text throws(NodeError) in
-            guard let number = ConfirmedNumber(text) else { throw .wrongPlace(text) }
+            guard let number = ConfirmedNumber(text) else { throw .wrongCursor(text) }
             return number.number
         }
         let own = Set(person.lines.map(\.anchor))

@@ -24,7 +24,7 @@ struct ReturnedDestructions {
             do {
                 // Before the acts are counted, because they come with the report. The entry about a recovery is applied
                 // before this node leads or answers its first question.
-                let isKnown = node.said.openTerm != nil || node.knownLostActs.withLock { $0 != nil }
+                let isKnown = node.published.openTerm != nil || node.knownLostActs.withLock { $0 != nil }
                 let isReported = try isKnown && isReported()
                 let count = try store.returnedActCount()
                 let round = count > settled ? try await decideAgain(&reported) : .complete
@@ -65,7 +65,7 @@ struct ReturnedDestructions {
                 logger.error(
                     "the centre has lost \(name), and cannot decide it again: \(refusal.reason); \(refusal.remedy)")
             case .decide(let act):
-                guard node.said.openTerm != nil else { return .notLeading }
+                guard node.published.openTerm != nil else { return .notLeading }
                 if act.verb == .destroy, awaitsEntries, try !hasRecords(of: act.number) {
                     round = .waiting
                     continue

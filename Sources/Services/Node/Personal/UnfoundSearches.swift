@@ -48,7 +48,7 @@ struct UnfoundSearches {
     private static func keys(of party: PartyIdentity) -> [PersonTie] {
         guard let facts = PersonFacts(party) else { return [] }
         // The keys are compared with each other and not with stored ones, so any hash will do.
-        let said = Said(facts) { UInt64(bitPattern: Int64($0.hashValue)) }
+        let said = StatedIdentity(facts) { UInt64(bitPattern: Int64($0.hashValue)) }
         return said.numberKeys + said.datedKeys + said.wordKeys
     }
 }

@@ -45,7 +45,7 @@ struct AskedPerson: Hashable {
     /// same surname and birth date. Other spellings and a wrong letter make no other name.
     func hasOtherFirstName(than identities: [PartyIdentity]) -> Bool {
         let known = identities.compactMap { PersonFacts($0) }.map { facts in
-            KnownSubject(number: SubjectNumber(0), said: Said(facts, hash: Self.hashed))
+            KnownSubject(number: SubjectNumber(0), said: StatedIdentity(facts, hash: Self.hashed))
         }
         let asked = PersonGroup(asked: party, hash: Self.hashed)
         return asked?.comparison(with: PersonGroup(known)).different.contains(.name) ?? false

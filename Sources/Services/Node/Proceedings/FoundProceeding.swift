@@ -80,7 +80,7 @@ protocol ProceedingStore: Sendable {
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord]
     var judgingNode: StepJudgement.Node { get }
     /// Filed reports, as far as the node has received them.
-    var placedReports: PlacedReports { get }
+    var placedReports: FiledReports { get }
     /// Senders of the nation, as far as the node knows them.
     var senderRegister: SenderRegister { get }
     /// Returns the record with names that lead to one record each. At the centre, cards of several territories can have

@@ -10,7 +10,7 @@ import Synchronization
 /// background. Later, the list reads the cards again that a turn changed.
 final class OpenProceedings: Sendable {
     struct Line: Hashable {
-        var place: ProceedingPlace
+        var place: ProceedingCursor
         /// Code of the proceeding, such as `REQUEST`.
         var code: String
     }
@@ -160,7 +160,7 @@ final class OpenProceedings: Sendable {
     ///   - day: lists only proceedings whose last day is before this one; nil for all.
     ///   - patience: time after which the caller gets an error instead of an incomplete list.
     func lines(
-        after place: ProceedingPlace?, codes: [String]?, lateOn day: Day?, limit: Int, _ cards: some Cards,
+        after place: ProceedingCursor?, codes: [String]?, lateOn day: Day?, limit: Int, _ cards: some Cards,
         patience: Duration = .seconds(10)
     ) async throws(NodeError) -> [Line] {
         let begin = ContinuousClock.now
@@ -181,7 +181,7 @@ final class OpenProceedings: Sendable {
         }
     }
 
-    private static func start(after place: ProceedingPlace?, in lines: [Line]) -> Int {
+    private static func start(after place: ProceedingCursor?, in lines: [Line]) -> Int {
         guard let place else { return 0 }
         var (low, high) = (0, lines.count)
         while low < high {

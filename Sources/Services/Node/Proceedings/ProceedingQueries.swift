@@ -16,7 +16,7 @@ struct ProceedingQueries {
         guard filter.reach == .nation else { return ProceedingListAnswer(proceedings: [], next: nil) }
         let place = try filter.after.map { text throws(NodeError) in
             let parts = text.split(separator: "-").compactMap { Int64($0) }
-            guard parts.count == 2 else { throw .wrongPlace(text) }
+            guard parts.count == 2 else { throw .wrongCursor(text) }
             return CentreProceedings.Place(until: parts[0], anchor: parts[1])
         }
         let lines = try NodeError.translated(

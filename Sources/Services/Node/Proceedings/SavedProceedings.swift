@@ -47,7 +47,7 @@ struct SavedProceedings {
         var lines: [OpenProceedings.Line] = []
         for line in content.dropFirst(2) {
             let words = line.split(separator: " ")
-            guard words.count == 2, let place = try? ProceedingPlace(text: String(words[0])) else { return nil }
+            guard words.count == 2, let place = try? ProceedingCursor(text: String(words[0])) else { return nil }
             lines.append(.init(place: place, code: String(words[1])))
         }
         return (lines, Position(last: numbers[0], downlink: numbers[1]))

@@ -18,7 +18,7 @@ struct HeadSigning {
         while !Task.isCancelled {
             do {
                 try await Task.sleep(for: Self.headPause)
-                guard node.said.openTerm != nil, lead.isOpen else { continue }
+                guard node.published.openTerm != nil, lead.isOpen else { continue }
                 let last = try heads.lastSigned() ?? 0
                 if SystemClock.wallMilliseconds >= last + HeadOperations.periodMilliseconds {
                     _ = try await heads.sign()

@@ -65,7 +65,7 @@ extension LocalNodeFactory {
             let store = try NodeError.translating { () throws(StorageError) in
                 let directory = NodeDirectory(directory)
                 return try StoppedCentreFiles(
-                    path: directory.store, log: directory.raftLog, owner: node.owner, isLooking: true)
+                    path: directory.store, log: directory.raftLog, owner: node.owner, isReadOnly: true)
             }
             for other in all where other != node {
                 for (author, last, digest) in other.ends {
@@ -152,7 +152,7 @@ extension LocalNodeFactory {
                 try directory.write(try directory.read(path), to: folder + "/" + name)
             }
             let store = try StoppedCentreFiles(
-                path: directory.store, log: directory.raftLog, owner: node.owner, isLooking: true)
+                path: directory.store, log: directory.raftLog, owner: node.owner, isReadOnly: true)
             try store.copy(to: folder + "/store.sqlite", log: folder + "/raft")
             try store.close()
         } catch let error as NodeError {
@@ -219,7 +219,7 @@ extension LocalNodeFactory {
             configuration.centre = [configuration.listen].compactMap(\.self)
             try configuration.save(directory)
             // The new number has acknowledged nothing yet, so it does not matter whether the files are a copy.
-            try CentrePlace(directory: directory, configuration: configuration).take()
+            try CentreDirectoryTrust(directory: directory, configuration: configuration).take()
             try files.keyring.close()
             // Removed last: until then the operator can repeat this step.
             try FileManager.default.removeItem(atPath: directory.recoveryOrder)
@@ -237,7 +237,7 @@ extension LocalNodeFactory {
     ) throws(NodeError) {
         let store = try NodeError.translated(
             StoppedCentreFiles(
-                path: files.directory.store, log: files.directory.raftLog, owner: files.owner, isLooking: false))
+                path: files.directory.store, log: files.directory.raftLog, owner: files.owner, isReadOnly: false))
         let stored = try NodeError.translated(store.stored())
         let own = ReplicaID(UInt64(order.number))
         defer { try? store.close() }

@@ -135,13 +135,13 @@ extension NodeRemains {
         let limit = whole ? Int(Int32.max) : tailLines
         switch configuration.role {
         case .centre:
-            let place = CentrePlace(directory: directory, configuration: configuration)
+            let place = CentreDirectoryTrust(directory: directory, configuration: configuration)
             remains.centre = try NodeError.translating { () throws(StorageError) in
-                let lock = try DirectoryLock(directory: directory.root.path, isLooking: true)
+                let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
                 defer { withExtendedLifetime(lock) {} }
                 let store = try StoppedCentreFiles(
                     path: directory.store, log: directory.raftLog, owner: configuration.owner,
-                    isLooking: true)
+                    isReadOnly: true)
                 let centre = try Centre(store, limit: limit)
                 try store.close()
                 return centre
@@ -206,12 +206,12 @@ extension NodeRemains.Territory {
             author: AuthorNumber(configuration.author), seat: configuration.seat)
         var lock: DirectoryLock?
         do throws(StorageError) {
-            lock = try DirectoryLock(directory: directory.root.path, isLooking: true)
+            lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
         } catch .locked {
             // The node runs. A snapshot can be read while it does.
         }
         defer { withExtendedLifetime(lock) {} }
-        let store = try TerritoryStore(path: directory.store, seat: seat, isLooking: lock != nil)
+        let store = try TerritoryStore(path: directory.store, seat: seat, isReadOnly: lock != nil)
         let state = store.recovered
         self.init(
             last: state.last, digest: state.digest.hex, told: state.frontier, toldDigest: state.frontierDigest.hex,
@@ -222,7 +222,7 @@ extension NodeRemains.Territory {
 }
 
 extension NodeRemains.Entry {
-    init(_ told: TerritoryStore.Told, seat: TerritorySeat) {
+    init(_ told: TerritoryStore.ResendableEntries, seat: TerritorySeat) {
         let words: String
         switch (try? EntryCodec.decode(told.bytes))?.body {
         case .document(let document):

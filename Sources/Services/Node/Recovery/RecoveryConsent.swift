@@ -67,7 +67,7 @@ extension RecoveryConsent {
     init(_ files: OpenedFiles) throws(NodeError) {
         let officers = try NodeError.translating { () throws(StorageError) in
             let store = try StoppedCentreFiles(
-                path: files.directory.store, log: files.directory.raftLog, owner: files.owner, isLooking: true)
+                path: files.directory.store, log: files.directory.raftLog, owner: files.owner, isReadOnly: true)
             let officers = try store.officers()
             try store.close()
             return officers

@@ -34,7 +34,7 @@ struct RivalCentres {
     /// The sign: the other node has a later generation, and a number that this node's group never assigned. A node that
     /// joins or follows the recovered centre learns that number from its log before it becomes a voter.
     func heed(_ state: PeerState) {
-        guard state.generation > addresses.generation, let membership = node.said.membership,
+        guard state.generation > addresses.generation, let membership = node.published.membership,
             membership.isVoter(replica), state.replica > membership.highest, outside.beginJudging(state.replica)
         else { return }
         Task {
@@ -67,18 +67,18 @@ struct RivalCentres {
 
     /// True if this node leads or hears a leader.
     private var hasQuorum: Bool {
-        let standing = node.said.standing
+        let standing = node.published.standing
         return standing?.role == .leader || standing?.role == .follower && standing?.leader != nil
     }
 
     /// - Parameter recovery: time of the recovery in Unix milliseconds; 0 if the recovered node did not send it.
     private func evidence(at recovery: UInt64, isEarly: Bool) throws(StorageError) -> QuorumEvidence {
-        let others = node.said.membership?.voters.filter { $0 != replica } ?? []
+        let others = node.published.membership?.voters.filter { $0 != replica } ?? []
         var evidence = QuorumEvidence(
             hasQuorum: hasQuorum, now: SystemClock.wallMilliseconds, recovery: recovery > 0 ? recovery : nil)
         evidence.mayHaveQuorum =
             isEarly || outside.hadLeaderLately || others.contains { peers.lastState(of: $0)?.leader != nil }
-        evidence.leads = node.said.openTerm != nil
+        evidence.leads = node.published.openTerm != nil
         try store.complete(&evidence)
         return evidence
     }
@@ -149,7 +149,7 @@ struct RivalCentres {
 
     /// Returns the refusal for a removed node. Nil for a node that was lost in a recovery, which it judges by itself.
     private func removal(of peer: ReplicaID) -> PeerRefusal? {
-        guard node.said.committedMembership?.isRetired(peer) ?? false else { return nil }
+        guard node.published.committedMembership?.isRetired(peer) ?? false else { return nil }
         do throws(StorageError) {
             let time = try outside.removal(of: peer) { () throws(StorageError) in try store.removal(of: peer) }
             guard time != nil || addresses.generation == 0 else { return nil }
@@ -188,13 +188,13 @@ struct RivalCentres {
         let present = Set(members.filter { $0.replica.number >= recovery.number }.map(\.address) + [peers.own.address])
         let former = members.filter { $0.replica.number < recovery.number && !present.contains($0.address) }
         guard !former.isEmpty else { return }
-        let said = node.said
+        let published = node.published
         let inquiry = VoterInquiry(
             identity: own.identity, level: files.highest, groupLevel: store.levelInForce.current,
-            logEnd: said.last.number,
+            logEnd: published.last.number,
             state: PeerState(
-                replica: replica, name: peers.own.name, address: peers.own.address, applied: said.applied,
-                term: said.standing?.term ?? 0, leader: replica, generation: recovery.generation,
+                replica: replica, name: peers.own.name, address: peers.own.address, applied: published.applied,
+                term: published.standing?.term ?? 0, leader: replica, generation: recovery.generation,
                 recoveredMilliseconds: recovery.milliseconds))
         let name = files.configuration.name
         for reply in await inquiry.ask(former.map(\.address)) where reply.answer.generation < recovery.generation {
@@ -222,7 +222,7 @@ struct RivalCentres {
         while !Task.isCancelled {
             do {
                 try await Task.sleep(for: Self.formerPause)
-                if node.said.standing?.role == .leader { try await askFormerVoters() }
+                if node.published.standing?.role == .leader { try await askFormerVoters() }
             } catch let error as NodeError {
                 outside.end(because: "\(error)")
                 return stopping.stop()

@@ -55,7 +55,7 @@ package struct ReportCompleteness: Hashable, Sendable {
 
     /// Returns the territories that joined after the act that placed a report, and have no record of its period. Nobody
     /// knows their figures, so they count like territories without a node.
-    package static func joined(after placed: PlacedReport?, in report: FinishedReport) -> Set<String> {
+    package static func joined(after placed: FiledReport?, in report: FinishedReport) -> Set<String> {
         guard let placed else { return [] }
         let counted = report.figures.filter { $0.cut != nil || $0.unscaled ?? 0 != 0 }.compactMap(\.territory)
         return Set(report.figures.compactMap(\.territory)).subtracting(counted + placed.figures.map(\.territory))

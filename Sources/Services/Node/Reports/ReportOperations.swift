@@ -230,7 +230,7 @@ struct ReportOperations {
         let behind = ReportCompleteness.behind(
             period,
             frontiers: position.frontiers.filter { question.territory == nil || $0.territory == question.territory },
-            contacts: node.said.contacts)
+            contacts: node.published.contacts)
         let unnamed = behind.filter { !$0.isNamed(in: question.note) }
         guard unnamed.isEmpty else {
             let codes = unnamed.map(\.territory).joined(separator: ", ")
@@ -274,14 +274,14 @@ struct ReportOperations {
         // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.
         let newest = law.current.placed.revisions(form: key, period: answer.period).last?.report
         let isRepeat = note.isEmpty && newest.map { !$0.figures.contains { $0.cut != nil } } ?? false
-        var digests = isRepeat ? [] : PlacedReport.Figure.digests(of: answer.parts)
+        var digests = isRepeat ? [] : FiledReport.Figure.digests(of: answer.parts)
         // For the same reason, an act without a note covers no section that the act before it lacks.
-        digests += tables.map { PlacedReport.Figure($0) }.filter { section in
+        digests += tables.map { FiledReport.Figure($0) }.filter { section in
             !note.isEmpty || newest?.figures.contains { $0.indicator == section.indicator } ?? true
         }
-        let report = PlacedReport(
+        let report = FiledReport(
             form: key, period: answer.period, note: note, position: answer.position,
-            figures: answer.figures.map { PlacedReport.Figure($0) } + digests)
+            figures: answer.figures.map { FiledReport.Figure($0) } + digests)
         try await decisions.decide([.reportPlaced(report)], act, caller)
         return try await runReport(question)
     }

@@ -7,7 +7,7 @@ package struct DiscrepancyFilter: Hashable, Sendable {
     /// Largest number of discrepancies in the result.
     package var limit: Int
     /// Start of the page. Nil for a single list from the first record, with no limit on the searched records.
-    package var after: DiscrepancyPlace?
+    package var after: DiscrepancyCursor?
     /// Largest number of records that one page searches.
     package var scanned = 2_000
 
@@ -16,7 +16,7 @@ package struct DiscrepancyFilter: Hashable, Sendable {
 }
 
 /// Position between two discrepancies: `RECORD`, or `RECORD.SHOWN` inside a record.
-package struct DiscrepancyPlace: Hashable, Sendable {
+package struct DiscrepancyCursor: Hashable, Sendable {
     /// Packed address of the last record that was shown.
     package var record: Int64
     /// Number of its discrepancies that were shown; 0 for all.
@@ -42,7 +42,7 @@ extension DiscrepancyListAnswer {
     ///
     /// - Parameter end: Start of the next page if all discrepancies fit.
     init(
-        _ records: [(record: Int64, shown: [DiscrepancyAnswer])], _ filter: DiscrepancyFilter, end: DiscrepancyPlace?
+        _ records: [(record: Int64, shown: [DiscrepancyAnswer])], _ filter: DiscrepancyFilter, end: DiscrepancyCursor?
     ) {
         self.init(discrepancies: [], next: end?.text)
         var place = filter.after
@@ -54,7 +54,7 @@ extension DiscrepancyListAnswer {
                     return
                 }
                 discrepancies.append(one)
-                place = DiscrepancyPlace(record: record, shown: position + 1 == all.count ? 0 : position + 1)
+                place = DiscrepancyCursor(record: record, shown: position + 1 == all.count ? 0 : position + 1)
             }
         }
     }

@@ -87,7 +87,7 @@ extension NodeError {
         .noLine, "There is no line to the centre, and only the centre can answer this query.",
         remedy: "Repeat the query when the line is back. `esep cluster status` shows the line.", isDefinite: false)
 
-    static func wrongPlace(_ text: String) -> NodeError {
+    static func wrongCursor(_ text: String) -> NodeError {
         NodeError(.invalid, "after is \(text).", remedy: "Give `next` of the previous page.", field: "after")
     }
 

@@ -76,7 +76,7 @@ package struct ServiceCall: Sendable {
     /// Returns the place after which the page begins: `next` of the page before, or 0 for the first page.
     func after() throws(NodeError) -> Int64 {
         guard let text = query["after"] else { return 0 }
-        guard let place = Int64(text) else { throw .wrongPlace(text) }
+        guard let place = Int64(text) else { throw .wrongCursor(text) }
         return place
     }
 

@@ -33,7 +33,7 @@ final class TerritoryReseating: Sendable {
     /// same request. A copy of the directory draws another seed: with the same seed, both copies would get the same
     /// seat.
     func seed(for store: TerritoryStore) throws(StorageError) -> Secret {
-        let copy = try PlaceMark(directory: files.directory).nameOfCopy(of: store)
+        let copy = try DirectoryMark(directory: files.directory).nameOfCopy(of: store)
         return try files.keyring.lastingSecret(Self.seedMark + "\(author)" + (copy.map { " at \($0)" } ?? ""))
     }
 
@@ -63,7 +63,7 @@ final class TerritoryReseating: Sendable {
             throw .failed(file: files.directory.configuration, code: 0, message: "\(error)")
         }
         // Only now: files that were copied stay marked as copied for as long as the node has the old author number.
-        try PlaceMark(directory: files.directory).make(in: store)
+        try DirectoryMark(directory: files.directory).make(in: store)
         logger.notice("this node has a new seat as author \(answer.author), seat \(answer.seat): restarting")
         reopen()
     }

@@ -13,7 +13,7 @@ extension TerritoryService {
     /// cancelled.
     func reportWrongCodes() async {
         while !Task.isCancelled {
-            await officerDesk.reportWrongCodes()
+            await signIns.reportWrongCodes()
             do { try await Task.sleep(for: .seconds(1)) } catch { return }
         }
     }

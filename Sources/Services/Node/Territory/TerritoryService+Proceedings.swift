@@ -45,7 +45,7 @@ extension TerritoryService {
         }
         let today = Day(milliseconds: now())
         let lines = try await openProceedings.lines(
-            after: try filter.after.map { text throws(NodeError) in try ProceedingPlace(text: text) },
+            after: try filter.after.map { text throws(NodeError) in try ProceedingCursor(text: text) },
             codes: filter.codes, lateOn: filter.isLate ? today : nil, limit: filter.limit, self)
         let rendering = ProceedingRendering(language: filter.language, today: today)
         var found: [ProceedingListAnswer.Line] = []
@@ -66,14 +66,14 @@ extension TerritoryService {
         else { return DeskAnswer(lines: []) }
         let today = Day(milliseconds: now())
         let codes = catalogue.proceedings(decidedBy: caller.stepRole)
-        func lines(after place: ProceedingPlace?, lateOn day: Day) async throws(NodeError) -> [OpenProceedings.Line] {
+        func lines(after place: ProceedingCursor?, lateOn day: Day) async throws(NodeError) -> [OpenProceedings.Line] {
             try await openProceedings.lines(
                 after: place, codes: codes, lateOn: day, limit: DeskAnswer.Line.most + 1, self,
                 patience: .milliseconds(100))
         }
         do throws(NodeError) {
             let late = try await lines(after: nil, lateOn: today)
-            let first = ProceedingPlace(until: today, opening: LogAddress(packed: 0))
+            let first = ProceedingCursor(until: today, opening: LogAddress(packed: 0))
             let due = try await lines(after: first, lateOn: WaitingWork.endOfDue(from: today, catalogue))
             let since = late.first.map { Day(Int32(clamping: $0.place.until)).text }
             return DeskAnswer(lines: [
@@ -136,7 +136,7 @@ extension TerritoryService: OpenProceedings.Cards {
         guard let record = try read(opening: record), let found = try proceeding(of: record) else { return nil }
         let opening = found.opening.documents[0].at
         guard !found.state.isClosed else { return .init(opening: opening, line: nil) }
-        let place = ProceedingPlace(until: found.state.until, opening: opening)
+        let place = ProceedingCursor(until: found.state.until, opening: opening)
         return .init(opening: opening, line: .init(place: place, code: found.state.proceeding.code))
     }
 }

@@ -137,7 +137,7 @@ extension TerritoryService {
         let records = try await ownJournal.shown(found.map(\.record), as: "discrepancy.list", caller)
         let rendering = rendering
         let all = zip(found, records).map { ($0.opening.packed, $1.discrepancies(rendering)) }
-        return DiscrepancyListAnswer(all, filter, end: end.map { DiscrepancyPlace(record: $0.packed) })
+        return DiscrepancyListAnswer(all, filter, end: end.map { DiscrepancyCursor(record: $0.packed) })
     }
 
     /// Returns enough records with discrepancies for one page, and the address at which the search continues.

@@ -33,7 +33,7 @@ extension TerritoryService {
         status.entries = standing.state.last
         status.level = UInt64(levelInForce.group.number)
         status.seating = try await seating()
-        status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + officerDesk.warnings
+        status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
         status.health = health(standing)
         status.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         status.lineFaults = lineFaults

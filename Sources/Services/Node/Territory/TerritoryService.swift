@@ -22,7 +22,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     let link: CentreLink
     let own: OwnCertificate
     let logger: Logger
-    let officerDesk: OfficerDesk
+    let signIns: SignIns
     let steps = SerialAccess(waitingMost: 1_000)
     let started = ContinuousClock.now
     /// Time at which the last part of a receipt arrived.
@@ -33,7 +33,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     let stopping = StopSignal()
     private let reseating: TerritoryReseating
     private let indexing: TerritoryIndexing
-    let backups: BackupDesk
+    let backups: Backups
 
     init(_ files: OpenedFiles, catalogue: Catalogue, peer: String?, logger: Logger) throws(NodeError) {
         self.files = files
@@ -82,7 +82,7 @@ final class TerritoryService: SignalledNode, DocumentService {
             try indexing.begin()
             // Last step before the node is made. From here on, this directory counts as the one where the author
             // writes.
-            let isInPlace = try PlaceMark(directory: files.directory).renew(in: store)
+            let isInPlace = try DirectoryMark(directory: files.directory).renew(in: store)
             let leaves = try LeafCounter(keyring: files.keyring)
             // The keyring can come from a backup. One key for two blocks would destroy both persons' data at once.
             if let last = try store.lastLeaf() { leaves.advance(to: last + LeafCounter.reservation) }
@@ -123,8 +123,8 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.drafters = drafters
         self.indexing = indexing
         forms = UnsentFormRows(files, logger)
-        backups = BackupDesk(files, of: node, level: levelInForce, logger: logger)
-        officerDesk = OfficerDesk(territory: node, drafters: drafters, level: levelInForce, logger)
+        backups = Backups(files, of: node, level: levelInForce, logger: logger)
+        signIns = SignIns(territory: node, drafters: drafters, level: levelInForce, logger)
         link = CentreLink(
             node: node, certificate: own, credentials: ReceivedCredentials(keyring: files.keyring, logger: logger),
             addresses: CentreAddresses(
@@ -285,7 +285,7 @@ final class TerritoryService: SignalledNode, DocumentService {
 }
 
 extension TerritoryService {
-    var officers: any OfficerService { officerDesk }
+    var officers: any OfficerService { signIns }
 
     var ownJournal: TerritoryJournal { TerritoryJournal(node: node, drafters: drafters) }
 

@@ -43,8 +43,8 @@ actor CentreNode: TurnTaking {
     private let questionInput: AsyncStream<NationalQuestion>.Continuation
     static let questionsWaiting = 1_024
 
-    private nonisolated let published = Mutex(PublishedState())
-    nonisolated var said: PublishedState { published.withLock { $0 } }
+    private nonisolated let publishing = Mutex(PublishedState())
+    nonisolated var published: PublishedState { publishing.withLock { $0 } }
 
     /// Result of the first lead: true once this replica leads and its start entry is applied, false if the node stops
     /// before.
@@ -89,7 +89,7 @@ actor CentreNode: TurnTaking {
         (questions, questionInput) = AsyncStream.makeStream(bufferingPolicy: .bufferingOldest(Self.questionsWaiting))
         self.onFatal = onFatal
         // Other nodes compare this index with the last one that this node has reported, from the first connection on.
-        published.withLock { $0.last = role.replica.lastMark.index }
+        publishing.withLock { $0.last = role.replica.lastMark.index }
     }
 
     /// Submits a message of another voter to the next turn. If the current turn waits for a slow disk, `pulse` also
@@ -207,7 +207,7 @@ actor CentreNode: TurnTaking {
     private var wayBack: Centre? { role.replica.followers.isEmpty ? role : nil }
 
     private func publishState(_ moment: Moment) {
-        published.withLock { state in
+        publishing.withLock { state in
             state.contacts = role.contacts
             state.downlinksTaken = role.downlinksTaken
             state.openTerm = role.openTerm
@@ -261,7 +261,7 @@ actor CentreNode: TurnTaking {
         logger.error("no space left: the node stores nothing until the disk has space", metadata: ["file": "\(file)"])
         role = before
         isFull = true
-        published.withLock { $0.isWaitingForSpace = true }
+        publishing.withLock { $0.isWaitingForSpace = true }
         // After a failure outside the turns, the last turn has left inputs, such as the proof that its write is stored.
         deferred += inputs.filter(keepForSpace)
         lines.closeAll(reason: Self.fullDisk)
@@ -283,7 +283,7 @@ actor CentreNode: TurnTaking {
         }
         logger.notice("the disk has space again")
         isFull = false
-        published.withLock { $0.isWaitingForSpace = false }
+        publishing.withLock { $0.isWaitingForSpace = false }
         applier.resume(listener: receiveApplied)
         runTurns()
     }
@@ -351,9 +351,9 @@ actor CentreNode: TurnTaking {
             questionInput.yield(NationalQuestion(session: session, peer: peer, number: number, bytes: bytes))
         case .close(let session, let reason): lines.close(session, reason: reason)
         case .became(let standing):
-            published.withLock { $0.standing = standing }
+            publishing.withLock { $0.standing = standing }
             duties.became(standing)
-        case .membership(let membership): published.withLock { $0.membership = membership }
+        case .membership(let membership): publishing.withLock { $0.membership = membership }
         case .damaged(let damage):
             isHalted = true
             onFatal("the Raft log is damaged: \(damage)")

@@ -80,16 +80,3 @@ extension StorageError {
     /// Error that ends long work on a file because the node stops.
     static func nodeStops(_ file: String) -> StorageError { .failed(file: file, code: 0, message: "the node stops") }
 }
-
-/// Running node that ends by a `StopSignal`.
-protocol SignalledNode: RunningNode {
-    var stopping: StopSignal { get }
-}
-
-extension SignalledNode {
-    func stop() async { stopping.stop() }
-
-    var isStopping: Bool { stopping.isStopped }
-
-    func stopBegins() async { await stopping.begun.reached() }
-}

@@ -80,7 +80,7 @@ extension CentreApply {
             destroyedBeside = [:]
             findings += try settle(
                 record, anchor: entry.at.packed, at: entry.at, number: serial, territory: author.territory)
-            if opens { try BlockWork(apply: self).note(record, anchor: entry.at.packed, id: id) }
+            if opens { try RestrictionWork(apply: self).note(record, anchor: entry.at.packed, id: id) }
         }
         return DocumentReceipt(confirmed: serial, findings: findings)
     }
@@ -91,7 +91,7 @@ extension CentreApply {
     ///   one.
     func amend(
         _ anchor: Int64, with document: PreparedDocument, of entry: PreparedEntry, author: CentreAuthor,
-        place: RecordPlacing.Place, known before: KnownDocument, joined: Serial? = nil
+        place: RecordAssignment.Place, known before: KnownDocument, joined: Serial? = nil
     ) throws -> DocumentReceipt {
         let reading = self.reading
         guard var record = try reading.record(anchor) else {
@@ -149,7 +149,7 @@ extension CentreApply {
         if document.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
         if let changed {
             let previous = preparer.describe(record, stepValues: stepValues)
-            let blocks = BlockWork(apply: self)
+            let blocks = RestrictionWork(apply: self)
             let persons = try blocks.persons(on: anchor, before: document.entry)
             destroyedBeside = [:]
             findings += try settle(

@@ -18,7 +18,7 @@ extension CentreDuty {
 extension CentreApply {
     var registryActs: RegistryActs { RegistryActs(apply: self) }
     var decisions: NationalDecisions { NationalDecisions(apply: self) }
-    var placing: RecordPlacing { RecordPlacing(apply: self) }
+    var placing: RecordAssignment { RecordAssignment(apply: self) }
     var sharing: RecordSharing { RecordSharing(apply: self) }
     var numbers: NumberLedger { NumberLedger(apply: self) }
     var accounts: AccountWork { AccountWork(apply: self) }

@@ -56,13 +56,13 @@ struct CentreIndexRebuild {
 
     /// Completes the index at a start if that takes less than a second. Otherwise only notes how many rows are missing.
     ///
-    /// - Parameter isLooking: true for a command that only reads, which needs the whole index.
-    func begin(isLooking: Bool) throws(StorageError) {
+    /// - Parameter isReadOnly: true for a command that only reads, which needs the whole index.
+    func begin(isReadOnly: Bool) throws(StorageError) {
         let reach = try reach()
         // A restored store can be older than its index.
         if store.index.isAhead(of: reach.last) { try store.index.clear() }
         let missing = missingRows(reach)
-        if isLooking || missing <= store.index.limits.rowsAtStart { return try run() }
+        if isReadOnly || missing <= store.index.limits.rowsAtStart { return try run() }
         store.index.lacks = missing
     }
 
@@ -236,7 +236,7 @@ struct CentreIndexRebuild {
             guard let core = Token(select.bytes(1)) else {
                 throw StorageError.damaged(file: connection.file, what: "subject \(select.integer(0))")
             }
-            let said = select.isNull(3) ? nil : try? Said(bytes: select.bytes(3), hash: store.blind.short)
+            let said = select.isNull(3) ? nil : try? StatedIdentity(bytes: select.bytes(3), hash: store.blind.short)
             let stated = StatedSubject(core: core, said: said, store.blind, isFound: select.isNull(2))
             terms += stated.keys.map { NodeIndex.Term(token: $0, value: UInt64(select.integer(0))) }
         }

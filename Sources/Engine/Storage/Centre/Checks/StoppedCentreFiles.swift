@@ -45,21 +45,21 @@ package struct StoppedCentreFiles {
     /// - Parameters:
     ///   - path: path of the store.
     ///   - log: path of the Raft log.
-    ///   - isLooking: true to open both read-only. If an older program kept the log in the store, both are opened for
+    ///   - isReadOnly: true to open both read-only. If an older program kept the log in the store, both are opened for
     ///     writing and the log is moved out.
-    package init(path: String, log: String, owner: FileOwner, isLooking: Bool) throws(StorageError) {
+    package init(path: String, log: String, owner: FileOwner, isReadOnly: Bool) throws(StorageError) {
         guard SmallFile.exists(path) else { throw .damaged(file: path, what: "it is missing") }
         cluster = owner.cluster
         let hasSegments = try !RaftSegment.numbers(in: log).isEmpty
-        let isLooking = isLooking && hasSegments
+        let isReadOnly = isReadOnly && hasSegments
         let file = try DatabaseFile(
             path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes,
-            isLooking: isLooking)
+            isReadOnly: isReadOnly)
         self.file = file
         let applied = try file.read { try CentreStore.applied($0) }
         let opened =
-            try isLooking
-            ? RaftStore(folder: log, owner: owner, applied: applied, use: .looking)
+            try isReadOnly
+            ? RaftStore(folder: log, owner: owner, applied: applied, use: .readOnly)
             : RaftStore(path: log, owner: owner, founding: .joining, store: file, use: .recovering)
         self.log = opened
     }

@@ -7,7 +7,7 @@ package import Vault
 /// Facts of all cards in pages, for a database outside the centre.
 ///
 /// A page is a fixed range of log addresses, so it changes only with its own cards and their persons. It lacks cards
-/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`BlockWork`).
+/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`RestrictionWork`).
 package struct CentreFacts {
     let store: CentreStore
 

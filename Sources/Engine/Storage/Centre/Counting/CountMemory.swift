@@ -8,7 +8,7 @@ import Synchronization
 /// transaction leaves its notes, which only costs a count.
 final class CountMemory: Sendable {
     private let history = Mutex(FactHistory())
-    private let kept = Mutex(KeptAnswers())
+    private let kept = Mutex(KeptCounts())
 
     /// Notes the changes of a transaction that ends at this index of the log.
     func note(_ changed: ChangedFacts, at index: LogIndex) { history.withLock { $0.add(changed, at: index) } }
@@ -35,7 +35,7 @@ final class CountMemory: Sendable {
 }
 
 /// Answers by plan, up to a limit of memory. The least recently used ones leave first.
-struct KeptAnswers {
+struct KeptCounts {
     private struct Answer {
         var rows: [CountRow]
         var sources: Set<CountSource>

@@ -16,7 +16,7 @@ enum DeferredWork: String {
     case answers
     /// Note the persons who fell apart, from this number on.
     case divided
-    /// Note whose data earlier acts have closed, after this matter (`BlockWork`).
+    /// Note whose data earlier acts have closed, after this matter (`RestrictionWork`).
     case acts
     /// Note the late ones among the cards that arrived before the end of `acts`.
     case arrived
@@ -73,8 +73,8 @@ struct DeferredTasks: CentreDuty {
             case .persons: try apply.personDerivation.derive(from: key.anchor)
             case .answers: try apply.personDerivation.takeAnswers(after: key.anchor, key.path)
             case .divided: try apply.personDerivation.noteDivided(after: key.anchor)
-            case .acts: try BlockWork(apply: apply).noteFormerActs(after: key.anchor)
-            case .arrived: try BlockWork(apply: apply).noteArrived()
+            case .acts: try RestrictionWork(apply: apply).noteFormerActs(after: key.anchor)
+            case .arrived: try RestrictionWork(apply: apply).noteArrived()
             case .records: try apply.derivation.derive(from: key.anchor, key.path)
             case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
             case .replaced: try apply.derivation.deleteReplaced()

@@ -90,7 +90,7 @@ extension RecordNames {
     }
 }
 
-extension RecordPlacing {
+extension RecordAssignment {
     /// Notes that a card names a record by a number that no record has yet.
     func noteNumbers(in record: DescribedRecord) throws {
         guard record.named.contains(where: PrintedNumbers.isNumber),

@@ -61,7 +61,8 @@ struct RecordJoining: CentreDuty {
     private func withdrawFindings(between one: CentreReading.Record, _ other: CentreReading.Record) throws {
         for (record, named) in [(one, other), (other, one)] {
             for open in try apply.judge.openFindings(of: record.anchor)
-            where open.finding.code == RecordPlacing.code && open.finding.other == ConfirmedNumber(named.number).text {
+            where open.finding.code == RecordAssignment.code && open.finding.other == ConfirmedNumber(named.number).text
+            {
                 try apply.judge.withdraw(open, of: record.anchor, isTold: true)
             }
         }

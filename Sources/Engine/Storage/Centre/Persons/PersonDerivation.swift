@@ -114,7 +114,7 @@ struct PersonDerivation: CentreDuty {
             ORDER BY 1, 2 LIMIT ?3
             """)
         select.bind(first, Int64(path) ?? 0, Int64(Self.rowLimit))
-        var rows: [PersonAnswers.Row] = []
+        var rows: [PersonDecisions.Row] = []
         while try select.next() {
             let pair = SubjectBonds.Bond(
                 SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
@@ -132,8 +132,8 @@ struct PersonDerivation: CentreDuty {
         }
     }
 
-    private func take(_ row: PersonAnswers.Row) throws {
-        let answers = PersonAnswers(apply: apply, set: .next)
+    private func take(_ row: PersonDecisions.Row) throws {
+        let answers = PersonDecisions(apply: apply, set: .next)
         guard let first = try answers.present(row.pair.first), let second = try answers.present(row.pair.second),
             first != second
         else { return }

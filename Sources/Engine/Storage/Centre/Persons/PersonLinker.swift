@@ -104,7 +104,7 @@ struct PersonLinker: CentreDuty {
     ) throws -> [SubjectNumber] {
         // An official's decision about the card is no correction.
         guard cause.place != nil else { return [] }
-        let answers = PersonAnswers(apply: apply, set: set)
+        let answers = PersonDecisions(apply: apply, set: set)
         var changed: Set<SubjectNumber> = []
         for (before, now) in previous.places(in: record).sorted(by: { $0.key < $1.key }) {
             guard let former = held[before], let subject = subjects[now], former != subject else { continue }

@@ -9,7 +9,7 @@ final class StatedSubject: Sendable {
     /// Equal for all cards that say the same. They have one subject.
     let core: Token
     /// Nil for an organisation, which its BIN identifies.
-    let said: Said?
+    let said: StatedIdentity?
     /// Tokens under which the index finds the subject: the core, then those of its ties, then those of searches.
     let keys: [Token]
     /// Number of tokens that linking looks up.
@@ -29,13 +29,14 @@ final class StatedSubject: Sendable {
         }
         let owner = facts.areEnough ? [] : Array("\(record)|\(party.slot)".utf8)
         self.init(
-            core: blind.token("subject", bytes: facts.core(of: owner)), said: Said(facts, hash: blind.short), blind,
+            core: blind.token("subject", bytes: facts.core(of: owner)), said: StatedIdentity(facts, hash: blind.short),
+            blind,
             isOfOneCard: !facts.areEnough)
     }
 
     /// - Parameter isFound: false for destroyed data, to which no search leads.
     init(
-        core: Token, said: Said?, _ blind: BlindIndexKey, isFound: Bool = true, hasBIN: Bool = false,
+        core: Token, said: StatedIdentity?, _ blind: BlindIndexKey, isFound: Bool = true, hasBIN: Bool = false,
         isOfOneCard: Bool = false
     ) {
         self.core = core

@@ -56,9 +56,9 @@ struct SubjectRows: SubjectSource {
         return (subject, event != nil)
     }
 
-    private func said(_ facts: [UInt8]) throws -> Said {
+    private func said(_ facts: [UInt8]) throws -> StatedIdentity {
         do {
-            return try Said(bytes: facts, hash: blind.short)
+            return try StatedIdentity(bytes: facts, hash: blind.short)
         } catch {
             throw StorageError.damaged(file: connection.file, what: "the facts of a subject: \(error)")
         }
@@ -75,8 +75,8 @@ struct SubjectRows: SubjectSource {
         while try select.next() {
             let other = SubjectNumber(UInt64(select.integer(0)))
             switch select.integer(1) {
-            case PersonAnswers.same: same.append(other)
-            case PersonAnswers.doubtful: break
+            case PersonDecisions.same: same.append(other)
+            case PersonDecisions.doubtful: break
             default: others.append(other)
             }
         }

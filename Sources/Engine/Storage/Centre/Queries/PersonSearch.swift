@@ -57,7 +57,7 @@ extension CentreSubjects {
         _ party: PartyIdentity, _ connection: Connection
     ) throws -> (persons: [SubjectNumber], isCut: Bool) {
         let keys =
-            PersonFacts(party).map { Said($0, hash: store.blind.short).numberKeys.map(store.blind.token) }
+            PersonFacts(party).map { StatedIdentity($0, hash: store.blind.short).numberKeys.map(store.blind.token) }
             ?? [StatedSubject(party, of: "", store.blind).core]
         let (bearers, isCut) = try bearers(of: keys, connection)
         let described = try connection.statement("SELECT 1 FROM link WHERE subject = ? LIMIT 1")
@@ -78,7 +78,7 @@ extension CentreSubjects {
         _ party: PartyIdentity, _ sought: SoughtPerson, _ connection: Connection
     ) throws -> (persons: [FoundPerson], isCut: Bool) {
         guard let facts = PersonFacts(party) else { return ([], false) }
-        let said = Said(facts, hash: store.blind.short)
+        let said = StatedIdentity(facts, hash: store.blind.short)
         let rows = store.subjectRows(connection)
         var points: [SubjectNumber: Int] = [:]
         var isCut = false

@@ -29,7 +29,7 @@ struct ProceedingWork: CentreDuty {
     }
 
     /// Step that an entry has just changed, as it was before.
-    private struct FormerStep {
+    private struct PreviousStep {
         var anchor: Int64
         var record: DescribedRecord
     }
@@ -44,7 +44,7 @@ struct ProceedingWork: CentreDuty {
     ) throws {
         if law.openings.contains(record.kind.code) { try update(anchor, nil, isNew: isNew) }
         let opening = try opening(namedBy: record)
-        let step = previous.map { FormerStep(anchor: anchor, record: $0) }
+        let step = previous.map { PreviousStep(anchor: anchor, record: $0) }
         // A corrected step can leave one proceeding and join another.
         if let previous, let former = try self.opening(namedBy: previous), former != opening {
             for code in [Code.forked, Code.idle] { try withdraw(code, of: anchor) }
@@ -64,7 +64,7 @@ struct ProceedingWork: CentreDuty {
         return try apply.known(RecordID(name: name))?.opening.packed
     }
 
-    private func update(_ anchor: Int64, _ step: FormerStep?, isNew: Bool = false) throws {
+    private func update(_ anchor: Int64, _ step: PreviousStep?, isNew: Bool = false) throws {
         let reading = apply.reading
         guard let stored = try reading.record(anchor) else { return }
         let before = isNew ? nil : try row(anchor)
@@ -87,7 +87,7 @@ struct ProceedingWork: CentreDuty {
 
     /// Returns the scopes of the accounts that the opening card concerned before this entry.
     private func scopes(
-        of opening: CentreReading.Record, _ before: Row?, _ step: FormerStep?
+        of opening: CentreReading.Record, _ before: Row?, _ step: PreviousStep?
     ) throws -> [AccountScope] {
         let reading = apply.reading
         let values =

@@ -24,12 +24,12 @@ struct SubjectActs: CentreDuty {
         case .join(let first, let second):
             return try RecordJoining(apply: apply).join(first, second)
         case _ where isOfPresentPersons:
-            return try PersonAnswers(apply: apply, set: .present).take(act, at: at)
+            return try PersonDecisions(apply: apply, set: .present).take(act, at: at)
         case .link(let pair), .unlink(let pair):
             guard law.persons == .deriving, try apply.personDerivation.note(pair, isSame: act == .link(pair), at: at)
             else { return .refused(code: "no-subject", reason: "the centre knows no such subject") }
             // The subjects may not be derived yet. The decision is then taken over with the others.
-            _ = try PersonAnswers(apply: apply, set: .next).take(act, at: at)
+            _ = try PersonDecisions(apply: apply, set: .next).take(act, at: at)
             return nil
         case .part, .restore:
             return .refused(

@@ -32,7 +32,7 @@ struct NationalDecisions: CentreDuty {
         try insert.run(at.packed)
         if case .personal(let act) = decision.matter {
             try PersonalWork(apply: apply).take(act, index: index)
-            try BlockWork(apply: apply).take(act)
+            try RestrictionWork(apply: apply).take(act)
         }
         try apply.sendToAll(entry: at)
         return .recorded(at: at, index: index)

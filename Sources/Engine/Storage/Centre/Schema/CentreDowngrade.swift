@@ -25,7 +25,7 @@ package enum CentreDowngrade {
         // A node that joined and never started has no log.
         guard try !RaftSegment.numbers(in: log).isEmpty else { return }
         let applied = try CentreStore.applied(connection)
-        let files = try RaftStore(folder: log, owner: owner, applied: applied, use: .looking)
+        let files = try RaftStore(folder: log, owner: owner, applied: applied, use: .readOnly)
         if let damage = files.damage { throw StorageError.damagedLog(folder: log, what: "\(damage)") }
         for case .levelRaised(let raise) in try files.controls(after: applied) where raise.level > level.number {
             throw StorageError.heldBack(at: level.number, group: raise.level)

@@ -76,7 +76,7 @@ struct CentreCounters {
     static let persons = "persons"
     /// Name of the counter with the leader's clock when the numbers of persons changed.
     static let personsSince = "persons since"
-    /// Name of the counter that is 1 until the acts from before level 4 are read (`BlockWork`).
+    /// Name of the counter that is 1 until the acts from before level 4 are read (`RestrictionWork`).
     static let unreadActs = "unread acts"
     /// Name of the counter with the leader's clock when the accounts of new rules replaced the others.
     static let rulesSince = "rules since"

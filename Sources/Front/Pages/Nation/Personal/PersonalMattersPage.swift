@@ -13,7 +13,7 @@ struct PersonalMattersPage: Page {
             .listPersonal, query: ["limit": String(Self.matters)])
         let words = LookWords(visit)
         let begin: HTML = """
-            <p class="acts"><a class="button first" href="\(visit.link(PersonalBlockPage.address))">\
+            <p class="acts"><a class="button first" href="\(visit.link(RestrictionPage.address))">\
             \(visit(PersonalWords.find))</a> \
             <a class="button" href="\(visit.link(PersonalExpiredPage.address))">\
             \(visit(PersonalExpiredPage.name))</a></p>

@@ -103,7 +103,7 @@ enum PersonalWords {
             \(LookForm.hidden("purpose", visit(check)))\
             <p class="take"><button class="button">\(visit(show))</button></p>
             """
-        return visit.form(to: PersonalBlockPage.address, content)
+        return visit.form(to: RestrictionPage.address, content)
     }
 
     private static let blockStates: [String: Labels] = [

@@ -1,0 +1,120 @@
+import Contract
+import Law
+
+/// Search for the data of a person, to block them or to bar their destruction.
+struct RestrictionPage: LookPage {
+    static let address = "personal/new"
+
+    let path = Self.address
+    let look = Contract.Operation.planPersonal
+    let button = PersonalWords.find
+
+    func title(_ visit: Visit) -> String { visit(PersonalWords.find) }
+
+    func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
+
+    func fields(_ form: LookForm) -> HTML {
+        let digits: HTML = " inputmode=\"numeric\" data-kind="
+        return """
+            \(form.row("iin", PersonPage.iin, isOptional: true, more: digits + "\"iin\""))\
+            \(form.row("bin", PersonPage.bin, isOptional: true, more: digits + "\"bin\""))\
+            \(form.row("records", Self.numbers, width: "w-n", hint: Self.numbersHint, isOptional: true))
+            """
+    }
+
+    func problems(_ visit: Visit) -> [LookProblem] {
+        let (iin, bin) = (visit.field("iin"), visit.field("bin"))
+        var problems: [LookProblem] = []
+        if iin.isEmpty, bin.isEmpty, visit.field("records").isEmpty, visit.field("matter").isEmpty {
+            problems.append(LookProblem("iin", visit(Self.nothing)))
+        }
+        if !iin.isEmpty, Identification.number(reading: iin, isOfEntity: false) == nil {
+            problems.append(LookProblem("iin", visit(PersonPage.wrongNumber)))
+        }
+        if !bin.isEmpty, Identification.number(reading: bin, isOfEntity: true) == nil {
+            problems.append(LookProblem("bin", visit(PersonPage.wrongNumber)))
+        }
+        return problems
+    }
+
+    func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
+        let request = PersonalPlanRequest(
+            iin: Self.number("iin", visit.field), bin: Self.number("bin", visit.field),
+            subject: UInt64(visit.field("subject")), matter: UInt64(visit.field("matter")),
+            records: Self.records(visit.field("records")), basis: visit.field("basis"),
+            purpose: visit.field("purpose"))
+        return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
+    }
+
+    private static func number(_ name: String, _ field: (String) -> String) -> String? {
+        Identification.number(reading: field(name), isOfEntity: name == "bin")
+    }
+
+    private static func records(_ text: String) -> [String] {
+        text.split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
+    }
+
+    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+        let plan = try PersonalPlanAnswer(json: kept.answer)
+        let visit = form.visit
+        guard !plan.records.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
+        return PersonalBlockForm(plan: plan, kept: kept, form: form).html
+    }
+
+    /// Blocks the ticked records, or bars their destruction.
+    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
+        guard let kept = await KeptCounts.shared.answer(visit.field("answer"), for: visit) else {
+            throw .invalid("The answer is no longer kept. Nothing was changed.")
+        }
+        let isHold = visit.field("decision") == PersonalBlockForm.hold
+        let records = visit.fields("record")
+        guard !records.isEmpty else { throw ActRows.missing("record", Self.noRecord) }
+        guard !visit.field("ground").isEmpty else { throw ActRows.missing("ground", Self.noGround) }
+        let until = Day(written: visit.field("until"))
+        if isHold, until == nil { throw ActRows.missing("until", LookWords.wrongDay) }
+        let request = PersonalChangeRequest(
+            verb: isHold ? "hold" : "block", iin: Self.number("iin", kept.field),
+            bin: Self.number("bin", kept.field), subject: UInt64(kept.field("subject")), records: records,
+            ground: visit.field("ground"),
+            until: isHold ? until?.text : nil,
+            keptTexts: isHold ? [] : visit.fields("keep").filter(records.contains), act: try ActRows.act(visit))
+        let matter: PersonalMatterAnswer = try await visit.node.ask(
+            isHold ? .holdPersonal : .changePersonal, body: request)
+        return isHold ? Self.held(matter.matter) : Self.blocked(matter.matter)
+    }
+
+    // MARK: Texts
+
+    private static func blocked(_ matter: UInt64) -> Labels {
+        Labels(
+            en: "The data are blocked on every node. This is matter № \(matter).",
+            kk: "Деректер барлық торапта бұғатталды. Істің нөмірі: \(matter).",
+            ru: "Данные заблокированы на всех узлах. Номер дела: \(matter).")
+    }
+
+    private static func held(_ matter: UInt64) -> Labels {
+        Labels(
+            en: "Nobody can destroy the data until the last day. This is matter № \(matter).",
+            kk: "Соңғы күнге дейін деректерді ешкім жоя алмайды. Істің нөмірі: \(matter).",
+            ru: "До последнего дня данные никто не сможет уничтожить. Номер дела: \(matter).")
+    }
+
+    private static let meaning = Labels(
+        en: "Lists all records with data of the person. Nothing is changed yet.",
+        kk: "Адамның деректері бар барлық жазбаны көрсетеді. Әзірге ештеңе өзгермейді.",
+        ru: "Показывает все записи с данными лица. Пока ничего не меняется.")
+    private static let numbers = Labels(en: "Numbers of records", kk: "Жазбалардың нөмірлері", ru: "Номера записей")
+    private static let numbersHint = Labels(
+        en: "Alone: all persons in them. With an IIN: only these records",
+        kk: "Жеке өзі: ондағы барлық адам. ЖСН-мен бірге: тек осы жазбалар",
+        ru: "Без ИИН: все лица в них. С ИИН: только эти записи")
+    private static let nothing = Labels(
+        en: "Give an IIN, a BIN or numbers of records.", kk: "ЖСН-ді, БСН-ді немесе жазбалардың нөмірлерін жазыңыз.",
+        ru: "Укажите ИИН, БИН или номера записей.")
+    private static let none = Labels(
+        en: "The centre holds no such data", kk: "Орталықта мұндай деректер жоқ", ru: "В центре нет таких данных")
+    private static let noRecord = Labels(
+        en: "Tick at least one record.", kk: "Кемінде бір жазбаны белгілеңіз.", ru: "Отметьте хотя бы одну запись.")
+    private static let noGround = Labels(
+        en: "Choose the ground in the law.", kk: "Заңдағы негізін таңдаңыз.", ru: "Выберите основание в законе.")
+}
