@@ -36,9 +36,10 @@ func tests(
         resources: resources)
 }
 
-let everyCore: [Target.Dependency] = [
-    "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
-]
+/// Pure modules of the engine and of the law. Stores and nodes use nearly all of them.
+let engine: [Target.Dependency] = ["Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles"]
+let rules: [Target.Dependency] = engine + ["JSON", "Law", "Accounts", "Reports"]
+let stores: [Target.Dependency] = rules + ["Storage", "TerritoryShard", "CentreState"]
 
 let package = Package(
     name: "esep",
@@ -76,7 +77,7 @@ let package = Package(
         module(
             "Engine/Transport",
             ["Wire", "Vault", "CLZ4", nioCore, nioPosix, nioSSL, nioTLS, x509, asn1, crypto, logging]),
-        module("Engine/Storage", everyCore + ["CSQLite"]),
+        module("Engine/Storage", engine + ["CSQLite"]),
 
         // Law: the law as data and pure rules.
         .systemLibrary(name: "CZlib", path: "Sources/Law/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
@@ -90,10 +91,12 @@ let package = Package(
 
         // Cluster: the shard, the state machine, and the nodes that replicate them.
         module("Cluster/Contract", ["JSON", "Law", "Sheets", "Vault"]),
+        module("Cluster/TerritoryShard", rules + ["Storage"]),
+        module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
 
         // Services: the operations of officers. `Node` joins them with the cluster.
         module(
-            "Services/Node", everyCore + ["Storage", "Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
+            "Services/Node", stores + ["Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
 
         // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
         module("Front/Terminal", ["Contract"]),
@@ -114,7 +117,8 @@ let package = Package(
         module(
             "Programs/Bench",
             [
-                "Accounts", "Client", "Contract", "Generator", "Law", "Node", "Records", "Roles", "Storage", "Terminal",
+                "Accounts", "Client", "Contract", "Generator", "Law", "Node", "Records", "Roles", "Storage",
+                "TerritoryShard", "CentreState", "Terminal",
                 "Transport", "Uplink", "Vault", "Wire", lifecycle, logging, nioCore,
             ]),
         .executableTarget(
@@ -130,7 +134,7 @@ let package = Package(
         .target(name: "HandMade", dependencies: ["Law", "Reports"], path: "Tests/Support/HandMade"),
         .target(name: "Simulation", dependencies: ["Consensus"], path: "Tests/Support/Simulation"),
         .target(
-            name: "SystemSimulation", dependencies: everyCore + ["Generator", "Storage", "Simulation"],
+            name: "SystemSimulation", dependencies: stores + ["Generator", "Simulation"],
             path: "Tests/Support/SystemSimulation", exclude: ["README.md"]),
         .executableTarget(
             name: "simulate", dependencies: ["Simulation", "SystemSimulation", "TestSupport"],
@@ -152,14 +156,14 @@ let package = Package(
         tests("Sheets", ["Sheets", "Law", "TestSupport"]),
         tests(
             "Storage",
-            everyCore + ["Storage", "Generator", "HandMade", "Simulation", "TestSupport", "CSQLite"]),
+            stores + ["Generator", "HandMade", "Simulation", "TestSupport", "CSQLite"]),
         tests(
             "Transport",
             ["Transport", "Wire", "Uplink", "Vault", "TestSupport", "CLZ4", crypto, nioCore, nioPosix, nioSSL, x509]),
         tests(
             "Node",
-            everyCore + [
-                "Contract", "Generator", "Node", "Storage", "Transport", "TestSupport", lifecycle, logging,
+            stores + [
+                "Contract", "Generator", "Node", "Transport", "TestSupport", lifecycle, logging,
                 metrics,
             ]),
         tests(
@@ -173,7 +177,8 @@ let package = Package(
         tests(
             "Process",
             [
-                "Contract", "Node", "Records", "Roles", "Storage", "TestSupport", "Transport", "Vault", "Wire", nioCore,
+                "Contract", "Node", "Records", "Roles", "Storage", "TerritoryShard", "CentreState", "TestSupport",
+                "Transport", "Vault", "Wire", nioCore,
                 nioPosix, nioSSL,
             ]),
         tests("Tidy", ["TestSupport"]),

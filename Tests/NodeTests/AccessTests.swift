@@ -1,8 +1,10 @@
+import CentreState
 import Contract
 import Foundation
 @testable import Node
 import ServiceLifecycle
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Transport

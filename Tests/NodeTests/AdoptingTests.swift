@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Foundation
 import Logging
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Uplink

@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 @testable import Node
 import Storage
+import TerritoryShard
 import TestSupport
 import Vault
 import Wire

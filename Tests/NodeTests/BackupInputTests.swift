@@ -1,8 +1,10 @@
+import CentreState
 import Foundation
 import Node
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 

@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Contract
 import Foundation
@@ -7,6 +8,7 @@ import Records
 import ServiceLifecycle
 import Storage
 import Synchronization
+import TerritoryShard
 import TestSupport
 import Testing
 import Transport

@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 import Logging
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 

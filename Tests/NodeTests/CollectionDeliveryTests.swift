@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 @testable import Node

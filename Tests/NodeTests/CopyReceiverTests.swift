@@ -1,6 +1,8 @@
+import CentreState
 import Consensus
 import Foundation
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Testing
 
 @testable import Node

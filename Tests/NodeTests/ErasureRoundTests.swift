@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

@@ -1,8 +1,10 @@
+import CentreState
 import Law
 @testable import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

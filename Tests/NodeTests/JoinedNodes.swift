@@ -1,5 +1,7 @@
+import CentreState
 import Contract
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Wire

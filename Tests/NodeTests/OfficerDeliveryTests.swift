@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Contract
 import Foundation
@@ -6,6 +7,7 @@ import Logging
 import Records
 import ServiceLifecycle
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

@@ -4,8 +4,10 @@ import Law
 import Records
 import Testing
 
+@testable import CentreState
 @testable import Node
 @testable import Storage
+@testable import TerritoryShard
 
 /// Tests of what a search for a person may ask, and of questions about several persons.
 struct PersonQuestionTests {

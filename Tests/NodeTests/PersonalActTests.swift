@@ -1,8 +1,10 @@
+import CentreState
 import Contract
 import Foundation
 import Law
 import Records
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Wire

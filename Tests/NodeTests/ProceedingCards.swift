@@ -1,6 +1,8 @@
+import CentreState
 import Contract
 import Records
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 

@@ -1,9 +1,11 @@
+import CentreState
 import Contract
 import Foundation
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Transport

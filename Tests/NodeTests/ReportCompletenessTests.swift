@@ -1,9 +1,11 @@
+import CentreState
 import Law
 import Node
 import Records
 import Reports
 @testable import Roles
 import Storage
+import TerritoryShard
 import Testing
 
 /// Territories whose data are still missing in a report.

@@ -1,8 +1,10 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 @testable import Node

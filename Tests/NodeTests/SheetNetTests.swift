@@ -1,10 +1,12 @@
 import Accounts
+import CentreState
 import Contract
 import Foundation
 import Generator
 import Law
 import Records
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Wire

@@ -1,6 +1,8 @@
+import CentreState
 import Contract
 import Law
 import Storage
+import TerritoryShard
 import Testing
 
 @testable import Node

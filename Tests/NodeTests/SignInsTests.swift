@@ -1,3 +1,4 @@
+import CentreState
 import Contract
 import Law
 import Logging
@@ -5,6 +6,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import TestSupport
 import Testing
 import Transport

@@ -1,4 +1,6 @@
+import CentreState
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 

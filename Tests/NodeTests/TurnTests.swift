@@ -1,8 +1,10 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Testing
 import Transport
 import Uplink

@@ -1,5 +1,7 @@
+import CentreState
 import Foundation
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 

@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 import Records
 import Storage
+import TerritoryShard
 import TestSupport
 import Vault
 import Wire

@@ -1,10 +1,12 @@
 import Accounts
+import CentreState
 import Foundation
 import Generator
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Uplink

@@ -1,7 +1,9 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests of searches from level 4 on: any two facts find a person, and the answer says how.

@@ -1,6 +1,8 @@
+import CentreState
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests whose sender is asked first if the cards of two persons contradict each other.

@@ -1,7 +1,9 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

@@ -4,7 +4,9 @@ import Law
 import Records
 import Reports
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import Testing
 
 /// Tests of counting from the store. A simple model that counts rows in memory gives the expected answers.

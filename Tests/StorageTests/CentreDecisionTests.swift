@@ -3,7 +3,9 @@ import Law
 import Records
 import Reports
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import TestSupport
 import Testing
 import Vault

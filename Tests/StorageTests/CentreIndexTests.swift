@@ -1,8 +1,10 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Vault
 import Wire

@@ -1,9 +1,11 @@
+@testable import CentreState
 @testable import Consensus
 import Foundation
 import Law
 import Records
 import Roles
 @testable import Storage
+@testable import TerritoryShard
 import Testing
 import Uplink
 import Vault

@@ -1,10 +1,12 @@
 import Accounts
+import CentreState
 import Consensus
 import Foundation
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Uplink
 import Vault

@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 import Storage
 import Synchronization
+import TerritoryShard
 import Testing
 import Vault
 

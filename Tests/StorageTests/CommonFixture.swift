@@ -1,10 +1,12 @@
 import CSQLite
+import CentreState
 import Foundation
 import Law
 import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Uplink
 import Vault
 import Wire

@@ -1,8 +1,10 @@
+import CentreState
 import Dispatch
 import Foundation
 import Glibc
 import Storage
 import Synchronization
+import TerritoryShard
 import Testing
 
 @Suite struct CommonTests {

@@ -1,5 +1,7 @@
+import CentreState
 import Foundation
 import Storage
+import TerritoryShard
 import Testing
 
 /// Settings in which the writing connection differs from SQLite's defaults.

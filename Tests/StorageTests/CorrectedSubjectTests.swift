@@ -1,7 +1,9 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

@@ -1,5 +1,7 @@
+import CentreState
 import Foundation
 import Storage
+import TerritoryShard
 import Testing
 
 /// SQLite's own check of a file, and the rebuild of its indexes.

@@ -3,7 +3,9 @@ import Foundation
 import Law
 import Records
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import Testing
 import Vault
 import Wire

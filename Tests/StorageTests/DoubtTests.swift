@@ -1,7 +1,9 @@
 import Foundation
 import Law
 import Records
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import Testing
 import Vault
 

@@ -1,5 +1,7 @@
+import CentreState
 import Records
 import Storage
+import TerritoryShard
 import Testing
 import Uplink
 import Vault

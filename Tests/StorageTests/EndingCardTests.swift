@@ -1,5 +1,7 @@
+import CentreState
 import Law
 import Storage
+import TerritoryShard
 import Testing
 
 /// Cards that are valid until a day.

@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 import Storage
 import Synchronization
+import TerritoryShard
 import Testing
 
 /// Tests of copying a file while it is written.

@@ -1,7 +1,9 @@
+import CentreState
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

@@ -1,5 +1,7 @@
+import CentreState
 import Foundation
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests of the file with forms that officers have begun.

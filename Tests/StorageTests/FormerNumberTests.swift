@@ -1,6 +1,8 @@
+import CentreState
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

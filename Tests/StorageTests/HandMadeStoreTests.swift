@@ -1,8 +1,10 @@
+import CentreState
 import HandMade
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 /// Registers the hand-made month as documents. The centre merges, links and counts them. Every figure of every form

@@ -1,7 +1,9 @@
+import CentreState
 import Dispatch
 import Foundation
 import Glibc
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests of reading a file while it is written.

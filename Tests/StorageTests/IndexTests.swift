@@ -1,7 +1,9 @@
 import Foundation
 import Records
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import Synchronization
 import Testing
 import Vault

@@ -1,6 +1,8 @@
+import CentreState
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Foundation
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Uplink
 import Vault

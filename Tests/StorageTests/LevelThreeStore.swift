@@ -1,5 +1,7 @@
 import Accounts
+import CentreState
 import Storage
+import TerritoryShard
 
 extension CentreFixture {
     /// Rewrites the store as release 3 kept persons, and opens it as this program does after the upgrade: subjects

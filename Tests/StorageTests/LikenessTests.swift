@@ -4,7 +4,9 @@ import Foundation
 import Law
 import Records
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import TestSupport
 import Testing
 import Wire

@@ -1,7 +1,9 @@
 import Accounts
+import CentreState
 import Foundation
 import Law
 import Storage
+import TerritoryShard
 import Testing
 
 /// Numbers of cases in the rows that the centre derives.

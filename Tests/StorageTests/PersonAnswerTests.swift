@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 /// Decisions of officials about who is who, and the cards that come after them.

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 

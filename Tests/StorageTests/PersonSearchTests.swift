@@ -1,5 +1,7 @@
+import CentreState
 import Law
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests of what a search for a person finds.

@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Consensus
 import Foundation
 import Law
@@ -6,6 +7,7 @@ import Records
 import Reports
 import Roles
 import Storage
+import TerritoryShard
 import TestSupport
 import Testing
 import Vault

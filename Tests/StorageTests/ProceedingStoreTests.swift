@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Reports
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Uplink
 import Wire

@@ -1,9 +1,11 @@
 @testable import Consensus
+import CentreState
 import Foundation
 import Records
 import Roles
 import Simulation
 import Storage
+import TerritoryShard
 import Testing
 import Vault
 

@@ -1,8 +1,10 @@
 @testable import Consensus
+import CentreState
 import Foundation
 import Roles
 import Simulation
 import Storage
+import TerritoryShard
 
 /// Raft log in its own folder, with an array of entries that states its expected content.
 final class RaftLogFixture {

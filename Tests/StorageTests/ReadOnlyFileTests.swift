@@ -1,6 +1,8 @@
+import CentreState
 import Foundation
 import Glibc
 import Storage
+import TerritoryShard
 import Testing
 import Vault
 

@@ -1,7 +1,9 @@
+import CentreState
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests that corrections also change values computed from others, and that changes of status count on their own day.

@@ -1,9 +1,11 @@
 import Accounts
+import CentreState
 import Foundation
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Vault
 import Wire

@@ -1,7 +1,9 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Uplink
 import Vault

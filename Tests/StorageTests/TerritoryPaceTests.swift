@@ -1,7 +1,9 @@
 import Foundation
 import Records
 import Roles
+@testable import CentreState
 @testable import Storage
+@testable import TerritoryShard
 import Testing
 
 /// Measurements without limits. Run them in a release build with `ESEP_PACE=1`. `ESEP_PACE_DOCUMENTS` sets the number

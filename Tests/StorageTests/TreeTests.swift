@@ -1,7 +1,9 @@
+import CentreState
 import Foundation
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Vault
 import Wire

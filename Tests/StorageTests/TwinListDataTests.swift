@@ -1,7 +1,9 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 
 /// Tests that an act on one person of a list spares another one with the same birth date.

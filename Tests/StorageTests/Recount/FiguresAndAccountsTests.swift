@@ -1,8 +1,10 @@
+import CentreState
 import Generator
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 /// Compares figures of persons with the special accounts. Both follow from the same cards, so on a day for which all

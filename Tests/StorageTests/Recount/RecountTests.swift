@@ -1,9 +1,11 @@
+import CentreState
 import Foundation
 import Generator
 import Law
 import Records
 import Reports
 import Storage
+import TerritoryShard
 import Testing
 
 /// Seven months of generated cards from two territories, and all 26 forms for the second quarter. The centre's store

@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Simulation
 import Storage
+import TerritoryShard
 import Uplink
 import Vault
 import Wire

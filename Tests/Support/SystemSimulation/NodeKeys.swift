@@ -1,8 +1,10 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Storage
 import Synchronization
+import TerritoryShard
 import Vault
 import Wire
 

@@ -1,7 +1,7 @@
+import CentreState
 import Generator
 import Law
 import Records
-import Storage
 
 /// Criminal cases with two persons each. The generator's people are in no other document, so figures count each of them
 /// in one case only.

@@ -1,7 +1,7 @@
+import CentreState
 import Generator
 import Law
 import Records
-import Storage
 
 /// Documents that territories submit. The generator writes them and the real checker accepts them, once per process.
 enum Papers {

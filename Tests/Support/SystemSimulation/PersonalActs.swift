@@ -1,7 +1,7 @@
 import Foundation
 import Law
 import Records
-import Storage
+import TerritoryShard
 import Vault
 import Wire
 

@@ -1,7 +1,8 @@
+import CentreState
 import Law
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Wire
 
 /// Document entry of a record, decoded, with the blocks that could be opened.

@@ -1,7 +1,6 @@
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 import Vault
 

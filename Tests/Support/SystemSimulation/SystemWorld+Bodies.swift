@@ -1,8 +1,8 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
 
 /// Closes bodies or gives them another node, as `BodyOperations.changeBody` and `handOverClosed` do, and removes the
 /// machines of closed bodies.

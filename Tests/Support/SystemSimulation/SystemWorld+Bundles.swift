@@ -1,7 +1,8 @@
+import CentreState
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Uplink
 import Vault
 

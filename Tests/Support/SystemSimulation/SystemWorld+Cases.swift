@@ -3,7 +3,6 @@ import Law
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 
 /// Cases with several persons, and destructions while some nodes are late, in seeds from `withCases` on.

@@ -1,9 +1,10 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Vault
 
 /// Clerks and officers at the territories, operators and officers at the centre.

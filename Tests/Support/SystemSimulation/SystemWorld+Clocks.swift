@@ -1,9 +1,9 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 
 /// Clocks that jump days ahead, the operator who sets them right, and the years of numbers and reports.

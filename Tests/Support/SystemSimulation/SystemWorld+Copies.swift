@@ -2,6 +2,7 @@ import Records
 import Roles
 import Simulation
 import Storage
+import TerritoryShard
 import Uplink
 
 /// Copies, restores and losses of directories, and what an operator does about them (design §7).

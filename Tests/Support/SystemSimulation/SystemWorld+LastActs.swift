@@ -1,8 +1,9 @@
+import CentreState
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 
 /// Acts of officers and faults of one territory after the system has healed, in seeds from `withLastActs` on. Then the
 /// system must heal again. In earlier seeds, these sequences need many coincidences.

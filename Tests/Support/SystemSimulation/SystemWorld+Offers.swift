@@ -1,8 +1,8 @@
+import CentreState
 import Consensus
 import Foundation
 import Roles
 import Simulation
-import Storage
 import Vault
 import Wire
 

@@ -1,9 +1,10 @@
+import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Wire
 
 /// Blocks, holds and destroys personal data, in seeds from `withPersonalActs` on.

@@ -1,7 +1,7 @@
+import CentreState
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 import Vault
 import Wire

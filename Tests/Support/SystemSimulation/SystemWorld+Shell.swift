@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Foundation
 import Records
 import Roles
 import Simulation
 import Storage
+import TerritoryShard
 import Uplink
 
 /// Executes the effects of the roles, and carries messages between nodes.

@@ -2,7 +2,6 @@ import Consensus
 import Records
 import Roles
 import Simulation
-import Storage
 
 /// Runs turns in the order of `CentreNode.turn` and `TerritoryNode.turn`. A process can end at each `Stage` of a turn.
 extension SystemWorld {

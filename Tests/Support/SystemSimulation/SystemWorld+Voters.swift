@@ -1,7 +1,6 @@
 import Consensus
 import Roles
 import Simulation
-import Storage
 
 /// Faults of single nodes of the centre in seeds from `withAllEvents` on.
 extension SystemWorld {

@@ -3,7 +3,6 @@ import Law
 import Records
 import Roles
 package import Simulation
-import Storage
 import Uplink
 import Wire
 

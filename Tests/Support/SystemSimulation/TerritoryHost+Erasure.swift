@@ -1,7 +1,7 @@
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 
 extension TerritoryHost {
     /// Deletion of keys by one process of the node.

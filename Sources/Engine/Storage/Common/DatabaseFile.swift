@@ -330,7 +330,7 @@ package final class DatabaseFile: Sendable {
     }
 
     /// Closes a file without readers after emptying its log, so that the file alone is complete.
-    func closeWhole() throws(StorageError) {
+    package func closeWhole() throws(StorageError) {
         guard try emptyLog() else { throw .locked(file: path) }
         try close()
     }

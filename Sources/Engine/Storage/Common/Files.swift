@@ -76,7 +76,7 @@ package enum SmallFile {
     }
 
     /// Deletes a folder that contains only files. A missing folder is no error.
-    static func removeFolder(_ path: String) throws(StorageError) {
+    package static func removeFolder(_ path: String) throws(StorageError) {
         try remove(try names(in: path).map { path + "/" + $0 })
         guard rmdir(path) == 0 || errno == ENOENT else { throw failure(path) }
     }

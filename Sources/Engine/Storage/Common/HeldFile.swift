@@ -81,7 +81,7 @@ package final class HeldFile: Sendable {
     }
 
     /// Returns the number that a query finds; 0 without a row.
-    func number(_ query: String) throws(StorageError) -> UInt64 {
+    package func number(_ query: String) throws(StorageError) -> UInt64 {
         try reader.connection.texts(query).first.flatMap { UInt64($0) } ?? 0
     }
 

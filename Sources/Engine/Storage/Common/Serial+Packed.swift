@@ -1,16 +1,10 @@
-import Consensus
-import Law
 import Records
-import Roles
-import Uplink
-import Vault
-import Wire
 
 extension Serial {
     /// `year << 32 | serial`: sorts as numbers do.
-    var packed: Int64 { Int64(year) << 32 | Int64(serial) }
+    package var packed: Int64 { Int64(year) << 32 | Int64(serial) }
 
-    init(packed: Int64) {
+    package init(packed: Int64) {
         self.init(year: UInt16(clamping: packed >> 32), serial: UInt32(truncatingIfNeeded: packed))
     }
 }

@@ -5,7 +5,7 @@ import CSQLite
 package final class Connection {
     /// SQLite's handle. Tests also use it to intercept SQLite's access to files.
     package let handle: OpaquePointer
-    let file: String
+    package let file: String
     /// Prepared statements by their text.
     private var statements: [String: OpaquePointer] = [:]
     private var isOpen = true
@@ -120,7 +120,7 @@ package final class Connection {
     }
 
     /// Resets all statements. SQLite deletes and renames no table while a statement of the connection reads.
-    func endReads() {
+    package func endReads() {
         var statement = sqlite3_next_stmt(handle, nil)
         while let open = statement {
             sqlite3_reset(open)
@@ -175,12 +175,12 @@ package struct Statement {
     }
 
     /// Binds NULL to all parameters.
-    func clear() {
+    package func clear() {
         sqlite3_clear_bindings(raw)
     }
 
     /// Binds the value in a column of another statement's row, whatever its type.
-    func bind(at parameter: Int32, valueOf row: Statement, _ column: Int32) {
+    package func bind(at parameter: Int32, valueOf row: Statement, _ column: Int32) {
         let code = sqlite3_bind_value(raw, parameter, sqlite3_column_value(row.raw, column))
         precondition(code == SQLITE_OK, "parameter \(parameter) cannot be bound: code \(code)")
     }
@@ -241,7 +241,7 @@ package struct Statement {
     }
 
     /// Passes the column's bytes in SQLite's memory to `body` without a copy. They are valid until the statement moves.
-    func withBytes<Result>(
+    package func withBytes<Result>(
         _ column: Int32, _ body: (UnsafeRawBufferPointer) throws -> Result
     ) rethrows -> Result {
         let count = Int(sqlite3_column_bytes(raw, column))

@@ -1,4 +1,4 @@
-import Records
+package import Records
 package import Vault
 import Wire
 
@@ -19,7 +19,7 @@ package struct VerifiedDecisions: Sendable {
     }
 
     /// Returns how many of the decisions have verified signatures, from the first one on.
-    func count(in decisions: [Decision]) -> Int {
+    package func count(in decisions: [Decision]) -> Int {
         guard let note = try? SmallFile.read(path, limit: 100) else { return 0 }
         let words = String(decoding: note, as: UTF8.self).split(separator: " ")
         guard words.count == 2, let count = Int(words[0]), (0...decisions.count).contains(count),
@@ -31,7 +31,7 @@ package struct VerifiedDecisions: Sendable {
     /// Notes that all signatures are verified.
     ///
     /// - Parameter count: number of decisions in the present note.
-    func note(_ decisions: [Decision], after count: Int) {
+    package func note(_ decisions: [Decision], after count: Int) {
         guard decisions.count > count else { return }
         // Without the note, the next start only takes longer.
         try? SmallFile.replace(path, with: Array("\(decisions.count) \(hash(of: decisions[...]))".utf8))

@@ -1,12 +1,12 @@
-import Records
+package import Records
 
 extension AuthorNumber {
     /// No author has this number or a greater one. Under these numbers, an index notes how far other work is.
     static let firstMark = AuthorNumber(1 << 23 - 64)
     /// Last subject of the centre whose keys the index has.
-    static let subjects = firstMark
+    package static let subjects = firstMark
     /// Last step in which the centre derived records again and learned their keys.
-    static let derived = AuthorNumber(firstMark.number + 1)
+    package static let derived = AuthorNumber(firstMark.number + 1)
     /// Last position of a territory's downlink whose entries the index has.
     static let downlink = AuthorNumber(firstMark.number + 2)
 }

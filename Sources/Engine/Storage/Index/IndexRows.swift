@@ -1,12 +1,12 @@
 import Records
-import Vault
+package import Vault
 
 /// Tables of an index. A row consists of a few 64-bit words. The first two are the key, which is always a digest and
 /// therefore evenly distributed.
 ///
 /// In `documents` and `amendments` the third word is the row's position: rows are numbered as they are inserted, in the
 /// order of the log. The word is stored inverted, so that the newest row of a key comes first. Only that row counts.
-enum IndexTable: Int, CaseIterable, Sendable {
+package enum IndexTable: Int, CaseIterable, Sendable {
     /// Identity of a document → address, number and kind.
     case documents = 0
     /// Identity of a correction or cancellation → its record.
@@ -31,7 +31,7 @@ enum IndexTable: Int, CaseIterable, Sendable {
 }
 
 /// Key of a row: a record's identity or a search token.
-struct IndexKey: Hashable, Comparable, Sendable {
+package struct IndexKey: Hashable, Comparable, Sendable {
     var high: UInt64
     var low: UInt64
 
@@ -40,7 +40,7 @@ struct IndexKey: Hashable, Comparable, Sendable {
         low = identity.low
     }
 
-    init(_ token: Token) {
+    package init(_ token: Token) {
         high = token.high
         low = token.low
     }
@@ -50,7 +50,7 @@ struct IndexKey: Hashable, Comparable, Sendable {
         self.low = low
     }
 
-    static func < (left: IndexKey, right: IndexKey) -> Bool {
+    package static func < (left: IndexKey, right: IndexKey) -> Bool {
         left.high == right.high ? left.low < right.low : left.high < right.high
     }
 }
@@ -95,13 +95,13 @@ package struct IndexLimits: Sendable {
 }
 
 /// Words of one row in place. Valid only during the call that receives it.
-typealias FoundRow = UnsafeBufferPointer<UInt64>
+package typealias FoundRow = UnsafeBufferPointer<UInt64>
 
 /// Rows of one table, sorted or not, as consecutive words.
-struct IndexRows: Sendable {
+package struct IndexRows: Sendable {
     let table: IndexTable
-    let width: Int
-    var words: [UInt64] = []
+    package let width: Int
+    package var words: [UInt64] = []
 
     init(_ table: IndexTable) {
         self.table = table

@@ -186,7 +186,7 @@ private struct StoredRows {
     }
 }
 
-func littleEndianWords(_ bytes: [UInt8]) -> [UInt64] {
+package func littleEndianWords(_ bytes: [UInt8]) -> [UInt64] {
     bytes.withUnsafeBytes { littleEndianWords($0) }
 }
 
@@ -200,7 +200,7 @@ func littleEndianWords(_ buffer: UnsafeRawBufferPointer) -> [UInt64] {
     }
 }
 
-func littleEndianBytes(_ words: some RandomAccessCollection<UInt64>) -> [UInt8] {
+package func littleEndianBytes(_ words: some RandomAccessCollection<UInt64>) -> [UInt8] {
     [UInt8](unsafeUninitializedCapacity: words.count * 8) { bytes, count in
         let raw = UnsafeMutableRawBufferPointer(bytes)
         var offset = 0

@@ -1,12 +1,12 @@
 import Records
 
 /// Hash table of new rows in order of arrival. The low word of the key is part of a digest and serves as its hash.
-struct StagedRows: Sendable {
-    private(set) var rows: IndexRows
+package struct StagedRows: Sendable {
+    package private(set) var rows: IndexRows
     private var heads: [Int32]
     private var next: [Int32] = []
 
-    init(_ table: IndexTable) {
+    package init(_ table: IndexTable) {
         rows = IndexRows(table)
         heads = [Int32](repeating: -1, count: 1 << 12)
     }
@@ -14,7 +14,7 @@ struct StagedRows: Sendable {
     var count: Int { next.count }
 
     /// Adds a row. Its first two words are the key.
-    mutating func insert<let width: Int>(_ words: InlineArray<width, UInt64>) {
+    package mutating func insert<let width: Int>(_ words: InlineArray<width, UInt64>) {
         precondition(width == rows.width, "a row of \(width) words in a table of \(rows.width)")
         if next.count == heads.count { widen() }
         let chain = Int(truncatingIfNeeded: words[1]) & (heads.count - 1)
@@ -24,7 +24,7 @@ struct StagedRows: Sendable {
     }
 
     /// Calls `body` for the rows of a key, newest first, until it returns false.
-    func visit(_ key: IndexKey, _ body: (FoundRow) -> Bool) {
+    package func visit(_ key: IndexKey, _ body: (FoundRow) -> Bool) {
         var row = heads[Int(truncatingIfNeeded: key.low) & (heads.count - 1)]
         guard row >= 0 else { return }
         rows.words.withUnsafeBufferPointer { words in

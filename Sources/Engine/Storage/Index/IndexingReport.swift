@@ -12,7 +12,7 @@ package struct IndexingReport {
     private var noted: EntryIndex
 
     /// - Parameter note: called after every `notedRows`. If the index lacks fewer rows, it is not called.
-    init(of rows: EntryIndex, in index: NodeIndex, _ note: @escaping Note) {
+    package init(of rows: EntryIndex, in index: NodeIndex, _ note: @escaping Note) {
         self.index = index
         self.note = note
         left = rows
@@ -22,7 +22,7 @@ package struct IndexingReport {
     }
 
     /// Throws if the disk is full. The rows are in memory then, and more would fill it.
-    mutating func add(_ rows: EntryIndex) throws(StorageError) {
+    package mutating func add(_ rows: EntryIndex) throws(StorageError) {
         if index.awaitsSpace { throw .full(file: index.file.path) }
         left -= min(rows, left)
         index.lacks = max(1, left)
@@ -32,5 +32,5 @@ package struct IndexingReport {
     }
 
     /// Notes that the index has all rows, so that lookups are complete.
-    func end() { index.lacks = 0 }
+    package func end() { index.lacks = 0 }
 }

@@ -18,7 +18,7 @@ extension NodeIndex {
     }
 
     /// Returns the same from an index that may lack rows.
-    func knownSoFar(_ identities: [RecordID]) throws(StorageError) -> [RecordID: KnownDocument] {
+    package func knownSoFar(_ identities: [RecordID]) throws(StorageError) -> [RecordID: KnownDocument] {
         var found: [RecordID: KnownDocument] = [:]
         found.reserveCapacity(identities.count)
         let rows = try newest(.documents, identities.map { IndexKey($0) })
@@ -126,7 +126,7 @@ extension NodeIndex {
 
 extension [UInt64] {
     /// Keeps only the `limit` smallest numbers, ascending and without repeats.
-    mutating func keepLeast(_ limit: Int) {
+    package mutating func keepLeast(_ limit: Int) {
         guard count > 1 else { return }
         sort()
         var end = 1

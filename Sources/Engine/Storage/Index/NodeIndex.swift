@@ -1,6 +1,6 @@
 package import Records
 package import Roles
-import Synchronization
+package import Synchronization
 package import Vault
 
 /// Search index of a node. It maps document identities to documents, and search tokens to numbers (design §5). Commits
@@ -22,12 +22,12 @@ package final class NodeIndex: Sendable {
     /// Folder of a temporary index, used when the store is opened read-only.
     private let scratch: ScratchFolder?
     private let isReadOnly: Bool
-    let limits: IndexLimits
+    package let limits: IndexLimits
     /// Reason why the file was deleted at this opening, so that everything is indexed again. Nil if it was not.
     package let deletion: String?
     /// Makes the store's rows durable, if the store does not sync them itself. After a power loss the index file would
     /// otherwise contain documents that the store has lost.
-    let makeStoreDurable = Mutex<(@Sendable () throws(StorageError) -> Void)?>(nil)
+    package let makeStoreDurable = Mutex<(@Sendable () throws(StorageError) -> Void)?>(nil)
     /// Damage that was found since this opening. Each later call of `work` throws it, so that the node stops.
     private let damage = Mutex<StorageError?>(nil)
     let state: Mutex<State>
@@ -35,7 +35,7 @@ package final class NodeIndex: Sendable {
     private let lacking = Atomic<EntryIndex>(0)
 
     /// Number of stored rows that are still to be added after a start. Lookups throw `.incompleteIndex` until it is 0.
-    package internal(set) var lacks: EntryIndex {
+    package var lacks: EntryIndex {
         get { lacking.load(ordering: .acquiring) }
         set { lacking.store(newValue, ordering: .releasing) }
     }
@@ -282,10 +282,10 @@ package final class NodeIndex: Sendable {
     }
 
     /// Position of the downlink up to which the index is complete.
-    var downlink: EntryIndex { indexedUpTo(.downlink) }
+    package var downlink: EntryIndex { indexedUpTo(.downlink) }
 
     /// Returns true if the index contains entries after the last ones of a store.
-    func isAhead(of last: [AuthorNumber: EntryIndex]) -> Bool {
+    package func isAhead(of last: [AuthorNumber: EntryIndex]) -> Bool {
         state.withLock { state in
             state.covered.contains { author, index in
                 (author < .firstMark || last[author] != nil) && index > last[author] ?? 0

@@ -314,7 +314,7 @@ package final class Keyring: Sendable {
 }
 
 extension Keyring {
-    static let schema = Schema(
+    package static let schema = Schema(
         kind: "keyring",
         steps: [
             """

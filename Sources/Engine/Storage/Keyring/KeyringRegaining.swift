@@ -9,7 +9,7 @@ extension Keyring {
     package typealias Block = (author: UInt32, leaf: UInt64)
 
     /// Returns the numbers of all deleted keys, by author.
-    func deleted() throws(StorageError) -> [UInt32: Set<UInt64>] {
+    package func deleted() throws(StorageError) -> [UInt32: Set<UInt64>] {
         try file.read { connection in
             var leaves: [UInt32: Set<UInt64>] = [:]
             let select = try connection.statement("SELECT author, leaf FROM punctured")

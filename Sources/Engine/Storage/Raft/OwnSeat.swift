@@ -1,10 +1,9 @@
-import Records
+package import Records
 import Roles
-import Uplink
 
 /// Facts about a territory's seat that only this node of the centre knows: the passes it issued, the acknowledged
 /// downlink position, and the last index that the territory's node has reported.
-struct OwnSeat: Hashable, Sendable {
+package struct OwnSeat: Hashable, Sendable {
     var author: AuthorNumber
     var pass: [UInt8]
     var previousPass: [UInt8]
@@ -42,7 +41,7 @@ extension OwnSeat {
 
     /// Creates a seat that accepts any pass in the territory's next hello, because another leader has issued passes
     /// since.
-    init(forgetting author: AuthorNumber) {
+    package init(forgetting author: AuthorNumber) {
         self.init(
             author: author, pass: CentreSeat.unknownPass, previousPass: [], passUsed: true, downlinkPosition: 0,
             reportedIndex: 0)

@@ -28,7 +28,7 @@ package struct RaftDirectoryMark: DirectoryMarkKeeping {
     }
 
     /// Copies the identity to a log that replaces this one, or to its copy.
-    func copy(to other: RaftDirectoryMark) throws(StorageError) {
+    package func copy(to other: RaftDirectoryMark) throws(StorageError) {
         if let place = try place() { try other.keep(place) }
     }
 }

@@ -1,5 +1,4 @@
-import Consensus
-import Records
+package import Consensus
 
 /// Change of the Raft log, or of a territory's seat, made by a turn. The frame that holds the records of the turn also
 /// holds its hard state.
@@ -11,7 +10,7 @@ import Records
 ///     4        compact    u64 index
 ///     5        seat       as `OwnSeat`
 ///     6        head       as `RaftHead`
-enum RaftRecord: Hashable, Sendable {
+package enum RaftRecord: Hashable, Sendable {
     case entry(RaftEntry)
     /// Removes the entries from this index on.
     case truncate(from: LogIndex)
@@ -27,7 +26,7 @@ enum RaftRecord: Hashable, Sendable {
 }
 
 /// First record of each segment. It makes older segments unnecessary except for their entries.
-struct RaftHead: Hashable, Sendable {
+package struct RaftHead: Hashable, Sendable {
     var owner: FileOwner
     /// State of the log. The frame contains the hard state, and the store knows the applied index, so both are unset
     /// here.

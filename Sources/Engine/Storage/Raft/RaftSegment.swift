@@ -38,7 +38,7 @@ package final class RaftSegment: Sendable {
     }
 
     /// Returns the numbers of the segments in a folder, ascending.
-    static func numbers(in folder: String) throws(StorageError) -> [UInt64] {
+    package static func numbers(in folder: String) throws(StorageError) -> [UInt64] {
         try SmallFile.names(in: folder).filter { $0.hasSuffix(ending) }
             .compactMap { UInt64($0.dropLast(ending.count), radix: 16) }.sorted()
     }

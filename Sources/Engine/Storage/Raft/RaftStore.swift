@@ -79,7 +79,7 @@ package final class RaftStore: Sendable {
     }
 
     /// Removes from the files what cannot be read, so that the next frame can follow.
-    func removeDamage() throws(StorageError) {
+    package func removeDamage() throws(StorageError) {
         if damage != nil {
             // The log ends earlier from here on.
             try end.withLock { end throws(StorageError) in
@@ -132,7 +132,7 @@ package final class RaftStore: Sendable {
     }
 
     /// - Parameter hardState: nil if it does not change.
-    func write(_ records: [RaftRecord], hardState: HardState?, synced: Bool) throws(StorageError) {
+    package func write(_ records: [RaftRecord], hardState: HardState?, synced: Bool) throws(StorageError) {
         let hardState = hardState ?? held.withLock { $0.image.log.hardState }
         try end.withLock { end throws(StorageError) in
             if end.offset >= segmentBytes { try beginSegment(&end) }
@@ -224,12 +224,12 @@ package final class RaftStore: Sendable {
     package func stored(applied: LogIndex) -> StoredState { held.withLock { $0.image.log.stored(applied: applied) } }
 
     /// Divides the applied part of the log into ranges of about `bytes`, and returns the last index of each range.
-    func stretches(of bytes: Int, applied: LogIndex) -> [LogIndex] {
+    package func stretches(of bytes: Int, applied: LogIndex) -> [LogIndex] {
         held.withLock { $0.image.stretches(of: bytes, through: applied) }
     }
 
     /// Adds to the seats what only this node knows about them.
-    func completed(_ seats: [CentreSeat]) -> [CentreSeat] {
+    package func completed(_ seats: [CentreSeat]) -> [CentreSeat] {
         let own = held.withLock { $0.image.seats }
         return seats.map { own[$0.author]?.completing($0) ?? $0 }
     }
@@ -252,7 +252,9 @@ package final class RaftStore: Sendable {
     }
 
     /// Returns the last entries after an index, at most `limit`. An entry is nil if its bytes are damaged.
-    func lines(after index: LogIndex, limit: Int) throws(StorageError) -> [(mark: LogPosition, entry: RaftEntry?)] {
+    package func lines(after index: LogIndex, limit: Int) throws(StorageError) -> [(
+        mark: LogPosition, entry: RaftEntry?
+    )] {
         let log = held.withLock { $0.image.log }
         let first = max(index, log.base, LogIndex(log.last.number - min(log.last.number, UInt64(limit)))).next
         var found: [LogIndex: RaftEntry] = [:]
@@ -304,7 +306,7 @@ package final class RaftStore: Sendable {
     // MARK: Whole logs
 
     /// Copies the files of the log, damaged ones too.
-    func copy(to other: String) throws(StorageError) {
+    package func copy(to other: String) throws(StorageError) {
         try SmallFile.renewFolder(other)
         for number in try RaftSegment.numbers(in: folder) {
             let segment = try RaftSegment(number: number, folder: folder, isReadOnly: true)

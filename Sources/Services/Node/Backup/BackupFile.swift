@@ -1,6 +1,5 @@
 import Contract
 import Glibc
-import Storage
 
 /// File of a backup, written in order and read at any place. Errors name the file.
 final class BackupFile {

@@ -1,8 +1,10 @@
+import CentreState
 import Consensus
 import Contract
 import Foundation
 import Roles
 import Storage
+import TerritoryShard
 
 /// Trial of a restore. It restores a backup into a temporary folder, checks the files as `esep node verify` does,
 /// compares the position with that of the backup, and deletes the folder.

@@ -4,6 +4,7 @@ import Foundation
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Vault
 
 /// Restore of a node from a backup into a new directory. The result looks like copied files to the checks at a start,

@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Contract
 import Dispatch
@@ -6,6 +7,7 @@ import Law
 import Logging
 import Storage
 import Synchronization
+import TerritoryShard
 import Wire
 
 /// Maker of backups of a running node, one at a time. It reads the store itself beside the turns, so the node's disk

@@ -1,4 +1,3 @@
-import Storage
 import Vault
 
 /// Reads the pieces of backups in one folder.

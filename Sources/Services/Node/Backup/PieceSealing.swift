@@ -1,5 +1,4 @@
 import Contract
-import Storage
 import Transport
 package import Vault
 

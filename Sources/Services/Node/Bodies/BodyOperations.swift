@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Consensus
 import Contract
 import Law
@@ -6,6 +7,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Uplink
 import Wire
 

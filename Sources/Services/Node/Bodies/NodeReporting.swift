@@ -1,7 +1,6 @@
 import Contract
 import Foundation
 import Law
-import Storage
 import Transport
 import Wire
 

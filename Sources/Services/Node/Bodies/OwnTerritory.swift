@@ -1,9 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Reports
 import Roles
-import Storage
 
 /// Territory of a caller as the centre sees it: its line, and the cards that its senders owe.
 struct OwnTerritory {

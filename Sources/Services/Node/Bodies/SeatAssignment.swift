@@ -1,8 +1,8 @@
+import CentreState
 import Consensus
 import Logging
 import Records
 import Roles
-import Storage
 import Uplink
 import Vault
 import Wire

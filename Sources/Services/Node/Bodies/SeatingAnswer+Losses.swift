@@ -1,7 +1,6 @@
 import Contract
 import Records
 import Roles
-import Storage
 import Wire
 
 extension SeatingAnswer {

@@ -1,7 +1,7 @@
+import CentreState
 import Contract
 import Records
 import Roles
-import Storage
 import Uplink
 
 /// Territories as the centre sees them: newest seat, connection, and what is missing after a restore or a data loss.

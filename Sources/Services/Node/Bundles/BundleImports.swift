@@ -1,8 +1,10 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Vault

@@ -1,7 +1,7 @@
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 import Wire
 
 /// Requests that need a second officer. The first officer's request is stored, and nothing else is done. It is carried

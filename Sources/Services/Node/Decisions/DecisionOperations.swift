@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Contract
 package import Law
@@ -5,6 +6,7 @@ import Records
 import Reports
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Answers of any node about the decisions that it knows.

@@ -1,7 +1,7 @@
 import Contract
 import Logging
 import Records
-import Storage
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -2,8 +2,8 @@ import Consensus
 import Contract
 import Logging
 import Records
-import Storage
 import Synchronization
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -1,8 +1,9 @@
+import CentreState
 import Consensus
 import Contract
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Vault

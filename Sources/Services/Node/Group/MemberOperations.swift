@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Consensus
 import Contract
 import Law

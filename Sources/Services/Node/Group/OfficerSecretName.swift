@@ -3,7 +3,7 @@ import Contract
 import Law
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Vault
 import Wire
 

@@ -1,6 +1,5 @@
 import Consensus
 import Roles
-import Storage
 import Synchronization
 import Wire
 

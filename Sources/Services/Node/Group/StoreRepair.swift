@@ -1,8 +1,8 @@
+import CentreState
 import Consensus
 import Foundation
 import Logging
 import Roles
-import Storage
 import Wire
 
 /// Comparison of the derived tables of all members.

@@ -1,9 +1,10 @@
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -3,6 +3,7 @@ import Foundation
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Uplink
 import Wire
 

@@ -3,6 +3,7 @@ import Foundation
 import Records
 import Roles
 import Storage
+import TerritoryShard
 
 extension LocalNodeFactory {
     /// Confirms, on behalf of an operator, that nothing was written under the author number of a stopped territory's

@@ -6,6 +6,7 @@ package import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Uplink
 import Transport
 import Vault

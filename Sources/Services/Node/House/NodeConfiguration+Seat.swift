@@ -2,7 +2,6 @@ import Contract
 import Foundation
 import Records
 import Roles
-import Storage
 import Uplink
 import Wire
 

@@ -1,3 +1,4 @@
+import CentreState
 import Contract
 import Storage
 import Wire

@@ -1,7 +1,7 @@
 import Law
 import Records
-import Storage
 import Synchronization
+import TerritoryShard
 import Transport
 import Vault
 import Wire

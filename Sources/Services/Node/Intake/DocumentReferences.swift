@@ -1,7 +1,6 @@
 import Law
 import Records
 import Roles
-import Storage
 
 extension CheckedDocument {
     /// Reference field that national rules check, and the record that it names.

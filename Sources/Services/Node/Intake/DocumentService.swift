@@ -4,6 +4,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Registration of single documents: check, seal, store, answer. Territories and the centre share it.

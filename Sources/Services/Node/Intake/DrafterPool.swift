@@ -1,7 +1,7 @@
 import Law
 import Records
-import Storage
 import Synchronization
+import TerritoryShard
 import Vault
 
 /// Pool of unused drafters. Drafters are reused, because each has allocated memory and derived keys.

@@ -1,7 +1,6 @@
 import Foundation
 import Law
 import Records
-import Storage
 import Vault
 
 /// Check of a document's sender and signature against the register of senders that this node has (V002, V003).

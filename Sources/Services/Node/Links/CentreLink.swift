@@ -3,6 +3,7 @@ import Contract
 import Logging
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Wire

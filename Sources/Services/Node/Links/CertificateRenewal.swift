@@ -1,8 +1,10 @@
+import CentreState
 import Law
 import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -3,6 +3,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Vault

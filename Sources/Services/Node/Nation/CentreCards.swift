@@ -1,8 +1,10 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 
 /// Cards as the centre holds them, and the registration of the centre's own documents: steps and amendments.
 struct CentreCards: DocumentService {

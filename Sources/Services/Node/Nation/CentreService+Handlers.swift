@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Operations of a node of the centre. It has a handler for each operation.

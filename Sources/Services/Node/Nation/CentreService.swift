@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Contract
 import Foundation
@@ -8,6 +9,7 @@ import Roles
 import ServiceLifecycle
 import Storage
 import Synchronization
+import TerritoryShard
 import Transport
 import Vault
 import Wire

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Reads what account entries are about from the cards on which they rest. No table has copies of these values.
 struct EntrySubstances {

@@ -1,9 +1,11 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Reports
 import Roles
 import Storage
+import TerritoryShard
 import Vault
 
 /// Operations that list findings, missing and overdue cards, and what one territory owes.

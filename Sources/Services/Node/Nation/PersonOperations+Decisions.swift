@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records

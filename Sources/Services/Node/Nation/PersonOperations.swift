@@ -1,10 +1,12 @@
 import Accounts
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Vault
 import Wire
 

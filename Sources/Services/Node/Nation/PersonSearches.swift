@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Storage
 
 /// Searches for persons in the centre's journal. They decide which records and accounts an officer with the reach

@@ -1,8 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Reports
-import Storage
+import TerritoryShard
 
 /// Electronic collections for state bodies: who must get how many copies, what has left, and the receipts.
 ///

@@ -1,6 +1,7 @@
+import CentreState
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 extension Outbox {
     /// Returns the notice to the bodies that have asked about the persons of a matter before it. Their answers can rest

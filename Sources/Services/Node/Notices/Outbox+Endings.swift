@@ -1,6 +1,7 @@
+import CentreState
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 extension Outbox {
     /// Beginning of the ids of these warnings.

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Papers of the messages: notices to persons and bodies, and letters of proceedings.
 extension Outbox {

@@ -1,8 +1,9 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Messages of the centre to persons and bodies outside: notices about blocked data, and letters of proceedings.
 ///

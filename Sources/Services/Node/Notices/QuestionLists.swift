@@ -1,6 +1,6 @@
+import CentreState
 import Law
 import Records
-import Storage
 
 /// Lists of the questions about persons, by which each body checks what its employees have asked.
 ///

@@ -1,8 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Reports
-import Storage
+import TerritoryShard
 
 /// Letters of proceedings to a sender, which its program fetches in the order of their numbers.
 ///

@@ -2,6 +2,7 @@ import Consensus
 import Logging
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Background tasks of a node of the centre for the sign-in of officers at other nodes.

@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Vault
 import Wire
 

@@ -4,6 +4,7 @@ import Logging
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Transport
 import Vault
 import Wire

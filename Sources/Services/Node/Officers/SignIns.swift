@@ -5,6 +5,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Vault
 
 /// Officers at one node: signs them in, keeps their sessions and identifies callers.

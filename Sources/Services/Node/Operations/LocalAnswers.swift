@@ -4,7 +4,6 @@ import Foundation
 package import Law
 import Records
 import Roles
-import Storage
 import Synchronization
 import Transport
 import Wire

@@ -1,7 +1,6 @@
 import Consensus
 import Contract
 import Roles
-import Storage
 import Transport
 import Uplink
 import Wire

@@ -1,7 +1,6 @@
 import Contract
 import Law
 package import ServiceLifecycle
-import Storage
 import Synchronization
 
 /// Node that runs as a `Service` of the program's group until a graceful shutdown.

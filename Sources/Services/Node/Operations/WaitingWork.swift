@@ -1,8 +1,9 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Counts the work that waits at the centre, for the first page of an officer.
 struct WaitingWork {

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Reasons for which blocked data must not be destroyed yet.
 struct DestructionChecks {

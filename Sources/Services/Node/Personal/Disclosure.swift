@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 import Vault
 
 /// Answer to a person who asks for the own data. The journal gets the digest of the sheet before the sheet leaves, so

@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 import Logging
 import Records

@@ -1,7 +1,8 @@
+import CentreState
 import Logging
 import Records
 import Roles
-import Storage
+import TerritoryShard
 
 /// Background task that blocks late cards of blocked and destroyed persons (`RestrictionWork`).
 struct LateCardBlocking {

@@ -1,9 +1,11 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Acts that begin and continue a matter of personal data. Each is checked, and then committed as a decision.

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Matters of personal data as officers see them: state, concerned records, and progress of the nodes.
 struct MatterAnswers {

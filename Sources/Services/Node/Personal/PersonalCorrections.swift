@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Corrections after which older blocks can be destroyed: of wrong values, and of texts that name several persons.
 struct PersonalCorrections {

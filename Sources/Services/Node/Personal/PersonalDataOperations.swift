@@ -1,7 +1,8 @@
+import CentreState
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Operations that restrict or destroy personal data (Law 94-V Art. 18, 24, 25). They name persons or records; the
 /// decision in the log names only records and slots.

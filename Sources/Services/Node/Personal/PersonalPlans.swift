@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Lists of the data that an act would concern. An officer reads them before the act.
 struct PersonalPlans {

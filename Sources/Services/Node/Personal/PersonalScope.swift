@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Person or organisation that a request names.
 struct NamedPerson {

@@ -1,3 +1,4 @@
+import CentreState
 import Law
 import Records
 import Storage

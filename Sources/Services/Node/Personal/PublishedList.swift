@@ -1,9 +1,11 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
 import Synchronization
+import TerritoryShard
 
 /// Public list of persons (Law 510, Art. 6(12-2)). It is computed at each request from the proceeding, the verdict and
 /// the special account, so a person leaves it as soon as one of them no longer allows the publication.

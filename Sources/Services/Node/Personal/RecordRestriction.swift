@@ -1,7 +1,7 @@
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Blocked and destroyed data of a record.
 extension ReadRecord {

@@ -1,8 +1,10 @@
+import CentreState
 import Logging
 import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 
 /// Blocks and destructions that a recovered centre has lost. Territories bring them back with their reports, and the
 /// leader decides them again.

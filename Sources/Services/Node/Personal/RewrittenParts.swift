@@ -2,7 +2,7 @@ import Accounts
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Correction that writes sealed parts of a record as a whole. The blocks before it hold nothing that the record still
 /// needs, so they can be destroyed.

@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Storage

@@ -1,8 +1,10 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Acts of the centre about the person of a claim. A step can only state one that was carried out, so its letter is
 /// true.

@@ -1,8 +1,9 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 import Vault
 
 /// Certificate of the convictions in force of a person who asks for it (Law 510, Art. 6(12-11)). No node stores it.

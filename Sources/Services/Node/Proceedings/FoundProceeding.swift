@@ -3,7 +3,6 @@ import Law
 import Records
 import Reports
 import Roles
-import Storage
 import Vault
 
 /// Proceeding as a node reads it: the state, and the records behind it.

@@ -1,7 +1,6 @@
 import Contract
 import Law
 import Records
-import Storage
 
 /// Steps that officers take in proceedings at the centre, some with the consent of a second officer.
 struct OfficerSteps {

@@ -1,7 +1,9 @@
+import CentreState
 import Contract
 import Law
 import Records
 import Storage
+import TerritoryShard
 
 /// Proceedings of the nation, as the centre shows them. The centre holds every card.
 struct ProceedingQueries {

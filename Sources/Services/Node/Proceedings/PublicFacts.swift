@@ -1,7 +1,6 @@
 import Contract
 import Law
 import Records
-import Storage
 
 /// Facts that everybody may read under the exact number of a proceeding. The catalogue names the fields, and none of
 /// them is sealed.

@@ -1,10 +1,11 @@
 import Accounts
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Reports
-import Storage
+import TerritoryShard
 import Vault
 
 /// Only way by which figures and personal data leave for an outsider. It checks the right and the grounds for a

@@ -1,8 +1,9 @@
 import Accounts
+import CentreState
 import Contract
 import Law
 import Records
-import Storage
+import TerritoryShard
 
 /// Facts that a step needs, as the records of the centre show them now.
 struct StepNeeds {

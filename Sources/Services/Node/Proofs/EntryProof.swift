@@ -1,6 +1,6 @@
+import CentreState
 import Contract
 import Foundation
-import Storage
 import Vault
 
 /// Proof that an entry is in the tree over all logs, as a file that anybody can check without a node. The text follows

@@ -1,6 +1,5 @@
 import Logging
 import Roles
-import Storage
 import Wire
 
 /// Background task that signs the head of the tree over all logs.

@@ -2,6 +2,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Vault

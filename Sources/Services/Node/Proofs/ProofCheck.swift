@@ -1,6 +1,5 @@
 import Contract
 import Foundation
-import Storage
 import Transport
 import Vault
 

@@ -1,3 +1,4 @@
+import CentreState
 import Records
 import Storage
 import Vault

@@ -1,3 +1,4 @@
+import CentreState
 import Consensus
 package import Contract
 import Foundation

@@ -1,9 +1,11 @@
+import CentreState
 import Consensus
 import Contract
 import Foundation
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Vault
 import Wire
 

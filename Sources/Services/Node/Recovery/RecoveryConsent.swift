@@ -1,3 +1,4 @@
+import CentreState
 package import Contract
 package import Law
 package import Records

@@ -1,6 +1,8 @@
+import CentreState
 import Contract
 import Law
 import Storage
+import TerritoryShard
 import Vault
 
 /// Operation by which a PostgreSQL database follows the facts of the centre.

@@ -1,4 +1,5 @@
 import Accounts
+import CentreState
 import JSON
 import Law
 import Storage

@@ -1,8 +1,8 @@
+package import CentreState
 import Law
 package import Records
 package import Reports
 package import Roles
-package import Storage
 
 /// Territory that may still hold documents of a period.
 package struct ReportCompleteness: Hashable, Sendable {

@@ -1,10 +1,11 @@
+import CentreState
 import Consensus
 import Contract
 import Law
 import Records
 import Reports
 import Roles
-import Storage
+import TerritoryShard
 import Wire
 
 /// Operations about reports: forms that are counted from facts, all from one snapshot (`Law/Reports/DESIGN.md`).

@@ -4,7 +4,7 @@ import JSON
 import Law
 import Records
 import Reports
-import Storage
+import TerritoryShard
 
 /// Document of a record, decoded and with opened blocks. Views and histories are made of these.
 struct ReadDocument: OpenedDocument {

@@ -1,6 +1,7 @@
 package import Records
 package import Roles
 import Storage
+import TerritoryShard
 package import Uplink
 
 /// Access to a territory's shard for code in the same process: its log, its downlink and its merged records.

@@ -3,6 +3,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Transport
 import Uplink
 import Vault

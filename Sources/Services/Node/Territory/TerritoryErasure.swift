@@ -5,6 +5,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Vault
 
 /// Rounds through all destroyed data of a territory's node: one at the start, and then one each hour. A correction can

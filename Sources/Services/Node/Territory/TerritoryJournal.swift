@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Access and control entries in the log of a territory's node. Records are shown only after their access entries are

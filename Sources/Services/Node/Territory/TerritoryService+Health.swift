@@ -4,7 +4,6 @@ import Foundation
 import Law
 import Records
 import Roles
-import Storage
 import Synchronization
 import Transport
 import Wire

@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Lists of the records in a territory's shard, by page.

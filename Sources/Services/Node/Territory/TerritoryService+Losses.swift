@@ -1,7 +1,7 @@
 import Contract
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Wire
 
 extension TerritoryService {

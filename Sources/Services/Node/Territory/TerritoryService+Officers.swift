@@ -2,7 +2,6 @@ import Consensus
 import Contract
 import Logging
 import Roles
-import Storage
 import Synchronization
 import Transport
 import Vault

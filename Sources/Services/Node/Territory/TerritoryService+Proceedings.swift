@@ -4,6 +4,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Vault
 import Wire
 

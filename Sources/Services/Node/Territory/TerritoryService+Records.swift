@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Records and documents of a territory's shard. All of this works without a line to the centre.

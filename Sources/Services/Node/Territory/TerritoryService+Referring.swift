@@ -2,6 +2,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 
 /// Check of references against the shard: finds documents that name a record with the wrong kind or state. If the shard
 /// does not hold the record, the node accepts the reference. The centre checks it when it applies the document.

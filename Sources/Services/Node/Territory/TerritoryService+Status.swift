@@ -3,6 +3,7 @@ import Foundation
 import Law
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Uplink
 import Wire

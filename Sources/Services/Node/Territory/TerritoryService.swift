@@ -7,6 +7,7 @@ import Roles
 import ServiceLifecycle
 import Storage
 import Synchronization
+import TerritoryShard
 import Vault
 import Wire
 

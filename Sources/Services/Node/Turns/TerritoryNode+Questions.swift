@@ -2,7 +2,6 @@ import Contract
 import Foundation
 import Law
 import Roles
-import Storage
 import Transport
 import Uplink
 import Wire

@@ -6,6 +6,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import TerritoryShard
 import Uplink
 import Vault
 

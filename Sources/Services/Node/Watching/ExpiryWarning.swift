@@ -2,7 +2,7 @@ package import Contract
 import Law
 import Records
 import Roles
-import Storage
+import TerritoryShard
 import Transport
 import Wire
 

@@ -1,3 +1,4 @@
+import CentreState
 package import Contract
 import Law
 import Records

@@ -2,7 +2,6 @@ import Consensus
 import Contract
 import Foundation
 import Roles
-import Storage
 import Synchronization
 
 /// Condition of a node for probes. A node knows it without waiting for a turn, so a probe gets an answer while the disk

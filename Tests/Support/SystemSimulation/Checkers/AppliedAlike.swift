@@ -1,8 +1,8 @@
+import CentreState
 import Consensus
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 import Vault
 

@@ -1,10 +1,11 @@
+import CentreState
 import Consensus
 import Foundation
 import Law
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Uplink
 import Wire
 

@@ -1,9 +1,10 @@
 import Accounts
+import CentreState
 import Law
 import Records
 import Reports
 import Simulation
-import Storage
+import TerritoryShard
 import Wire
 
 /// State of a centre node before it applies a destruction. The same figures and accounts must follow from the rows

@@ -1,7 +1,7 @@
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Uplink
 import Vault
 

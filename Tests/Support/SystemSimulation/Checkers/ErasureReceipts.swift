@@ -1,7 +1,8 @@
+import CentreState
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 
 /// Receipts of destructions, given as `PersonalHolders` gives them: once every node of the centre has carried out the
 /// orders, and every territory has confirmed in its log.

@@ -1,7 +1,8 @@
+import CentreState
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 import Uplink
 
 /// Checks that a node accepts the centre's frontier only for its own log, and not for that of another copy.

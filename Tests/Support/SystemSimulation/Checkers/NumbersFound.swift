@@ -1,7 +1,8 @@
+import CentreState
 import Records
 import Roles
 import Simulation
-import Storage
+import TerritoryShard
 
 /// Checks that each provisional number that a clerk received leads to its document, at the centre and at the territory,
 /// wherever the document is now. People have the number on papers.

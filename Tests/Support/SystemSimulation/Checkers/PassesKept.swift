@@ -2,7 +2,6 @@ import Consensus
 import Records
 import Roles
 import Simulation
-import Storage
 import Uplink
 import Vault
 

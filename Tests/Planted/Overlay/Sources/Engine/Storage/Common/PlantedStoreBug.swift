@@ -78,4 +78,4 @@ extension PlantedStoreBug {
     @TaskLocal package static var current: PlantedStoreBug?
 }
 
-func isPlanted(_ bug: PlantedStoreBug) -> Bool { PlantedStoreBug.current == bug }
+package func isPlanted(_ bug: PlantedStoreBug) -> Bool { PlantedStoreBug.current == bug }

@@ -1,0 +1,68 @@
+import Accounts
+import Records
+import Roles
+import Storage
+import Vault
+
+/// Looks up records and subjects, the changes of this transaction included.
+extension CentreApply {
+    /// Returns the newest document with this id, or nil if the centre has none.
+    func known(_ identity: RecordID) throws -> KnownDocument? { try indexing.known(identity) }
+
+    /// Returns the numbers of records or subjects that a search term leads to.
+    func values(of token: Token) throws -> [UInt64] { try indexing.values(of: token) }
+
+    /// Returns the subject with the greatest number.
+    func lastSubject() throws -> SubjectNumber {
+        SubjectNumber(UInt64(try counters.value(CentreCounters.subject)))
+    }
+
+    /// Returns the anchors of the first records of a subject.
+    func records(of subject: SubjectNumber, limit: Int, in set: TableSet = .present) throws -> [Int64] {
+        let select = try statements[.selectLinks, in: set]
+        select.bind(Int64(subject.number), Int64(limit))
+        var records: [Int64] = []
+        while try select.next() { records.append(select.integer(0)) }
+        return records
+    }
+
+    /// Returns the first records of a subject with their kinds, as many as a national rule sees.
+    func kindsOfRecords(of subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
+        try (linkedCards ?? LinkedCards(statements)).cards(about: subject)
+    }
+
+    /// Returns the subjects of a record in the order of their slots.
+    func parties(of anchor: Int64, in set: TableSet = .present) throws -> [(slot: UInt16, subject: SubjectNumber)] {
+        let select = try statements[.selectParties, in: set]
+        select.bind(anchor)
+        var parties: [(slot: UInt16, subject: SubjectNumber)] = []
+        while try select.next() {
+            parties.append((UInt16(select.integer(0)), SubjectNumber(UInt64(select.integer(1)))))
+        }
+        return parties
+    }
+
+    /// Returns the stored subjects of a record by slot.
+    func slots(of anchor: Int64, in set: TableSet = .present) throws -> [UInt16: SubjectNumber] {
+        Dictionary(uniqueKeysWithValues: try parties(of: anchor, in: set).map { ($0.slot, $0.subject) })
+    }
+
+    /// Reads records, with the cards of this transaction from memory.
+    var reading: CentreReading {
+        CentreReading(store: store, connection: connection, newCards: newCards, linked: linkedCards)
+    }
+
+    /// Reads the entries of a record and merges them.
+    func describe(_ anchor: Int64) throws -> DescribedRecord? {
+        let reading = self.reading
+        return try reading.record(anchor).flatMap { try reading.describe($0, preparer) }
+    }
+}
+
+/// Limits on what one decision reads.
+enum CentreLimits {
+    /// Records with one key that a national rule sees.
+    static let nationRecords = 64
+    /// Records that are judged or derived again at once because a record that they name has arrived.
+    static let awaitingRecords = 256
+}

@@ -1,0 +1,328 @@
+package import Accounts
+package import Consensus
+package import Law
+package import Records
+package import Roles
+package import Storage
+import Synchronization
+package import TerritoryShard
+package import Vault
+package import Wire
+
+/// Store of the centre: everything that the applied Raft log results in, from archive to journal.
+///
+/// `apply` runs one transaction for some entries of the log and stores the applied index with them. Pure functions of
+/// `Records`, `Accounts` and `Law` make every decision, so every voter stores the same rows. Reads see the last
+/// committed transaction and never wait. The index is filled after the commit. If the process ends between the two, the
+/// next start completes the index from the archive, or `completeIndex` does it beside the running node.
+package final class CentreStore: Sendable {
+    let file: DatabaseFile
+    package let index: NodeIndex
+    package let cluster: [UInt8]
+    let owner: FileOwner
+    private let holder: CentreLawHolder
+    /// Level of the group after the last committed transaction.
+    package let levelInForce: LevelInForce
+    let blind: BlindIndexKey
+    let opening: any BlockDecryptor
+    let recent = Mutex(RecentRecords())
+    let names = Mutex(RecordNames())
+    /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
+    let likeness = LikenessMemory()
+    /// Answers of the last readings of reports.
+    let counted = CountMemory()
+    private let indexTrouble = Mutex<StorageError?>(nil)
+    /// Last record whose names this process has folded again by the current rules.
+    let refolded = Mutex<Int64?>(nil)
+    /// Last sums over the derived tables, oldest first.
+    private let lastSums = Mutex<[StateSum]>([])
+    /// True if personal data of a record was destroyed. Most centres never did that, and need no lookup.
+    let hasClosures = Mutex(false)
+
+    /// - Parameters:
+    ///   - centre: name of the centre's first node, which is the first author.
+    ///   - catalogue: editions that are compiled into the program.
+    ///   - authorities: keys that may sign decisions of the nation.
+    ///   - verified: note of the decisions whose signatures need no further check; nil to verify all.
+    ///   - highest: highest level that this node supports.
+    ///   - isReadOnly: true for a command that only reads: no node has the store open, and the file stays unchanged.
+    package init(
+        path: String, owner: FileOwner, centre: String, catalogue: Catalogue,
+        authorities: [SenderKey] = [], verified: VerifiedDecisions? = nil,
+        blind: BlindIndexKey, opening: any BlockDecryptor, index: NodeIndex, highest: Level = .newest,
+        isReadOnly: Bool = false
+    ) throws(StorageError) {
+        let file = try DatabaseFile(
+            path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes,
+            paced: true, isReadOnly: isReadOnly
+        ) {
+            // This check comes before the first change, even of the schema: an older program must still open the file.
+            _ = try Self.level($0, highest: highest)
+        }
+        self.file = file
+        let level = try file.read { try Self.level($0, highest: highest) }
+        levelInForce = LevelInForce(max(level, .oldest), highest: highest)
+        self.index = index
+        cluster = owner.cluster
+        self.owner = owner
+        self.blind = blind
+        self.opening = opening
+        let base = NationLaw(
+            catalogue: catalogue, at: max(level, .oldest), cluster: owner.cluster, authorities: authorities)
+        let genesis = LogChain.genesis(cluster: owner.cluster, author: AuthorNumber.centre.number)
+        let law = try file.turn { connection in
+            let law = CentreLaw(
+                try Self.law(base, verified, connection), persons: try PersonRules(readingFrom: connection))
+            // The writing connection reads accounts and links at random places, so it needs a larger cache. Readers
+            // mostly scan.
+            try connection.execute("PRAGMA cache_size=-32000")
+            for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
+            if !isReadOnly {
+                for index in CentreSchema.laterIndexes { try connection.execute(index) }
+                for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.makeIndexes(in: connection) }
+            }
+            let insert = try connection.statement(
+                """
+                INSERT OR IGNORE INTO author(number, role, territory, name, seat, last, digest)
+                VALUES(?, 'centre', 'centre', ?, 1, 0, ?)
+                """)
+            try insert.run(Int64(AuthorNumber.centre.number), centre, genesis.digest.bytes)
+            return law
+        }
+        holder = CentreLawHolder(law)
+        isUpgraded = try !file.read(PersonRules.areInForce)
+        let isAnyClosed = try file.read { connection in
+            let select = try connection.statement("SELECT EXISTS(SELECT 1 FROM closed)")
+            defer { select.reset() }
+            return try select.next() && select.integer(0) != 0
+        }
+        hasClosures.withLock { $0 = isAnyClosed }
+        opening.learn(law.catalogue)
+        let named = try file.read { try RecordNames(readingFrom: $0) }
+        names.withLock { $0 = named }
+        beginLikeness()
+        let sum = try file.read { try StateWalk.last($0) }
+        lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
+        if !isReadOnly {
+            index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try CentreStore.makeDurable(file) } }
+        }
+        try CentreIndexRebuild(store: self).begin(isReadOnly: isReadOnly)
+    }
+
+    /// Adds what the index still lacks after a start (`NodeIndex.lacks`). Entries can be applied only afterwards,
+    /// because decisions about them depend on the index.
+    ///
+    /// - Parameters:
+    ///   - note: receives the number of rows that are left.
+    ///   - goesOn: called several times a second. An error that it throws ends the work, and the next call continues.
+    package func completeIndex(
+        _ note: @escaping IndexingReport.Note, goesOn: @escaping () throws(StorageError) -> Void = {}
+    ) throws(StorageError) {
+        if index.lacks > 0 { try CentreIndexRebuild(store: self, note: note, goesOn: goesOn).run() }
+    }
+
+    /// Syncs everything that was applied so far. Applying is not synced by itself, because the Raft log can repeat it.
+    static func makeDurable(_ file: DatabaseFile) throws(StorageError) {
+        // After a start, the file does not know the mark of its last transaction.
+        let applied = try file.read { try Self.applied($0) }
+        // SQLite syncs only a transaction that has changed a page. A value that is replaced by itself changes none.
+        try file.turn(mark: applied.number) { connection in
+            try connection.execute("UPDATE applied SET stamp = stamp + 1")
+            try connection.execute("UPDATE applied SET stamp = stamp - 1")
+        }
+    }
+
+    /// True if this process has opened the store before its persons were derived.
+    package let isUpgraded: Bool
+
+    /// Last sums over the derived tables (`StateWalk`), which other voters compare with their own.
+    package var sums: [StateSum] { lastSums.withLock { $0 } }
+
+    /// Law after the last committed transaction.
+    package var lawInForce: LawInForce { holder.inForce }
+    package var catalogue: Catalogue { lawInForce.catalogue }
+    var law: CentreLaw { holder.current }
+    var tables: [String: FactTable] { law.tables }
+    var rules: AccountRules { law.rules }
+
+    package func close() throws(StorageError) {
+        // A file that was closed in order is durable.
+        index.makeStoreDurable.withLock { $0 = nil }
+        try file.close()
+    }
+
+    /// True if the write-ahead log needs `startCheckpoint` although the applier has work
+    /// (`DatabaseFile.needsCheckpoint`).
+    package var needsCheckpoint: Bool { file.needsCheckpoint }
+
+    /// Starts a checkpoint of a long write-ahead log on another thread. Also throws an error of the index since the
+    /// last call.
+    package func startCheckpoint() throws(StorageError) {
+        try throwIndexTrouble()
+        try file.startCheckpoint()
+    }
+
+    /// True if the write-ahead log holds pages for a checkpoint.
+    package var canCheckpoint: Bool { file.canCheckpoint }
+
+    /// Moves the write-ahead log into the file as far as readers allow. Called while the applier is idle.
+    package func checkpoint() throws(StorageError) {
+        try throwIndexTrouble()
+        try file.checkpoint()
+    }
+
+    private func throwIndexTrouble() throws(StorageError) {
+        let trouble = indexTrouble.withLock { held in
+            defer { held = nil }
+            return held
+        }
+        if let trouble { throw trouble }
+    }
+
+    /// Returns a preparer that knows the salts of all starts so far.
+    package func preparer() throws(StorageError) -> CentrePreparer {
+        let salts = try file.read { try AuthorSalts.all($0) }
+        return CentrePreparer(law: law, holder: holder, blind: blind, opening: opening, salts: salts)
+    }
+
+    /// Returns a preparer that knows these salts. A preparer that only merges stored records needs none.
+    func preparer(salts: AuthorSalts) -> CentrePreparer {
+        var preparer = CentrePreparer(law: law, blind: blind, opening: opening, salts: salts)
+        preparer.names = names.withLock { $0 }
+        return preparer
+    }
+
+    /// Merges the documents of a stored record.
+    func describe(_ record: CentreReading.Record) -> DescribedRecord? {
+        preparer(salts: AuthorSalts()).describe(record)
+    }
+
+    // MARK: Parts
+
+    // Each part answers queries about one subject matter from the last committed transaction.
+
+    package var accounts: CentreAccounts { CentreAccounts(file: file, law: law) }
+    package var check: CentreCheck { CentreCheck(store: self) }
+    package var doubts: CentreDoubts { CentreDoubts(store: self) }
+    package var duties: CentreDuties { CentreDuties(file: file, law: law) }
+    package var erasures: CentreErasures { CentreErasures(store: self) }
+    package var facts: CentreFacts { CentreFacts(store: self) }
+    package var findings: CentreFindingList { CentreFindingList(file: file, law: law) }
+    package var journal: CentreJournal { CentreJournal(store: self) }
+    package var outbox: CentreOutbox { CentreOutbox(store: self) }
+    package var personalData: CentrePersonalData { CentrePersonalData(store: self) }
+    package var proceedings: CentreProceedings { CentreProceedings(store: self) }
+    package var punctuality: PunctualityCounts { PunctualityCounts(file: file, law: law) }
+    package var records: CentreRecords { CentreRecords(store: self) }
+    package var refolding: CentreRefolding { CentreRefolding(store: self) }
+    package var seating: CentreSeating { CentreSeating(file: file) }
+    package var subjects: CentreSubjects { CentreSubjects(store: self) }
+    package var texts: CentreTexts { CentreTexts(store: self) }
+    package var tokens: CentreTokens { CentreTokens(file: file) }
+
+    /// Returns counts of what waits for a decision.
+    ///
+    /// - Parameters:
+    ///   - limit: number of cases at which a count ends.
+    ///   - blocked: subjects whose cases are left out.
+    package func waiting(upTo limit: Int, except blocked: Set<SubjectNumber> = []) -> WaitingCounts {
+        WaitingCounts(store: self, limit: limit, blocked: blocked)
+    }
+
+    package var tree: CentreTree { CentreTree(store: self) }
+
+    // MARK: What the role needs
+
+    /// Reads the state with which `Roles.Centre` starts.
+    ///
+    /// - Parameter opening: entry that this process appends first when it becomes leader.
+    package func load(
+        _ log: RaftStore, replica: ReplicaID, limits: ReplicaLimits, opening: ControlEntry,
+        logStep: Int = CentreTurnLimits.logBytes
+    ) throws(StorageError) -> CentreStart {
+        let size = try SmallFile.length(file.path)
+        return try file.read { connection in
+            let applied = try Self.applied(connection)
+            let stamp = try connection.statement("SELECT stamp FROM applied WHERE id = 1")
+            _ = try stamp.next()
+            defer { stamp.reset() }
+            var start = CentreStart(
+                cluster: cluster, replica: replica, limits: limits,
+                stored: log.stored(applied: applied),
+                seats: log.completed(try CentreSeats(connection: connection).all()),
+                counters: try CentreCounters(connection: connection).ownSeries(),
+                stamp: Stamp(bits: UInt64(bitPattern: stamp.integer(0))), opening: opening,
+                nextDue: try Judging.nextDue(connection),
+                log: CentreStart.Log(step: logStep, steps: log.stretches(of: logStep, applied: applied), store: size))
+            start.level = try Self.level(connection, highest: levelInForce.highest)
+            start.newest = levelInForce.highest
+            start.hasIndex = index.lacks == 0
+            return start
+        }
+    }
+
+    /// Content of one committed Raft entry that the store applies.
+    package enum Application: Sendable {
+        /// No-op or change of membership.
+        case nothing(LogPosition)
+        case proposal(LogPosition, PreparedBatch)
+
+        /// True for acts of the centre whose caller waits until they are applied. An audited read was already answered
+        /// at commit.
+        package var isAwaited: Bool {
+            guard case .proposal(_, let batch) = self, case .own(let entries) = batch.content else { return false }
+            return !entries.allSatisfy(\.isAuditedRead)
+        }
+
+        package var mark: LogPosition {
+            switch self {
+            case .nothing(let mark), .proposal(let mark, _): mark
+            }
+        }
+    }
+
+    /// Applies entries in one transaction. If the disk is full, it throws `.full` and stores nothing; fatal errors pass
+    /// through. The commit is not synced, because the Raft log can repeat it.
+    package func apply(_ entries: [Application]) throws(StorageError) -> CentreApplied {
+        // Otherwise the index would note these entries as its last ones, and never get the missing rows.
+        if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
+        var (applied, indexing, law) = try transact(entries)
+        applied.durable = LogIndex(file.durableMark)
+        if let law { holder.replace(with: law) }
+        levelInForce.raise(to: applied.level)
+        do {
+            try index.insert(indexing.documents, terms: indexing.terms, upTo: indexing.upToAddresses)
+        } catch {
+            // The entries are applied, and the index holds the new rows in memory. Only the move into the index file
+            // failed, and it is tried again. An error thrown here would tell the caller that the transaction was
+            // undone.
+            indexTrouble.withLock { $0 = error }
+        }
+        return applied
+    }
+
+    private func transact(
+        _ entries: [Application]
+    ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
+        do {
+            let (applied, indexing, names, table, law, sums) = try file.turn(
+                synced: false, mark: entries.last?.mark.index.number
+            ) {
+                connection in
+                let work = try CentreApply(store: self, connection: connection)
+                return (
+                    try work.perform(entries), work.indexing, work.preparer.names, work.likeness.table,
+                    work.changedLaw, work.sums
+                )
+            }
+            lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
+            self.names.withLock { $0 = names }
+            if let table { likeness.keep(table) }
+            return (applied, indexing, law)
+        } catch {
+            // `recent` may hold records of the undone transaction.
+            recent.withLock { $0.forget() }
+            throw error
+        }
+    }
+}

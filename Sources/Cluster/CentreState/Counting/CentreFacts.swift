@@ -1,0 +1,149 @@
+package import Accounts
+import Consensus
+package import Law
+import Records
+package import Storage
+import TerritoryShard
+package import Vault
+
+/// Facts of all cards in pages, for a database outside the centre.
+///
+/// A page is a fixed range of log addresses, so it changes only with its own cards and their persons. It lacks cards
+/// about persons whose data are blocked or destroyed, also new ones that no act hides yet (`RestrictionWork`).
+package struct CentreFacts {
+    let store: CentreStore
+
+    /// Low bits of a log address that differ within a page, which has up to 4,096 entries of one author.
+    private static let pageBits = 12
+
+    package struct Card: Sendable {
+        /// Sender and document id, by which other cards refer to this one.
+        package var name: String
+        /// Day from which the card counts.
+        package var day: Day
+        package var territory: String
+        package var sender: String
+        package var isLate: Bool
+        /// Person or organisation in each slot of the table.
+        package var persons: [SubjectNumber?]
+        /// Value in each column of the table.
+        package var facts: [FactValue]
+    }
+
+    /// Fact tables, ascending by card kind.
+    package var tables: [FactTable] { store.tables.values.sorted { $0.kind < $1.kind } }
+
+    /// Returns the hash that numbers persons and cards for a database. It differs for each name of a database, and only
+    /// the centre can compute it.
+    package func numbering(for database: String) -> ShortHash { ShortHash(store.blind.token("feed", database)) }
+
+    /// Returns the position in the Raft log, and the leader's time there in Unix milliseconds.
+    package func position() throws(StorageError) -> (index: UInt64, milliseconds: UInt64) {
+        try store.file.read { connection in
+            (try CentreStore.applied(connection).number, try CentreStore.leaderMilliseconds(connection))
+        }
+    }
+
+    /// Returns the first page with records after this one; nil if there is none.
+    package func page(after page: Int64) throws(StorageError) -> Int64? {
+        guard let addresses = Self.addresses(of: page) else { return nil }
+        return try store.file.read { connection in
+            try connection.row("SELECT at FROM record WHERE at > ? ORDER BY at LIMIT 1", addresses.upperBound) {
+                $0.integer(0) >> Self.pageBits
+            }
+        }
+    }
+
+    /// Returns the cards of a page by kind, in the order of the log. A kind without cards is left out.
+    package func cards(on page: Int64) throws(StorageError) -> [String: [Card]] {
+        guard let addresses = Self.addresses(of: page) else { return [:] }
+        return try store.file.read { connection in
+            let persons = try store.persons(connection)
+            let closed = try ClosedCards(store: store, connection)
+            var cards: [String: [Card]] = [:]
+            for table in tables {
+                let found = try self.cards(in: table, at: addresses, persons, closed)
+                if !found.isEmpty { cards[table.kind] = found }
+            }
+            return cards
+        }
+    }
+
+    /// Returns nil for a page that no log can reach.
+    private static func addresses(of page: Int64) -> ClosedRange<Int64>? {
+        guard page >= 0, page < Int64.max >> pageBits else { return nil }
+        let first = page << pageBits
+        return first...(first + (1 << pageBits) - 1)
+    }
+
+    private func cards(
+        in table: FactTable, at addresses: ClosedRange<Int64>, _ persons: PersonNumbers, _ closed: ClosedCards
+    ) throws -> [Card] {
+        let columns = table.slots.map { "subject_\($0)" } + table.columns.map(\.quotedName)
+        let rows = try persons.connection.statement(
+            """
+            SELECT record.high, record.low, fact.name, fact.day, fact.territory, fact.sender, fact.is_late
+                \(columns.map { ", fact." + $0 }.joined())
+            FROM \(table.name) AS fact JOIN record ON record.at = fact.record
+            WHERE fact.record BETWEEN ? AND ?
+                AND NOT EXISTS(SELECT 1 FROM late_card WHERE late_card.record = fact.record AND block IS NULL)
+            ORDER BY fact.record
+            """)
+        rows.bind(addresses.lowerBound, addresses.upperBound)
+        defer { rows.reset() }
+        var cards: [Card] = []
+        while try rows.next() {
+            let id = rows.recordID(0)
+            if closed.contains(id, of: table.kind) { continue }
+            var card = Card(
+                name: rows.text(2), day: Day(Int32(clamping: rows.integer(3))), territory: rows.text(4),
+                sender: rows.text(5), isLate: rows.integer(6) != 0, persons: [], facts: [])
+            var column: Int32 = 7
+            for _ in table.slots {
+                let subject = rows.optionalInteger(column).map { SubjectNumber(UInt64($0)) }
+                card.persons.append(try subject.map(persons.person(of:)))
+                column += 1
+            }
+            for fact in table.columns {
+                card.facts.append(
+                    rows.isNull(column)
+                        ? .absent : fact.isNumber ? .integer(rows.integer(column)) : .text(rows.text(column)))
+                column += 1
+            }
+            cards.append(card)
+        }
+        return cards
+    }
+}
+
+/// Cards about persons whose data acts have blocked or destroyed.
+private struct ClosedCards {
+    private let register: PersonalRegister
+    private let catalogue: Catalogue
+    /// Common id of each record that shares its id with others.
+    private var shared: [RecordID: RecordID] = [:]
+
+    init(store: CentreStore, _ connection: Connection) throws {
+        let law = store.lawInForce.current
+        (register, catalogue) = (law.personal, law.catalogue)
+        let rows = try connection.statement("SELECT DISTINCT high, low, opener FROM shared_id")
+        while try rows.next() {
+            let common = rows.recordID(0)
+            shared[common] = common
+            shared[RecordID(sharing: common, openedBy: rows.text(2))] = common
+        }
+    }
+
+    func contains(_ id: RecordID, of code: String) -> Bool {
+        let common = shared[id]
+        let parts = register.closures(of: common ?? id).flatMap(\.parts)
+        guard !parts.isEmpty else { return false }
+        let kind = catalogue.newest.kind(code)
+        return parts.contains { part in
+            guard part.record == common ?? id, part.slot > 0 else { return false }
+            // An act about a shared id names single entries. Here it closes all records with this id.
+            guard common == nil, let kind else { return true }
+            return part.hidesPerson(of: kind)
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package import Consensus
+package import Records
+import Storage
+
+/// Position in the Raft log at which a count was made, with the frontiers there. The log up to `index` determines all
+/// values, so every voter gives the same count for the same position.
+package struct CountPosition: Hashable, Sendable {
+    package struct Frontier: Hashable, Sendable {
+        package var territory: String
+        /// Newest author of the territory, and the number of its entries that the centre holds.
+        package var author: AuthorNumber
+        package var last: UInt64
+        /// Unix milliseconds at which the last entry was accepted. Nil without an entry, or if the clock was wrong.
+        package var acceptedMilliseconds: UInt64?
+        /// Unix milliseconds at which the first entry of the territory was accepted, whatever its node was then. Nil
+        /// without an entry, or if the clock was wrong.
+        package var beganMilliseconds: UInt64?
+        /// True if the body was closed. The centre accepts no entries from a closed body.
+        package var isClosed: Bool
+        /// True if the last entry is the start of a node that continues for a restored one. Earlier entries can follow
+        /// with their old stamps.
+        package var isRestoring: Bool
+
+        package init(
+            territory: String, author: AuthorNumber, last: UInt64, acceptedMilliseconds: UInt64? = nil,
+            isClosed: Bool = false, isRestoring: Bool = false
+        ) {
+            self.territory = territory
+            self.author = author
+            self.last = last
+            self.acceptedMilliseconds = acceptedMilliseconds
+            self.isClosed = isClosed
+            self.isRestoring = isRestoring
+        }
+    }
+
+    package var index: LogIndex
+    /// Leader's time in the last applied proposal, in Unix milliseconds. Nil before the first proposal.
+    package var milliseconds: UInt64?
+    /// Frontiers, ascending by territory.
+    package var frontiers: [Frontier]
+    /// Questions to officials whether two persons are one.
+    package var openQuestions = 0
+}
+
+extension CentreStore {
+    /// Returns the position of a snapshot.
+    func position(_ connection: Connection) throws -> CountPosition {
+        let leader = try Self.leaderMilliseconds(connection)
+        let rows = try connection.statement(
+            """
+            SELECT territory, number, last, MAX(seat),
+                territory IN (SELECT code FROM body WHERE closed_by IS NOT NULL), number IN (SELECT author FROM reseat),
+                (SELECT MIN(other.number) FROM author AS other
+                    WHERE other.role = 'territory' AND other.territory = author.territory AND other.last > 0)
+            FROM author WHERE role = 'territory'
+            GROUP BY territory ORDER BY territory
+            """)
+        var frontiers: [CountPosition.Frontier] = []
+        var firstAuthors: [String: AuthorNumber] = [:]
+        while try rows.next() {
+            firstAuthors[rows.text(0)] = rows.optionalInteger(6).map { AuthorNumber(UInt32($0)) }
+            frontiers.append(
+                CountPosition.Frontier(
+                    territory: rows.text(0), author: AuthorNumber(UInt32(rows.integer(1))),
+                    last: EntryIndex(rows.integer(2)), isClosed: rows.integer(4) != 0,
+                    isRestoring: rows.integer(5) != 0))
+        }
+        let reading = CentreReading(store: self, connection: connection)
+        let questions = try connection.statement("SELECT COUNT(*) FROM question")
+        defer { questions.reset() }
+        return CountPosition(
+            index: try Self.applied(connection), milliseconds: leader == 0 ? nil : leader,
+            frontiers: try frontiers.map { frontier in
+                guard frontier.last > 0 else { return frontier }
+                var frontier = frontier
+                let address = LogAddress(author: frontier.author, index: frontier.last)
+                let entry = try reading.entry(address)
+                frontier.acceptedMilliseconds = try reading.isSuspect(address) ? nil : entry.stamp.milliseconds
+                let isStart = if case .control(.started) = entry.body { true } else { false }
+                frontier.isRestoring = frontier.isRestoring && isStart
+                let first = LogAddress(author: firstAuthors[frontier.territory] ?? frontier.author, index: 1)
+                frontier.beganMilliseconds =
+                    try reading.isSuspect(first) ? nil : reading.entry(first).stamp.milliseconds
+                return frontier
+            }, openQuestions: try questions.next() ? Int(questions.integer(0)) : 0)
+    }
+}

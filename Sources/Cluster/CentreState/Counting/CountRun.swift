@@ -1,0 +1,253 @@
+import Law
+package import Reports
+package import Storage
+
+extension CentreStore {
+    /// Returns the figures of one plan, in no particular order.
+    package func count(_ plan: CountPlan) throws(StorageError) -> [CountRow] {
+        try count([plan]).answers[0]
+    }
+
+    /// Answers several plans from one snapshot and returns its position. The figures of one report are therefore
+    /// consistent. Only answers that may have changed since the last reading are counted.
+    package func count(
+        _ plans: [CountPlan]
+    ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
+        try file.readDerived { connection in
+            let index = try Self.applied(connection)
+            let law = self.law
+            let kept = counted.answers(to: plans, at: index, by: law)
+            let places = plans.indices.filter { kept[$0] == nil }
+            let missing = places.map { plans[$0] }
+            var run = try CountRun(plans: missing, tables: law.tables, connection: connection)
+            let found = try run.answers()
+            counted.keep(found, to: missing, at: index, by: law)
+            var answers = kept.map { $0 ?? [] }
+            for (place, rows) in zip(places, found) { answers[place] = rows }
+            try duties.answer(plans, connection, &answers)
+            return (try position(connection), answers)
+        }
+    }
+}
+
+/// Answers plans from the fact tables. Tables that joins search are read first. Each counted table is read once for
+/// many plans. SQLite only delivers rows: figures, joins and groups are computed here on integers, which is faster.
+struct CountRun {
+    private let plans: [CountPlan]
+    private let tables: [String: FactTable]
+    private let connection: Connection
+    private var numbers = CountNumbers()
+    private var partners: CountPartners
+
+    /// Limit of numbers in `GroupedMembers` for one reading: 128 MiB. Larger counts need several readings.
+    private static let memberLimit = 32 << 20
+
+    init(plans: [CountPlan], tables: [String: FactTable], connection: Connection) throws {
+        self.plans = plans
+        self.tables = tables
+        self.connection = connection
+        partners = CountPartners(Self.questions(of: plans))
+    }
+
+    mutating func answers() throws -> [[CountRow]] {
+        try findPartners()
+        var answers = Array(repeating: [CountRow](), count: plans.count)
+        let counted = plans.indices.filter { plans[$0].kind != CountPlan.duties }
+        for (kind, places) in Dictionary(grouping: counted, by: { plans[$0].kind }).sorted(by: { $0.key < $1.key }) {
+            guard let table = tables[kind] else { continue }
+            let limit = try planLimit(for: table)
+            // Plans that select by one date are answered by one reading of its index, the others by one of all cards.
+            let readings = Dictionary(grouping: places) { CountRange(plans[$0].accounted, plans[$0].test)?.column }
+            for places in readings.values {
+                var rest = places[...]
+                while !rest.isEmpty {
+                    for (place, rows) in try count(Array(rest.prefix(limit)), table) { answers[place] = rows }
+                    rest = rest.dropFirst(limit)
+                }
+            }
+        }
+        return answers
+    }
+
+    /// Returns the number of plans that one reading of the table can answer within `memberLimit`.
+    private func planLimit(for table: FactTable) throws -> Int {
+        let select = try connection.statement("SELECT COUNT(*) FROM \(table.name)")
+        defer { select.reset() }
+        let rows = try select.next() ? Int(select.integer(0)) : 0
+        return max(16, Self.memberLimit / max(rows, 1))
+    }
+
+    // MARK: Joins
+
+    static func questions(of plans: [CountPlan]) -> Set<PartnerQuestion> {
+        var questions = Set(plans.flatMap(\.joins).flatMap(\.all).flatMap { PartnerQuestion($0).all })
+        for case .distinctNamed(_, let kind, let slot) in plans.map(\.measure) {
+            questions.insert(PartnerQuestion(subject: slot, of: kind))
+        }
+        return questions
+    }
+
+    private mutating func findPartners() throws {
+        let levels = Dictionary(grouping: Self.questions(of: plans), by: \.depth).sorted { $0.key < $1.key }
+        for (_, level) in levels {
+            for (kind, asked) in Dictionary(grouping: level, by: \.kind) {
+                guard let table = tables[kind] else { continue }
+                let readings = Dictionary(grouping: asked) { CountRange($0.accounted, $0.test)?.column }
+                for questions in readings.values { try find(questions, table) }
+            }
+        }
+    }
+
+    private mutating func find(_ questions: [PartnerQuestion], _ table: FactTable) throws {
+        var program = CountProgram()
+        let asked = questions.map { question in
+            (
+                test: program.register(
+                    of: question.test, question.accounted, question.joins, partners, &numbers),
+                keys: question.keys.map { program.register(of: $0) },
+                answer: program.register(ofAnswerTo: question, partners)
+            )
+        }
+        var found = Array(repeating: PairTable(), count: questions.count)
+        try read(table, program, in: questions.map { CountRange($0.accounted, $0.test) }) { registers, _ in
+            for (place, question) in asked.enumerated() where registers[question.test] != 0 {
+                let first = registers[question.keys[0]]
+                let second = question.keys.count > 1 ? registers[question.keys[1]] : 0
+                let answer = question.answer.map { registers[$0] } ?? 0
+                guard first != CountNumbers.absent, second != CountNumbers.absent, answer != CountNumbers.absent else {
+                    continue
+                }
+                found[place].raise(first, second, to: answer)
+            }
+        }
+        for (question, answer) in zip(questions, found) { partners.take(answer, to: question) }
+    }
+
+    // MARK: Figures
+
+    private mutating func count(
+        _ places: [Int], _ table: FactTable
+    ) throws -> [(place: Int, rows: [CountRow])] {
+        var program = CountProgram()
+        var tests: [Int] = []
+        var tallies: [CountTally] = []
+        for place in places {
+            let plan = plans[place]
+            tests.append(program.register(of: plan.test, plan.accounted, plan.joins, partners, &numbers))
+            tallies.append(
+                CountTally(
+                    groups: plan.groups.map { Self.group($0, &program) },
+                    measure: Self.measure(plan, &program, partners)))
+        }
+        let ranges = places.map { CountRange(plans[$0].accounted, plans[$0].test) }
+        try read(table, program, in: ranges) { registers, numbers in
+            for place in tests.indices where registers[tests[place]] != 0 { tallies[place].add(registers, numbers) }
+        }
+        for (place, tally) in zip(places, tallies) where tally.isTooLarge {
+            guard case .sum(let column) = plans[place].measure else { continue }
+            throw StorageError.sumTooLarge(kind: plans[place].kind, field: column.name)
+        }
+        return zip(places, tallies).map { ($0, $1.rows(numbers)) }
+    }
+
+    private static func group(_ group: CountPlan.Group, _ program: inout CountProgram) -> CountTally.Group {
+        switch group {
+        case .territory: .text(program.register(of: .territory))
+        case .sender: .text(program.register(of: .sender))
+        case .kind: preconditionFailure("a plan of records counts one kind")
+        case .column(let column) where column.storage == .textSet: .wholeSet(program.register(of: .column(column)))
+        case .column(let column):
+            column.isNumber
+                ? .number(program.register(of: .column(column))) : .text(program.register(of: .column(column)))
+        case .elements(let column): .set(program.register(of: .column(column)))
+        }
+    }
+
+    private static func measure(
+        _ plan: CountPlan, _ program: inout CountProgram, _ partners: CountPartners
+    ) -> CountTally.Measure {
+        switch plan.measure {
+        case .rows: .amount(nil)
+        case .sum(let column): .amount(program.register(of: .column(column)))
+        case .distinctSubjects(let slot): .distinct(program.register(of: .subject(slot)))
+        case .distinctNamed(let column, let kind, let slot):
+            .distinct(
+                program.register(
+                    ofSubjectFoundBy: PartnerQuestion(subject: slot, of: kind), for: column, partners))
+        case .distinctValues(let column):
+            column.isNumber
+                ? .distinctNumbers(program.register(of: .column(column)))
+                : .distinct(program.register(of: .column(column)))
+        }
+    }
+
+    // MARK: Rows
+
+    /// Reads the rows of a table in these ranges, and computes the program's registers for each row.
+    ///
+    /// - Parameter ranges: ranges of one date. If one of them is nil, all rows are read.
+    private mutating func read(
+        _ table: FactTable, _ program: CountProgram, in ranges: [CountRange?],
+        each: (UnsafeMutableBufferPointer<Int64>, CountNumbers) throws -> Void
+    ) throws {
+        let columns = program.cells.map { name(of: $0, in: table) }
+        var text = "SELECT \(columns.isEmpty ? "1" : columns.joined(separator: ", ")) FROM \(table.name)"
+        let united = ranges.contains { $0 == nil } ? [] : CountRange.united(ranges.compactMap(\.self))
+        if !united.isEmpty {
+            text += " WHERE " + united.map { "\($0.column) BETWEEN ? AND ?" }.joined(separator: " OR ")
+        }
+        let rows = try connection.statement(text)
+        for (place, range) in united.enumerated() {
+            rows.bind(at: Int32(place * 2 + 1), Int64(range.days.lowerBound.number))
+            rows.bind(at: Int32(place * 2 + 2), Int64(range.days.upperBound.number))
+        }
+        defer { rows.reset() }
+        let forms = program.cells.map { Form($0) }
+        var cells = [Int64](repeating: CountNumbers.absent, count: columns.count)
+        let registers = UnsafeMutableBufferPointer<Int64>.allocate(capacity: program.registerCount)
+        registers.initialize(repeating: 0)
+        defer { registers.deallocate() }
+        while try rows.next() {
+            for place in cells.indices { cells[place] = value(of: forms[place], rows, Int32(place)) }
+            program.run(cells, into: registers, numbers, partners)
+            try each(registers, numbers)
+        }
+    }
+
+    private func name(of cell: CountProgram.Cell, in table: FactTable) -> String {
+        switch cell {
+        case .day: "day"
+        case .isLate: "is_late"
+        case .territory: "territory"
+        case .sender: "sender"
+        case .name: "name"
+        case .subject(let slot) where !table.slots.contains(slot): "NULL"
+        case .subject(let slot): "(SELECT person FROM subject WHERE number = subject_\(slot))"
+        case .column(let column): "\"f_\(column.name)\""
+        }
+    }
+
+    /// Conversion of a column's value into a number.
+    private enum Form {
+        case integer, text, set, subject
+
+        init(_ cell: CountProgram.Cell) {
+            switch cell {
+            case .day, .isLate: self = .integer
+            case .territory, .sender, .name: self = .text
+            case .subject: self = .subject
+            case .column(let column): self = column.isNumber ? .integer : column.storage == .textSet ? .set : .text
+            }
+        }
+    }
+
+    private mutating func value(of form: Form, _ row: Statement, _ column: Int32) -> Int64 {
+        if row.isNull(column) { return CountNumbers.absent }
+        return switch form {
+        case .integer: row.integer(column)
+        case .text: row.withBytes(column) { numbers.text($0) }
+        case .set: row.withBytes(column) { numbers.set($0) }
+        case .subject: numbers.subject(row.integer(column))
+        }
+    }
+}

@@ -1,0 +1,169 @@
+import Law
+import Records
+package import Storage
+import Wire
+
+/// Work that no receipt waits for. Each task is a row of `due`, before the rows of all days on which a grace ends.
+///
+/// While tasks exist, the leader makes proposals that hold only its time (`Centre.proposeTime`). With each of them the
+/// centre does some of the tasks, so the work delays no territory and no official.
+enum DeferredWork: String {
+    /// Derive the record's accounts again.
+    case accounts
+    /// Find the persons of all records from this address on (`PersonDerivation`).
+    case persons
+    /// Take over the decisions of officials about subjects, from this pair on.
+    case answers
+    /// Note the persons who fell apart, from this number on.
+    case divided
+    /// Note whose data earlier acts have closed, after this matter (`RestrictionWork`).
+    case acts
+    /// Note the late ones among the cards that arrived before the end of `acts`.
+    case arrived
+    /// Derive the accounts of the record and of cards that name it again, because its persons have other numbers.
+    case moved
+    /// Derive all records from this address on (`Derivation`).
+    case records
+    /// Judge all records from this address on, after all of them were derived.
+    case findings
+    /// Delete the tables that were replaced.
+    case replaced
+    /// Send the record to every holder of the record whose address is in `path`.
+    case holders
+    /// Derive the record again, because an id in it has got another meaning.
+    case names
+    /// Pack the downlink of the territory in `path`, from this span on.
+    case packing
+
+    static let day = Day(0)
+    /// Tasks done with one proposal.
+    static let taskLimit = 200
+}
+
+/// Stores and does deferred work.
+struct DeferredTasks: CentreDuty {
+    let apply: CentreApply
+
+    private var rows: DueRows { DueRows(statements: statements) }
+
+    func put(off work: DeferredWork, on anchor: Int64, _ path: String = "") throws {
+        try rows.insert(Judging.Key(anchor: anchor, code: work.rawValue, path: path), on: DeferredWork.day)
+    }
+
+    /// Deletes all tasks of a kind, because another one replaces them. Returns their paths.
+    func forget(_ work: DeferredWork) throws -> [String] {
+        let delete = try connection.statement("DELETE FROM due WHERE day = ? AND code = ? RETURNING path")
+        delete.bind(Int64(DeferredWork.day.number), work.rawValue)
+        var paths: [String] = []
+        while try delete.next() { paths.append(delete.text(0)) }
+        return paths
+    }
+
+    /// Does the next tasks. Returns the tests that must be judged now.
+    func run() throws -> [Judging.Key] {
+        // The tasks of an earlier level are replaced or continued after the raise.
+        guard apply.raised >= .fourth else { return [] }
+        var tests: Set<Judging.Key> = []
+        for (day, key) in try rows.due(from: DeferredWork.day, to: DeferredWork.day, limit: DeferredWork.taskLimit) {
+            // The row is deleted first, because the work can store more tasks of its kind.
+            try rows.delete(key, on: day)
+            switch DeferredWork(rawValue: key.code) {
+            case .accounts: try apply.accounts.deriveAgain(key.anchor)
+            case .moved: try apply.personLinker.grouping.deriveAccounts(of: key.anchor)
+            case .persons: try apply.personDerivation.derive(from: key.anchor)
+            case .answers: try apply.personDerivation.takeAnswers(after: key.anchor, key.path)
+            case .divided: try apply.personDerivation.noteDivided(after: key.anchor)
+            case .acts: try RestrictionWork(apply: apply).noteFormerActs(after: key.anchor)
+            case .arrived: try RestrictionWork(apply: apply).noteArrived()
+            case .records: try apply.derivation.derive(from: key.anchor, key.path)
+            case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
+            case .replaced: try apply.derivation.deleteReplaced()
+            case .holders:
+                if let other = Int64(key.path) { try apply.sharing.share(key.anchor, withHoldersOf: other) }
+            case .names: try apply.placing.deriveAgain(key.anchor)
+            case .packing: try apply.downlinkPacking.pack(former: key.anchor, of: key.path)
+            case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
+            }
+        }
+        return tests.sorted()
+    }
+}
+
+extension CentreStore {
+    /// Returns how far the derivation by new rules is, in percent; nil if there is none. If a raise also changes who is
+    /// who, the first half is for the persons.
+    ///
+    /// Records are derived in the order of their addresses, so the next one shows the progress without a count.
+    package func derivedPercent() throws(StorageError) -> UInt64? {
+        try file.read { connection in
+            let waiting = try connection.statement(
+                "SELECT code, COUNT(*), MIN(record) FROM due WHERE day = ? AND code IN (?, ?, ?, ?, ?) GROUP BY code")
+            waiting.bind(
+                Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
+                DeferredWork.records.rawValue, DeferredWork.persons.rawValue, DeferredWork.answers.rawValue)
+            defer { waiting.reset() }
+            var (single, next): (Int64, LogAddress?) = (0, nil)
+            var isOfPersons = false
+            while try waiting.next() {
+                switch DeferredWork(rawValue: waiting.text(0)) {
+                case .accounts, .moved: single += waiting.integer(1)
+                case .answers: return 50
+                case let work:
+                    next = LogAddress(packed: waiting.integer(2))
+                    isOfPersons = work == .persons
+                }
+            }
+            guard single > 0 || next != nil else { return try PersonRules.areInForce(connection) ? nil : 0 }
+            let entries = try connection.statement(
+                """
+                SELECT SUM(last), SUM(CASE WHEN number < ?1 THEN last WHEN number = ?1 THEN ?2 ELSE 0 END)
+                FROM author
+                """)
+            entries.bind(next.map { Int64($0.author.number) } ?? .max, next.map { max(0, Int64($0.index) - 1) } ?? 0)
+            defer { entries.reset() }
+            guard try entries.next(), entries.integer(0) > 0 else { return 0 }
+            let done = UInt64(min(99, max(0, entries.integer(1) - single) * 100 / entries.integer(0)))
+            guard try PersonRules(readingFrom: connection) == .deriving else { return done }
+            return done / 2 + (isOfPersons ? 0 : 50)
+        }
+    }
+}
+
+/// Rows of `due`: tests to be judged after a day, and deferred work.
+struct DueRows {
+    let statements: CentreStatements
+
+    func insert(_ key: Judging.Key, on day: Day) throws {
+        let insert = try statements[.insertDue]
+        bind(key, on: day, to: insert)
+        try insert.run()
+    }
+
+    func delete(_ key: Judging.Key, on day: Day) throws {
+        let delete = try statements[.deleteDue]
+        bind(key, on: day, to: delete)
+        try delete.run()
+    }
+
+    private func bind(_ key: Judging.Key, on day: Day, to statement: Statement) {
+        statement.bind(Int64(day.number), key.anchor, key.code, key.path)
+    }
+
+    /// Moves the tests of a rule about records that an author opened from one day to the day before.
+    func advance(_ code: String, of author: AuthorNumber, from day: Day) throws {
+        let first = LogAddress(author: author, index: 0).packed
+        let update = try statements[.advanceDue]
+        try update.run(Int64(day.number), first, first + 1 << 40, code)
+    }
+
+    func due(from first: Day, to last: Day, limit: Int) throws -> [(day: Day, key: Judging.Key)] {
+        let select = try statements[.selectDue]
+        select.bind(Int64(first.number), Int64(last.number), Int64(limit))
+        var due: [(day: Day, key: Judging.Key)] = []
+        while try select.next() {
+            let key = Judging.Key(anchor: select.integer(1), code: select.text(2), path: select.text(3))
+            due.append((Day(Int32(select.integer(0))), key))
+        }
+        return due
+    }
+}

@@ -1,0 +1,172 @@
+import Accounts
+import Law
+import Records
+import Synchronization
+import TerritoryShard
+import Wire
+
+/// Law with everything that the centre's store derives from the editions. Computed once for each set of editions.
+struct CentreLaw: Sendable {
+    private(set) var nation: NationLaw
+    /// Rules by which the centre tells who is who.
+    var persons: PersonRules
+    let catalogue: Catalogue
+    private(set) var rules: AccountRules
+    private(set) var tables: [String: FactTable]
+    private(set) var plans: [ObjectIdentifier: KindLookup]
+    /// Account types that national rules read, with the card kinds of those tests that are not in `lastingTests`.
+    private(set) var watchedTypes: [String: Set<String>]
+    /// Tests that read accounts and are judged again after each change of them, by account type and card kind. Those
+    /// about the entry of a whole case begin with a card.
+    private(set) var lastingTests: [String: [String: [TestName]]]
+    /// Codes of the rules whose findings answers show beside account entries.
+    private(set) var shownBeside: Set<String>
+    /// Fields, by card kind, that national rules read of records other than the one they judge.
+    private(set) var askedOfOthers: [String: Set<FieldNumber>]
+    /// References between cards, by kind.
+    private(set) var references: [String: References]
+
+    /// Card kinds that open proceedings.
+    private(set) var openings: Set<String>
+    /// Card kinds that are steps of proceedings.
+    private(set) var steps: Set<String>
+
+    struct References: Sendable {
+        /// Fields by which cards of the kind name others.
+        var fields: [FieldNumber] = []
+        /// Domains of search terms by which others name cards of the kind: `WN-2.start_ref`.
+        var domains: [String] = []
+        /// Domains by which others name the cards that those of the kind name.
+        var domainsOfNamed: [String] = []
+    }
+
+    /// Name of a test among those of a card kind.
+    struct TestName: Equatable, Sendable {
+        var code: String
+        var path: String
+    }
+
+    /// Number that changes with the editions, their texts and the earlier registers. Batches prepared under
+    /// another number are prepared again.
+    var editions: Int {
+        nation.senders.earlierRegisters << 32 + catalogue.editions.count << 8 + Int(nation.level.number)
+    }
+
+    init(_ nation: NationLaw, persons: PersonRules) {
+        self.nation = nation
+        self.persons = persons
+        let catalogue = nation.catalogue
+        self.catalogue = catalogue
+        rules = AccountRules(catalogue: catalogue)
+        tables = Self.tables(of: catalogue)
+        plans = KindLookup.all(of: catalogue)
+        askedOfOthers = catalogue.editions.reduce(into: [:]) { asked, edition in
+            asked.merge(edition.askedOfOthers) { $0.union($1) }
+        }
+        // An earlier card that arrives late looks for the later cards by the key of their tests.
+        for test in catalogue.editions.flatMap(\.nationalTests) {
+            guard case .found(let search) = test.probe, search.isEarlier || test.isLasting, let key = search.key
+            else { continue }
+            askedOfOthers[test.kind, default: []].insert(key.own)
+        }
+        // A new card is compared with the earlier ones about its persons, whose accounts it can change.
+        for cards in rules.earlierCards.values.joined() {
+            askedOfOthers[cards.kind, default: []].formUnion(cards.fields)
+        }
+        let proceedings = catalogue.editions.flatMap(\.proceedings)
+        openings = Set(proceedings.map(\.opening))
+        steps = Set(proceedings.flatMap(\.stepKinds))
+        references = Self.references(in: catalogue)
+        let tests = catalogue.editions.flatMap(\.nationalTests)
+        watchedTypes = tests.reduce(into: [:]) { watched, test in
+            let kinds: Set<String> = test.isAlwaysNoted ? [] : [test.kind]
+            for type in test.accountTypes { watched[type, default: []].formUnion(kinds) }
+        }
+        shownBeside = Set(tests.filter(\.isShownBeside).map(\.code))
+        lastingTests = Self.lasting(tests)
+    }
+
+    private static func lasting(_ tests: [NationalTest]) -> [String: [String: [TestName]]] {
+        var lasting: [String: [String: [TestName]]] = [:]
+        for test in tests where test.isAlwaysNoted {
+            let name = TestName(code: test.code, path: test.path)
+            for type in test.accountTypes where lasting[type]?[test.kind]?.contains(name) != true {
+                lasting[type, default: [:]][test.kind, default: []].append(name)
+            }
+        }
+        return lasting
+    }
+
+    private static func references(in catalogue: Catalogue) -> [String: References] {
+        var references: [String: References] = [:]
+        var named: [String: Set<String>] = [:]
+        for kind in catalogue.editions.flatMap(\.kinds) {
+            for field in kind.fields where field.isKey {
+                guard case .reference(let others) = field.type else { continue }
+                named[kind.code, default: []].formUnion(others)
+                if references[kind.code]?.fields.contains(field.number) != true {
+                    references[kind.code, default: References()].fields.append(field.number)
+                }
+                let domain = kind.code + "." + field.path
+                for other in others where references[other]?.domains.contains(domain) != true {
+                    references[other, default: References()].domains.append(domain)
+                }
+            }
+        }
+        for (kind, others) in named {
+            let domains = others.flatMap { references[$0]?.domains ?? [] }
+            references[kind]?.domainsOfNamed = domains
+        }
+        return references
+    }
+
+    private static func tables(of catalogue: Catalogue) -> [String: FactTable] {
+        Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue).map { ($0.kind, $0) })
+    }
+
+    /// Returns the edition whose rules judge a card: that of the card's own day, or the edition by which its territory
+    /// checked the card, if that is later.
+    func edition(judging kind: CardKind, on day: Day, after known: Edition) -> Edition {
+        let edition = catalogue.edition(on: day)
+        return edition.from > known.from && edition.kind(kind.code) != nil ? edition : known
+    }
+
+    /// Replaces the law after a decision.
+    mutating func move(to nation: NationLaw) {
+        let isOther = nation.catalogue.editions.count != self.nation.catalogue.editions.count
+        self.nation = nation
+        guard isOther else { return }
+        self = CentreLaw(nation, persons: persons)
+    }
+
+    /// Puts the texts of a new level in force.
+    mutating func raise(to level: Level) {
+        guard level > nation.level else { return }
+        nation.raise(to: level)
+        self = CentreLaw(nation, persons: persons)
+    }
+}
+
+extension NationalTest {
+    /// True if the test is judged again after each change of an account that it reads, also without a finding.
+    fileprivate var isAlwaysNoted: Bool { isLasting && openKey == nil }
+}
+
+/// Law after the last commit, for preparers on other cores and for readers.
+final class CentreLawHolder: Sendable {
+    private let held: Mutex<CentreLaw>
+    /// The same law for modules that use the store.
+    let inForce: LawInForce
+
+    init(_ law: CentreLaw) {
+        held = Mutex(law)
+        inForce = LawInForce(law.nation)
+    }
+
+    var current: CentreLaw { held.withLock { $0 } }
+
+    func replace(with law: CentreLaw) {
+        held.withLock { $0 = law }
+        inForce.replace(with: law.nation)
+    }
+}

@@ -1,0 +1,192 @@
+import Records
+import Roles
+import Storage
+import TerritoryShard
+import Vault
+
+/// Decides to which record an entry belongs (design §5, record id).
+///
+/// Senders choose document ids, so any clerk can write the id of another territory's card. From the fourth level on,
+/// such an id alone leads to no record that the territory does not hold.
+struct RecordAssignment: CentreDuty {
+    let apply: CentreApply
+
+    /// Record of an entry.
+    struct Place {
+        /// Id by which the index finds the record.
+        var id: RecordID
+        /// Nil if the entry opens the record.
+        var known: KnownDocument?
+        /// Anchor of the record that has the same sender and document id, if this entry has just been kept apart from
+        /// it.
+        var first: Int64?
+    }
+
+    private var names: RecordNames { apply.preparer.names }
+
+    // MARK: Entries
+
+    /// Returns the record of an entry. An entry that a territory may not add to the record of this id gets another one.
+    func place(_ document: PreparedDocument, of author: CentreAuthor) throws -> Place {
+        let named = document.entry.record
+        let id = names.id(named, in: author.number == .centre ? chosen(by: document) : author.territory)
+        guard let known = try apply.known(id) else { return Place(id: id, known: nil) }
+        let anchor = known.opening.packed
+        guard id == named, try !isHeld(anchor, by: author.territory) else {
+            return Place(id: id, known: known)
+        }
+        guard document.entry.act.opens else {
+            if try replacesValues(document, of: anchor) { return Place(id: id, known: known) }
+            // The correction waits alone for an opening that never arrives, and reports V011.
+            let alone = idAlone(of: document.entry, by: author)
+            return Place(id: alone, known: try apply.known(alone))
+        }
+        if try isSame(document, as: known) { return Place(id: id, known: known) }
+        for opener in names.shared.openers(of: named) {
+            let other = RecordID(sharing: named, openedBy: opener)
+            guard let known = try apply.known(other), try isSame(document, as: known) else { continue }
+            try share(named, in: author.territory, openedBy: opener)
+            return Place(id: other, known: known, first: anchor)
+        }
+        try share(named, in: author.territory, openedBy: author.territory)
+        return Place(id: names.id(named, in: author.territory), known: nil, first: anchor)
+    }
+
+    /// Returns the territory whose record an officer of the centre amends. The entry replaces values of this record.
+    private func chosen(by document: PreparedDocument) -> String {
+        guard !names.shared.isEmpty else { return "" }
+        let writes = document.entry.writes + document.opened.flatMap(\.writes)
+        let author = writes.lazy.flatMap(\.replaces).map(\.at.author).first { $0 != .centre }
+        return author.flatMap { apply.authors[$0]?.territory } ?? ""
+    }
+
+    /// Returns the id under which the index finds a correction or cancellation by its own document id. It must not lead
+    /// away from another record that has this id.
+    func identity(of document: PreparedDocument, in anchor: Int64, by author: CentreAuthor) throws -> RecordID {
+        let id = names.id(document.identity, in: author.territory)
+        guard id == document.identity, let known = try apply.known(id),
+            known.opening.packed != anchor
+        else { return id }
+        try share(document.identity, in: author.territory, openedBy: author.territory)
+        return names.id(document.identity, in: author.territory)
+    }
+
+    /// Returns the record of an entry that was applied before.
+    func known(_ document: DocumentEntry, of author: CentreAuthor) throws -> KnownDocument? {
+        if !document.act.opens, let alone = try apply.known(idAlone(of: document, by: author)) { return alone }
+        return try apply.known(names.id(document.record, in: author.territory))
+    }
+
+    /// Returns the id for a correction of a record that its territory has never held. No card has this id.
+    private func idAlone(of document: DocumentEntry, by author: CentreAuthor) -> RecordID {
+        let own = RecordID(sender: document.sender, document: document.document)
+        return RecordID(sharing: own, openedBy: author.territory + "/")
+    }
+
+    /// Returns true if a territory has opened, received or changed a record. Its node then shows the record, even if
+    /// another territory holds it by now.
+    private func isHeld(_ anchor: Int64, by territory: String) throws -> Bool {
+        let opener = apply.authors[LogAddress(packed: anchor).author]?.territory
+        if opener == territory || territory == apply.authors[.centre]?.territory { return true }
+        let select = try connection.statement(
+            """
+            SELECT EXISTS(SELECT 1 FROM holding WHERE record = ?1 AND territory = ?2)
+                OR EXISTS(SELECT 1 FROM amendment WHERE record = ?1
+                    AND at >> 40 IN (SELECT number FROM author WHERE territory = ?2))
+            """)
+        select.bind(anchor, territory)
+        defer { select.reset() }
+        return try select.next() && select.integer(0) != 0
+    }
+
+    /// Returns true if an entry replaces values of a record, so that its author has seen the record. A recovered centre
+    /// can have lost the act that gave the record to the territory.
+    private func replacesValues(_ document: PreparedDocument, of anchor: Int64) throws -> Bool {
+        let writes = document.entry.writes + document.opened.flatMap(\.writes)
+        let entries = Set(writes.flatMap(\.replaces).map(\.at))
+        guard !entries.isEmpty else { return false }
+        let reading = CentreReading(store: store, connection: connection)
+        return try CentreStore.addresses(of: anchor, reading).contains(where: entries.contains)
+    }
+
+    /// Returns true if an opening may join a record that its territory does not hold: the record has no opening yet,
+    /// the content is equal, or the sender has signed both cards.
+    private func isSame(_ document: PreparedDocument, as known: KnownDocument) throws -> Bool {
+        if known.content == document.content { return true }
+        let reading = CentreReading(store: store, connection: connection)
+        guard let record = try reading.record(known.opening.packed) else { return false }
+        let openings = record.documents.filter { $0.entry.act.opens }
+        guard let first = openings.first else { return true }
+        if record.closure?.closes(0, in: first.at, opens: true) ?? false {
+            return try KeptContent(apply: apply).isSame(document.content, record.anchor)
+        }
+        return document.opened.isSigned && openings.contains { $0.opened.isSigned }
+    }
+
+    // MARK: Holders
+
+    /// Returns true if a territory can receive a record. A territory that has another record under the same id cannot,
+    /// because its node would take the two for one.
+    func canReceive(_ anchor: Int64, in territory: String) throws -> Bool {
+        guard let common = try sharedID(of: anchor),
+            let meant = try apply.known(names.id(common, in: territory))?.opening.packed, meant != anchor
+        else { return true }
+        return try !isHeld(meant, by: territory)
+    }
+
+    /// Makes the id of a record mean this record for a territory that has received it.
+    func received(_ anchor: Int64, in territory: String) throws {
+        guard let common = try sharedID(of: anchor),
+            let opener = apply.authors[LogAddress(packed: anchor).author]?.territory,
+            try apply.known(names.id(common, in: territory))?.opening.packed != anchor,
+            try apply.known(RecordID(sharing: common, openedBy: opener))?.opening.packed == anchor
+        else { return }
+        try share(common, in: territory, openedBy: opener)
+        let record = try CentreReading(store: store, connection: connection).record(anchor)
+        if let first = record?.documents.first(where: { $0.entry.act.opens }) {
+            try follow(first.entry, in: territory)
+        }
+    }
+
+    /// Returns the common id of a record if others have it, too.
+    private func sharedID(of anchor: Int64) throws -> RecordID? {
+        guard !names.shared.isEmpty else { return nil }
+        let entry = try CentreReading(store: store, connection: connection).entry(LogAddress(packed: anchor))
+        guard case .document(let first) = entry.body, names.shared.contains(first.record) else { return nil }
+        return first.record
+    }
+
+    // MARK: Shared ids
+
+    /// Makes a common id mean another record for all territories that meant the record of this opener. Returns these
+    /// territories, ascending.
+    ///
+    /// - Parameter kept: territory that opened the other record; nil for the first one.
+    func unite(_ common: RecordID, openedBy opener: String, with kept: String?) throws -> [String] {
+        let territories = names.shared.territories(meaning: common, openedBy: opener)
+        for territory in territories {
+            if let kept {
+                try share(common, in: territory, openedBy: kept)
+                continue
+            }
+            apply.preparer.names.shared.remove(common, for: territory)
+            let delete = try connection.statement(
+                "DELETE FROM shared_id WHERE high = ? AND low = ? AND territory = ?")
+            try delete.run(Int64(bitPattern: common.high), Int64(bitPattern: common.low), territory)
+        }
+        return territories
+    }
+
+    private func share(_ common: RecordID, in territory: String, openedBy opener: String) throws {
+        if names.shared.isEmpty { apply.preparer.names.territories = apply.authors.mapValues(\.territory) }
+        apply.preparer.names.shared.insert(common, for: territory, openedBy: opener)
+        let insert = try connection.statement(
+            "INSERT OR REPLACE INTO shared_id(high, low, territory, opener) VALUES(?, ?, ?, ?)")
+        try insert.run(Int64(bitPattern: common.high), Int64(bitPattern: common.low), territory, opener)
+    }
+}
+
+extension [OpenedBlock] {
+    /// True if the node that accepted the document has verified the sender's signature.
+    fileprivate var isSigned: Bool { contains(where: \.isSigned) }
+}

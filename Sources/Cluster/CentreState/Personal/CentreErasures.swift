@@ -1,0 +1,113 @@
+package import Consensus
+package import Records
+package import Storage
+
+/// Keys of destroyed blocks, which every node of the centre deletes.
+package struct CentreErasures {
+    let store: CentreStore
+
+    /// Order to delete the key of one block. Orders are numbered from 1, equally at every node.
+    package struct Order: Hashable, Sendable {
+        package var number: UInt64
+        package var author: AuthorNumber
+        package var leaf: UInt64
+        package var index: LogIndex
+    }
+
+    /// Returns the next orders whose act is on this node's disk. After a power loss the node applies the last entries
+    /// of the log again, and needs all keys for the entries before the act.
+    package func orders(after number: UInt64, limit: Int) throws(StorageError) -> [Order] {
+        let orders = try store.file.read { connection in
+            let select = try connection.statement(
+                "SELECT n, author, leaf, idx FROM erased_key WHERE n > ? ORDER BY n LIMIT ?")
+            select.bind(Int64(number), Int64(limit))
+            var orders: [Order] = []
+            while try select.next() {
+                orders.append(
+                    Order(
+                        number: UInt64(select.integer(0)), author: AuthorNumber(UInt32(select.integer(1))),
+                        leaf: UInt64(select.integer(2)), index: LogIndex(UInt64(select.integer(3)))))
+            }
+            return orders
+        }
+        guard let last = orders.last else { return [] }
+        if store.file.durableMark < last.index.number { try makeDurable() }
+        let durable = LogIndex(store.file.durableMark)
+        return orders.filter { $0.index <= durable }
+    }
+
+    private func makeDurable() throws(StorageError) { try CentreStore.makeDurable(store.file) }
+
+    /// Returns the number of the last order; 0 if there is none.
+    package func last() throws(StorageError) -> UInt64 {
+        try store.file.read { connection in
+            let select = try connection.statement("SELECT IFNULL(MAX(n), 0) FROM erased_key")
+            defer { select.reset() }
+            return try select.next() ? UInt64(select.integer(0)) : 0
+        }
+    }
+
+    /// Returns true if the key of a block must be deleted. The block is closed from then on, also while a node still
+    /// has the key.
+    static func isErased(_ block: SealedBlock, by author: AuthorNumber, _ connection: Connection) throws -> Bool {
+        let select = try connection.statement("SELECT 1 FROM erased_key WHERE author = ? AND leaf = ?")
+        select.bind(Int64(author.number), Int64(block.leaf))
+        defer { select.reset() }
+        return try select.next()
+    }
+
+    /// Stores that an author's node has deleted the keys of a matter's data, if the entry confirms that.
+    static func note(_ access: AccessEntry, by author: AuthorNumber, _ connection: Connection) throws {
+        guard access.action == PersonalAct.erasedAction, author != .centre else { return }
+        let insert = try connection.statement("INSERT OR IGNORE INTO confirmed_erasure(matter, author) VALUES(?, ?)")
+        try insert.run(Int64(clamping: access.position), Int64(author.number))
+    }
+
+    /// Returns the territories that have confirmed the destruction of a matter's data.
+    package func territories(confirming matter: UInt32) throws(StorageError) -> Set<String> {
+        try store.file.read { connection in
+            let select = try connection.statement(
+                """
+                SELECT author.territory FROM confirmed_erasure AS own JOIN author ON author.number = own.author
+                WHERE own.matter = ?
+                """)
+            select.bind(Int64(matter))
+            var territories: Set<String> = []
+            while try select.next() { territories.insert(select.text(0)) }
+            return territories
+        }
+    }
+
+    /// Returns the territories that count for a destruction, each with true if it has confirmed. All that have ever had
+    /// a node count. A closed body gets no acts, so it counts only if it had the data.
+    ///
+    /// This follows from the log alone: a new leader has not heard of any territory yet.
+    package func holders(of matter: PersonalRegister.Matter) throws(StorageError) -> [String: Bool] {
+        let bodies = try store.file.read { connection in
+            // The newest seat of a territory is the last.
+            let select = try connection.statement(
+                "SELECT territory, IFNULL(closed, '') = '' FROM author WHERE role = 'territory' ORDER BY number")
+            var bodies: [String: Bool] = [:]
+            while try select.next() { bodies[select.text(0)] = select.integer(1) != 0 }
+            return bodies
+        }
+        let confirmed = try territories(confirming: matter.number)
+        let had = bodies.values.contains(false) ? try store.personalData.territories(thatHad: matter.parts) : []
+        var holders: [String: Bool] = [:]
+        for (territory, isOpen) in bodies where isOpen || had.contains(territory) {
+            holders[territory] = confirmed.contains(territory)
+        }
+        return holders
+    }
+
+    /// Returns the last order of a matter, and the number of its blocks. Nil if it has none.
+    package func last(of matter: UInt32) throws(StorageError) -> (number: UInt64, blocks: UInt64)? {
+        try store.file.read { connection in
+            let select = try connection.statement("SELECT MAX(n), COUNT(*) FROM erased_key WHERE matter = ?")
+            select.bind(Int64(matter))
+            defer { select.reset() }
+            guard try select.next(), !select.isNull(0) else { return nil }
+            return (UInt64(select.integer(0)), UInt64(select.integer(1)))
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package import Accounts
+package import Law
+package import Records
+package import Storage
+
+/// Finds what can be in the outbox of the centre, and what has left it. Only the journal keeps the latter.
+package struct CentreOutbox {
+    let store: CentreStore
+
+    /// Condition on the journal's entries about messages. The index has the same words, so that SQLite uses it.
+    static let isMessage = "substr(action, 1, 7) = 'outbox.'"
+
+    /// Beginning of the actions about electronic collections.
+    package static let collection = "outbox.collection."
+
+    /// Returns the centre's journal entries about electronic collections, the oldest first.
+    package func collections() throws(StorageError) -> [CentreJournal.Row] {
+        try entries(where: "\(Self.isMessage) AND action LIKE '\(Self.collection)%'")
+    }
+
+    /// Returns the centre's journal entries about messages, the oldest first. Those of territories prove nothing.
+    package func entries() throws(StorageError) -> [CentreJournal.Row] { try entries(where: Self.isMessage) }
+
+    private func entries(where condition: String) throws(StorageError) -> [CentreJournal.Row] {
+        let addresses: [LogAddress] = try store.file.read { connection in
+            let select = try connection.statement("SELECT at FROM journal WHERE \(condition) ORDER BY at")
+            defer { select.reset() }
+            var addresses: [LogAddress] = []
+            while try select.next() { addresses.append(LogAddress(packed: select.integer(0))) }
+            return addresses.filter { $0.author == .centre }
+        }
+        return try addresses.map { at throws(StorageError) in try store.journal.row(at: at) }
+    }
+
+    /// Returns the looks at persons in the centre's log after an entry, the oldest first.
+    package func looks(after index: EntryIndex, limit: Int = .max) throws(StorageError) -> [EntryIndex] {
+        let actions = LookCounts.actions.sorted().map { "'\($0)'" }.joined(separator: ",")
+        return try store.file.read { connection in
+            let select = try connection.statement(
+                "SELECT at FROM journal WHERE at > ? AND at <= ? AND action IN (\(actions)) ORDER BY at LIMIT ?")
+            select.bind(
+                LogAddress(author: .centre, index: index).packed,
+                LogAddress(author: .centre, index: (1 << 40) - 1).packed, Int64(limit))
+            defer { select.reset() }
+            var looks: [EntryIndex] = []
+            while try select.next() { looks.append(LogAddress(packed: select.integer(0)).index) }
+            return looks
+        }
+    }
+
+    /// Correction of a card, and the persons whose data it has changed.
+    package struct Correction: Sendable {
+        package var anchor: Int64
+        package var number: Serial
+        package var day: Day
+        package var subjects: [SubjectNumber]
+    }
+
+    /// Returns the last confirmed number as `year << 32 | serial`; 0 if there is none.
+    package func lastNumber() throws(StorageError) -> UInt64 {
+        try store.file.read { connection in
+            let select = try connection.statement("SELECT IFNULL(MAX(number), 0) FROM confirmed")
+            defer { select.reset() }
+            return try select.next() ? UInt64(select.integer(0)) : 0
+        }
+    }
+
+    /// Returns the numbers of the corrections and cancellations after a number, ascending.
+    package func amendments(after number: UInt64) throws(StorageError) -> [UInt64] {
+        try store.file.read { connection in
+            // In the other order, SQLite would read the amendments of all years.
+            let select = try connection.statement(
+                """
+                SELECT confirmed.number FROM confirmed CROSS JOIN amendment ON amendment.record = confirmed.record
+                    AND (amendment.year << 32 | amendment.serial) = confirmed.number
+                WHERE confirmed.number > ? ORDER BY confirmed.number
+                """)
+            select.bind(Int64(clamping: number))
+            defer { select.reset() }
+            var numbers: [UInt64] = []
+            while try select.next() { numbers.append(UInt64(select.integer(0))) }
+            return numbers
+        }
+    }
+
+    /// Returns the correction with this number; nil for any other document.
+    package func correction(_ number: UInt64) throws(StorageError) -> Correction? {
+        let number = Serial(packed: Int64(clamping: number))
+        guard let record = try store.records.find(ConfirmedNumber(number).text),
+            let document = record.documents.first(where: { $0.confirmed == number }), document.entry.act == .correct
+        else { return nil }
+        return Correction(
+            anchor: record.anchor, number: number, day: Day(milliseconds: document.stamp.milliseconds),
+            subjects: try subjects(changedBy: document, in: record.anchor))
+    }
+
+    /// Returns the only person of a card, or those of several persons whose own data the correction has written.
+    private func subjects(
+        changedBy document: CentreDocument, in anchor: Int64
+    ) throws(StorageError) -> [SubjectNumber] {
+        let all = try store.records.subjects(of: anchor)
+        guard all.count > 1 else { return all }
+        // In a list of persons, the slot belongs to the person in this document alone.
+        let scopes: [PersonalAct.Scope] = [.record, .entry(document.at)]
+        let parts = document.entry.blocks.filter { $0.slot > 0 }.flatMap { block in
+            scopes.map { PersonalAct.Part(record: document.entry.record, slot: block.slot, scope: $0) }
+        }
+        return Set(try store.personalData.lines(of: parts).flatMap(\.subjects)).sorted()
+    }
+
+    /// Returns the day on which the outbox began: that of level 4. The messages of earlier days left on paper.
+    package func firstDay() throws(StorageError) -> Day {
+        try store.file.read { connection in
+            var counters = CentreCounters(connection: connection)
+            return Day(milliseconds: UInt64(try counters.value(CentreCounters.personsSince)))
+        }
+    }
+
+    /// Returns senders and numbers of the records of these kinds, by kind and number.
+    ///
+    /// - Parameters:
+    ///   - day: only records from this day on.
+    ///   - numbers: only records with these numbers, as `year << 32 | serial`.
+    package func senders(
+        of kinds: [String], since day: Day, in numbers: ClosedRange<UInt64>
+    ) throws(StorageError) -> [(sender: String, number: Serial)] {
+        try store.file.read { connection in
+            var senders: [(sender: String, number: Serial)] = []
+            for table in kinds.compactMap({ store.tables[$0] }) {
+                let select = try connection.statement(
+                    """
+                    SELECT fact.sender, record.year, record.serial FROM \(table.name) AS fact
+                    CROSS JOIN record ON record.at = fact.record
+                    WHERE record.day >= ? AND (record.year << 32 | record.serial) BETWEEN ? AND ?
+                    ORDER BY record.year, record.serial
+                    """)
+                select.bind(
+                    Int64(day.number), Int64(clamping: numbers.lowerBound), Int64(clamping: numbers.upperBound))
+                defer { select.reset() }
+                while try select.next() {
+                    let number = Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2)))
+                    senders.append((select.text(0), number))
+                }
+            }
+            return senders
+        }
+    }
+
+    /// Returns anchors and numbers of the records of these kinds, by kind and anchor.
+    ///
+    /// - Parameter day: only records from this day on.
+    package func records(of kinds: [String], since day: Day) throws(StorageError) -> [(anchor: Int64, number: Serial)] {
+        try store.file.read { connection in
+            var records: [(anchor: Int64, number: Serial)] = []
+            for table in kinds.compactMap({ store.tables[$0] }) {
+                let select = try connection.statement(
+                    """
+                    SELECT record.at, record.year, record.serial FROM \(table.name) AS fact
+                    CROSS JOIN record ON record.at = fact.record WHERE record.day >= ? ORDER BY fact.record
+                    """)
+                select.bind(Int64(day.number))
+                defer { select.reset() }
+                while try select.next() {
+                    let number = Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2)))
+                    records.append((select.integer(0), number))
+                }
+            }
+            return records
+        }
+    }
+}

@@ -1,0 +1,48 @@
+import Law
+import Records
+import TerritoryShard
+
+/// Finds the blocks of one person in a list of persons, such as the suspects of a case.
+///
+/// The slot of the merged record counts all persons, and the slot of a block only those of its document. A correction
+/// writes a person anew, so blocks with former data of the same person count, too.
+struct PersonListBlocks {
+    /// Blocks of the person. Empty if the list has nobody in this slot.
+    let parts: [PersonalAct.Part]
+
+    /// - Returns: nil if the slot belongs to a person outside of lists.
+    init?(_ slot: UInt16, in stored: CentreReading.Record, _ kind: CardKind) {
+        guard let (field, first) = kind.listOfPersons(with: slot) else { return nil }
+        var state = RecordState()
+        for one in stored.documents {
+            state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
+        }
+        let view = state.view { kind.field($0)?.accumulates ?? false }
+        var present: [Value] = []
+        for version in view[field]?.versions ?? []
+        where !present.contains(version.value) {
+            present.append(version.value)
+        }
+        let position = Int(slot) - Int(first)
+        guard present.indices.contains(position) else {
+            parts = []
+            return
+        }
+        let person = present.remove(at: position)
+        parts = ListedPerson(person, beside: present, in: field, of: kind).parts(in: stored.documents)
+    }
+}
+
+extension CardKind {
+    /// Returns the list of persons to which a slot belongs, with its first slot. Nil for a person with a slot of their
+    /// own.
+    fileprivate func listOfPersons(with slot: UInt16) -> (field: FieldNumber, first: UInt16)? {
+        for field in fields {
+            if case .person(slot) = field.placement { return nil }
+        }
+        for field in fields {
+            if case .eachPerson(let first) = field.placement, first <= slot { return (field.number, first) }
+        }
+        return nil
+    }
+}

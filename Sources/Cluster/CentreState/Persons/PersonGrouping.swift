@@ -1,0 +1,95 @@
+import Accounts
+
+/// Keeps the persons up to date, with the accounts and the questions that depend on them.
+///
+/// Only subjects that are tied to a changed one are compared. Ties never leave this set, so the result is that of one
+/// comparison of all cards, whatever the order of their arrival.
+struct PersonGrouping: CentreDuty {
+    let apply: CentreApply
+    let set: TableSet
+
+    /// Finds out to whom subjects belong after a change.
+    ///
+    /// - Parameters:
+    ///   - changed: subjects that got their first card, lost their last one, or were decided about. Beside a death also
+    ///     those with another last event.
+    ///   - cause: the entry that has changed them; nil for a decision.
+    func settle(_ changed: [SubjectNumber], by cause: PersonLinker.Cause?) throws {
+        let rows = apply.subjectRows(in: set)
+        var finder = PersonFinder(rows)
+        let persons = try finder.persons(changedBy: try changed.compactMap(rows.known))
+        let hasDeath = persons.contains(where: \.hasDied)
+        var former: [SubjectNumber: SubjectNumber] = [:]
+        func store(_ members: [SubjectNumber], besideDeath: Bool) throws {
+            apply.knownPersons.described.subtract(members)
+            for (subject, person, stored) in try rows.persons(of: members) {
+                guard let place = stored else { continue }
+                if let matter = place.matter {
+                    for one in members { apply.destroyedBeside[one, default: []].insert(UInt32(matter)) }
+                }
+                let new = SubjectRows.Place(person: person, matter: place.matter, isBesideDeath: besideDeath)
+                if new != place { try rows.store(new, of: subject) }
+                if person != place.person {
+                    former[subject] = place.person
+                    // Rows about a new subject are new, too, so their days are noted.
+                    if set == .present, !apply.knownPersons.isNew(subject) {
+                        try FactRows(apply: apply).noteOtherPerson(of: subject)
+                    }
+                    apply.knownPersons.forget()
+                }
+            }
+        }
+        for person in persons { try store(person.subjects, besideDeath: hasDeath) }
+        let described = Set(persons.flatMap(\.subjects))
+        for subject in changed where !described.contains(subject) { try store([subject], besideDeath: false) }
+        try noteCrowd(finder.crowded, among: described.union(changed))
+
+        let left = Set(former.values)
+        let touched = persons.filter { person in
+            person.subjects.contains { changed.contains($0) || former[$0] != nil || left.contains($0) }
+        }
+        try PersonQuestions(apply: apply, set: set).update(
+            about: touched, numbers: left.union(changed), &finder, by: cause)
+        try deriveAccounts(of: former, left: left, except: cause?.anchor)
+    }
+
+    /// Notes for operators that the cards of too many persons are tied to each other, or that this has ended.
+    private func noteCrowd(_ crowded: SubjectNumber?, among compared: Set<SubjectNumber>) throws {
+        let known = SubjectNumber(UInt64(try apply.counters.value(CentreCounters.crowd)))
+        guard crowded != known, crowded != nil || compared.contains(known) else { return }
+        apply.counters.set(CentreCounters.crowd, Int64(crowded?.number ?? 0))
+    }
+
+    /// Derives the accounts of all persons again who got or lost subjects. A new subject has no other cards, and most
+    /// cards change no other person.
+    private func deriveAccounts(
+        of former: [SubjectNumber: SubjectNumber], left: Set<SubjectNumber>, except anchor: Int64?
+    ) throws {
+        let moved = try former.keys.filter { subject in
+            try apply.records(of: subject, limit: 2, in: set).contains { $0 != anchor }
+        }
+        guard !moved.isEmpty else { return }
+        let written = statements.sets
+        statements.sets = try apply.writtenSets()
+        defer { statements.sets = written }
+        guard !statements.sets.isEmpty else { return }
+        let persons = PersonNumbers(connection, in: set)
+        let concerned = try persons.members(of: left.union(moved)).sorted()
+        var anchors: Set<Int64> = []
+        for subject in concerned {
+            anchors.formUnion(try apply.records(of: subject, limit: Int(Int32.max), in: set))
+        }
+        if let anchor { anchors.remove(anchor) }
+        for other in anchors.sorted().prefix(CentreLimits.awaitingRecords) { try deriveAccounts(of: other) }
+        for other in anchors.sorted().dropFirst(CentreLimits.awaitingRecords) {
+            try apply.deferredTasks.put(off: .moved, on: other)
+        }
+    }
+
+    /// Derives the accounts of a record again, and those of cards that name the record. Its persons have other numbers.
+    func deriveAccounts(of anchor: Int64) throws {
+        guard let (_, record) = try apply.accounts.deriveAgain(anchor) else { return }
+        if record.isOpened { try apply.accounts.deriveAwaiting(record, anchor: anchor) }
+        if statements.sets.contains(.present) { try apply.judge.noteTestsAboutPersons(of: record, anchor: anchor) }
+    }
+}

@@ -1,0 +1,295 @@
+import Accounts
+import Law
+import Records
+import Storage
+import Vault
+
+/// Finds or creates the subjects that records describe. All cards that say the same about who somebody is have
+/// one subject.
+struct PersonLinker: CentreDuty {
+    let apply: CentreApply
+    /// Set of the tables with the subjects.
+    let set: TableSet
+
+    private var rows: SubjectRows { apply.subjectRows(in: set) }
+    var grouping: PersonGrouping { PersonGrouping(apply: apply, set: set) }
+
+    /// Entry after which subjects are found.
+    struct Cause {
+        var anchor: Int64
+        /// Address of the entry. Findings belong to it.
+        var at: LogAddress
+        /// Number of the record's entries that were applied before; nil if no entry has changed the record.
+        var place: Int?
+    }
+
+    /// Stores and returns the subjects of a record by slot. Persons and accounts that depend on them follow.
+    ///
+    /// - Parameters:
+    ///   - previous: the record before the entry; nil for a new one.
+    ///   - former: subjects from before level 4. The first subject with the same cards keeps the number.
+    @discardableResult
+    func link(
+        _ record: DescribedRecord, previous: DescribedRecord?, by cause: Cause,
+        former: [UInt16: SubjectNumber] = [:]
+    ) throws -> [UInt16: SubjectNumber] {
+        let rows = self.rows
+        // Before its first entry, a record has no subjects.
+        let isFirst = cause.place == 0 && set == .present
+        let held = isFirst ? [:] : try apply.slots(of: cause.anchor, in: set)
+        let last = try apply.lastSubject()
+        let parted = try previous.map {
+            try PartedCards(apply: apply, set: set).subjects(of: record, previous: $0, by: cause)
+        }
+        var subjects: [UInt16: SubjectNumber] = [:]
+        /// States of known subjects before the entry.
+        var standings: [SubjectNumber: SubjectRows.Standing] = [:]
+        for party in record.parties {
+            // A destruction has also given a new subject to somebody who is another person than the card says.
+            let isClosed = record.closedSlots.contains(party.slot)
+            subjects[party.slot] =
+                try (isClosed ? nil : parted?[party.slot])
+                ?? subject(
+                    of: party, in: record, cause.anchor, held: held[party.slot], former: former[party.slot], &standings)
+        }
+        let all = Set(held.values).union(subjects.values).sorted()
+        let new = SubjectRows.Standing(isDescribed: false)
+        let before = try all.map { subject in
+            try standings[subject] ?? (subject > last ? new : rows.standing(of: subject) ?? new)
+        }
+        try store(subjects, of: record, held: held, by: cause)
+        var changed = try previous.map { try keepAnswers(of: $0, held, in: record, subjects, by: cause) } ?? []
+        for (subject, standing) in zip(all, before) where !changed.contains(subject) {
+            if held.isEmpty, !record.isCancelled, standing.lastEvent == nil {
+                // Most cards say what others have said. Any other subject has got its first card.
+                if !standing.isDescribed { changed.append(subject) }
+                continue
+            }
+            if try (rows.standing(of: subject) ?? new) != standing { changed.append(subject) }
+        }
+        if changed.isEmpty { return subjects }
+        if isFirst, try areAlone(changed, in: record, subjects, after: last) {
+            rows.knownPersons?.described.formUnion(changed)
+            return subjects
+        }
+        try grouping.settle(changed, by: cause)
+        return subjects
+    }
+
+    /// True if these subjects of a new record are new, too, and no tie leads to anybody else. Each is then a person of
+    /// its own, as its row says from the beginning, and no other person changes.
+    ///
+    /// - Parameter last: last subject before the record.
+    private func areAlone(
+        _ changed: [SubjectNumber], in record: DescribedRecord, _ subjects: [UInt16: SubjectNumber],
+        after last: SubjectNumber
+    ) throws -> Bool {
+        try changed.allSatisfy { subject in
+            let party = record.parties.first { party in
+                subjects[party.slot] == subject && !record.closedSlots.contains(party.slot)
+            }
+            // The row must tell of a death.
+            guard subject > last, let stated = party?.stated, stated.said?.death == nil else { return false }
+            // The first key is that of the subject itself.
+            return try stated.keys[1..<stated.tieCount].allSatisfy { tie in
+                try apply.values(of: tie).allSatisfy { $0 == subject.number }
+            }
+        }
+    }
+
+    /// Lets decisions of officials hold for the persons of a corrected card. Returns the subjects whose persons can
+    /// have changed.
+    private func keepAnswers(
+        of previous: DescribedRecord, _ held: [UInt16: SubjectNumber], in record: DescribedRecord,
+        _ subjects: [UInt16: SubjectNumber], by cause: Cause
+    ) throws -> [SubjectNumber] {
+        // An official's decision about the card is no correction.
+        guard cause.place != nil else { return [] }
+        let answers = PersonDecisions(apply: apply, set: set)
+        var changed: Set<SubjectNumber> = []
+        for (before, now) in previous.places(in: record).sorted(by: { $0.key < $1.key }) {
+            guard let former = held[before], let subject = subjects[now], former != subject else { continue }
+            changed.formUnion(try answers.keep(about: former, for: subject, by: cause))
+        }
+        return changed.sorted()
+    }
+
+    private func store(
+        _ subjects: [UInt16: SubjectNumber], of record: DescribedRecord, held: [UInt16: SubjectNumber], by cause: Cause
+    ) throws {
+        for (slot, subject) in subjects.sorted(by: { $0.key < $1.key }) where subject != held[slot] {
+            let insert = try statements[.insertParty, in: set]
+            try insert.run(cause.anchor, Int64(slot), Int64(subject.number))
+        }
+        for (slot, left) in held.sorted(by: { $0.key < $1.key }) where subjects[slot] != left {
+            // The opening of a record replaces nobody.
+            if let place = cause.place, place > 0 {
+                let former = try statements[.insertFormer, in: set]
+                try former.run(cause.anchor, Int64(slot), Int64(place), Int64(left.number))
+            }
+            if subjects[slot] == nil {
+                let delete = try statements[.deleteParty, in: set]
+                try delete.run(cause.anchor, Int64(slot))
+            }
+        }
+        try SlotRows(apply: apply, set: set).noteChanges(from: held, to: subjects, of: record, by: cause)
+        let present = Set(subjects.values)
+        for subject in Set(held.values).subtracting(present).sorted() {
+            let delete = try statements[.deleteLink, in: set]
+            try delete.run(Int64(subject.number), cause.anchor)
+        }
+        let event = record.isCancelled ? nil : record.event.map { Int64($0.number) } ?? SubjectRows.noEvent
+        for subject in present.sorted() {
+            let insert = try statements[.insertDatedLink, in: set]
+            try insert.run(Int64(subject.number), cause.anchor, event)
+        }
+    }
+
+    /// Removes the subjects of a record that becomes a part of another one.
+    func unlink(_ anchor: Int64) throws {
+        let left = Set(try apply.slots(of: anchor, in: set).values).sorted()
+        guard !left.isEmpty else { return }
+        let delete = try statements[.deleteLink, in: set]
+        for subject in left { try delete.run(Int64(subject.number), anchor) }
+        for table in ["party", "former"] {
+            let delete = try connection.statement("DELETE FROM \(set.name(table)) WHERE record = ?")
+            try delete.run(anchor)
+        }
+        try grouping.settle(left, by: nil)
+    }
+
+    // MARK: Subjects
+
+    private func subject(
+        of party: DescribedParty, in record: DescribedRecord, _ anchor: Int64, held: SubjectNumber?,
+        former: SubjectNumber?, _ standings: inout [SubjectNumber: SubjectRows.Standing]
+    ) throws -> SubjectNumber {
+        if let stated = party.stated, !record.closedSlots.contains(party.slot) {
+            return try subject(of: stated, former: former, &standings)
+        }
+        // A person whose data are destroyed keeps the subject.
+        if let held { return held }
+        let core = store.blind.token("nameless subject", "\(anchor)|\(party.slot)")
+        return try insert(StatedSubject(core: core, said: nil, store.blind), matter: 0, former: former)
+    }
+
+    /// - Parameter standings: gets the state of a known subject.
+    private func subject(
+        of stated: StatedSubject, former: SubjectNumber?, _ standings: inout [SubjectNumber: SubjectRows.Standing]
+    ) throws -> SubjectNumber {
+        let known = try apply.values(of: stated.core).lazy.map { SubjectNumber($0) }.first { subject in
+            guard let standing = try rows.formerStanding(of: subject) else { return false }
+            standings[subject] = standing
+            return true
+        }
+        let subject = try known ?? insert(stated, former: former)
+        if let former, former != subject {
+            let earlier = try connection.statement("INSERT OR IGNORE INTO earlier(number, subject) VALUES(?, ?)")
+            try earlier.run(Int64(former.number), Int64(subject.number))
+        }
+        return subject
+    }
+
+    /// Creates a subject.
+    ///
+    /// - Parameters:
+    ///   - matter: matter that has destroyed the subject's data; 0 if it is not known, nil for other subjects.
+    ///   - former: number of the subject if no other has it.
+    func insert(
+        _ stated: StatedSubject, matter: Int64? = nil, former: SubjectNumber? = nil
+    ) throws -> SubjectNumber {
+        let free = try former.flatMap { try rows.place(of: $0) == nil ? $0 : nil }
+        let subject = try free ?? SubjectNumber(UInt64(apply.counters.next(CentreCounters.subject)))
+        let insert = try statements[.insertPerson, in: set]
+        try insert.run(Int64(subject.number), stated.core.bytes, matter, stated.hasBIN)
+        if let said = stated.said {
+            let facts = try statements[.insertSaid]
+            try facts.run(Int64(subject.number), said.bytes(hash: store.blind.short))
+        }
+        for key in stated.keys { apply.indexing.learn(key, leadsTo: subject.number) }
+        if law.persons == .present {
+            apply.indexing.upTo[.subjects] = subject.number
+            apply.knownPersons.create(subject)
+        }
+        return subject
+    }
+}
+
+extension PersonLinker {
+    /// Gives the destroyed persons of a record subjects of their own. These say the same, so that no person changes and
+    /// later cards are recognised, but no search finds them.
+    ///
+    /// - Parameter renamed: new subject of each former one. A person gets one for all records of the matter.
+    func close(
+        _ slots: Set<UInt16>, of anchor: Int64, matter: UInt32, _ renamed: inout [SubjectNumber: SubjectNumber]
+    ) throws {
+        let held = try apply.slots(of: anchor, in: set)
+        var subjects = held
+        for slot in slots.sorted() {
+            guard let former = held[slot] else { continue }
+            let subject = try renamed[former] ?? nameless(former, matter: matter)
+            renamed[former] = subject
+            subjects[slot] = subject
+            let party = try statements[.insertParty, in: set]
+            try party.run(anchor, Int64(slot), Int64(subject.number))
+        }
+        let (before, present) = (Set(held.values), Set(subjects.values))
+        let select = try connection.statement("SELECT event FROM \(set.name("link")) WHERE subject = ? AND record = ?")
+        for subject in before.sorted() {
+            select.bind(Int64(subject.number), anchor)
+            let event = try select.next() ? select.optionalInteger(0) : nil
+            select.reset()
+            if let new = renamed[subject], present.contains(new) {
+                let insert = try statements[.insertDatedLink, in: set]
+                try insert.run(Int64(new.number), anchor, event)
+            }
+            guard !present.contains(subject) else { continue }
+            let delete = try statements[.deleteLink, in: set]
+            try delete.run(Int64(subject.number), anchor)
+        }
+        let changed = before.union(present).sorted()
+        try grouping.settle(changed, by: nil)
+    }
+
+    private func nameless(_ former: SubjectNumber, matter: UInt32) throws -> SubjectNumber {
+        let known = try apply.subjectRows(in: set).known(former)
+        let core = store.blind.token("nameless subject", "\(matter) of \(former.number)")
+        let said = known?.said ?? .nothing
+        let subject = try insert(
+            StatedSubject(core: core, said: said, store.blind, isFound: false), matter: Int64(matter))
+        // The answers of officials are about the same person.
+        let insert = try connection.statement(
+            """
+            INSERT INTO answer(first, second, same, at, is_named)
+            SELECT CASE WHEN first = ?1 THEN second ELSE first END, ?2, same, at, 0 FROM answer
+            WHERE first = ?1 OR second = ?1
+            """)
+        try insert.run(Int64(former.number), Int64(subject.number))
+        return subject
+    }
+}
+
+extension CentreApply {
+    /// Finds the subjects of a stored record again and derives what follows from them, after an official has decided
+    /// about its persons.
+    func linkAgain(_ anchor: Int64) throws {
+        let reading = CentreReading(store: store, connection: connection)
+        guard let stored = try reading.record(anchor), let record = try reading.describe(stored, preparer) else {
+            return
+        }
+        let former = try slots(of: anchor)
+        let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
+        let subjects = try personLinker.link(record, previous: record, by: cause)
+        if let table = law.tables[record.kind.code] {
+            try FactRows(apply: self).write(
+                record, anchor: anchor, to: table, territory: countedRegion(of: record, openedBy: stored.territory),
+                subjects: subjects, isNew: false)
+        }
+        try accounts.update(
+            record, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: record.claims.map(\.scope))
+        if record.isOpened { try accounts.deriveAwaiting(record, anchor: anchor) }
+        try accounts.deriveCaused(
+            by: record, anchor: anchor, previous: record, subjects: Set(former.values).union(subjects.values))
+        try judge.judgeAgain(record, anchor: anchor, subjects: subjects)
+    }
+}

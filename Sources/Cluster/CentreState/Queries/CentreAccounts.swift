@@ -1,0 +1,181 @@
+package import Accounts
+package import Law
+import Records
+package import Storage
+import TerritoryShard
+
+/// Account entry as stored in its row.
+package struct StoredAccount: Hashable, Sendable {
+    package var scope: AccountScope
+    package var subject: SubjectNumber?
+    package var number: AccountNumber
+    package var state: String
+    package var isEnded: Bool
+    package var opened: Day
+    package var ended: Day?
+    package var until: Day?
+    package var isConflict: Bool
+
+    /// True if the account entry has ended by that day, either by a document or because its term is over.
+    package func isEnded(on day: Day) -> Bool {
+        isEnded || until.map { $0 < day } ?? false
+    }
+}
+
+extension StoredAccount {
+    package init(_ entry: AccountEntry) {
+        self.init(
+            scope: entry.scope, subject: entry.subject, number: entry.number, state: entry.state,
+            isEnded: entry.isEnded, opened: entry.opened, ended: entry.ended, until: entry.until,
+            isConflict: entry.isConflict)
+    }
+}
+
+/// Reads account entries.
+package struct CentreAccounts {
+    let file: DatabaseFile
+    let law: CentreLaw
+
+    static let select = """
+        SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict FROM account
+        """
+
+    static func all(_ rows: Statement) throws -> [StoredAccount] {
+        var accounts: [StoredAccount] = []
+        while let account = try next(rows) { accounts.append(account) }
+        return accounts
+    }
+
+    static func next(_ rows: Statement) throws -> StoredAccount? {
+        guard try rows.next() else { return nil }
+        let type = rows.text(0)
+        let serial = Serial(year: UInt16(rows.integer(3)), serial: UInt32(rows.integer(4)))
+        return StoredAccount(
+            scope: AccountScope(type: type, key: rows.text(1)),
+            subject: rows.integer(2) > 0 ? SubjectNumber(UInt64(rows.integer(2))) : nil,
+            number: AccountNumber(type: type, serial: serial, part: UInt16(rows.integer(5))),
+            state: rows.text(6), isEnded: rows.integer(7) != 0, opened: Day(Int32(rows.integer(8))),
+            ended: rows.optionalInteger(9).map { Day(Int32($0)) },
+            until: rows.optionalInteger(10).map { Day(Int32($0)) }, isConflict: rows.integer(11) != 0)
+    }
+
+    /// Returns account entries by type and scope; at most `limit`. `state` is compared with the state on the day of the
+    /// log.
+    package func list(
+        type: String? = nil, state: String? = nil, limit: Int
+    ) throws(StorageError) -> [StoredAccount] {
+        let termed = Set(law.nation.catalogue.newest.accountTypes.filter { $0.termState == state }.map(\.code)).sorted()
+        return try file.readDerived { connection in
+            let day = try CentreStore.day(connection)
+            let list = termed.map { "'\($0)'" }.joined(separator: ",")
+            // With a condition for any type, SQLite would read the entries of all types before this one.
+            let rows = try connection.statement(
+                Self.select + """
+                     WHERE \(type == nil ? "" : "type = ?1 AND") (?2 IS NULL
+                        OR state = ?2 AND (is_ended OR until IS NULL OR until >= ?4)
+                        OR is_ended = 0 AND until < ?4 AND type IN (\(list)))
+                    ORDER BY type, scope, subject LIMIT ?3
+                    """)
+            rows.bind(type, state, Int64(limit), Int64(day.number))
+            return try Self.all(rows)
+        }
+    }
+
+    /// Returns the codes of the open findings that answers show beside an account entry.
+    package func remarks(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
+        guard !account.isEnded(on: day), !law.shownBeside.isEmpty else { return [] }
+        return try file.readDerived { connection in
+            let rows = try connection.statement(
+                """
+                SELECT DISTINCT code FROM confirmed JOIN finding ON finding.record = confirmed.record
+                WHERE confirmed.number = ? AND finding.withdrawn IS NULL ORDER BY code
+                """)
+            rows.bind(account.number.serial.packed)
+            var codes: [String] = []
+            while try rows.next() { codes.append(rows.text(0)) }
+            return codes.filter(law.shownBeside.contains)
+        }
+    }
+
+    /// Returns the state of an account entry on a day.
+    package func state(of account: StoredAccount, on day: Day) -> String {
+        law.rules.type(account.scope.type, on: account.opened)?
+            .state(account.state, isEnded: account.isEnded, until: account.until, on: day) ?? account.state
+    }
+
+    /// Returns the account type whose rules an entry follows.
+    package func type(of entry: AccountEntry) -> AccountType? { law.rules.type(entry.scope.type, on: entry.opened) }
+
+    /// Returns one account entry with its history, derived from the events of its scope.
+    ///
+    /// - Parameter number: number with the type in front, such as `3/2026/00000123`.
+    package func entry(type: String, number: String) throws(StorageError) -> AccountEntry? {
+        guard var wanted = AccountNumber(number), wanted.type == type else { return nil }
+        return try file.readDerived { connection in
+            if let entry = try entry(wanted, connection) { return entry }
+            // The number contains that of a record. After a data loss the record can have another one, and an official
+            // can have joined it to another record.
+            let numbers = DocumentNumbers(connection: connection)
+            let text = ConfirmedNumber(wanted.serial).text
+            for anchor in try [numbers.anchor(of: text)].compactMap(\.self) + numbers.formerAnchors(of: text) {
+                wanted.serial = try numbers.confirmedNumber(of: anchor) ?? wanted.serial
+                if let entry = try entry(wanted, connection) { return entry }
+            }
+            return nil
+        }
+    }
+
+    private func entry(_ wanted: AccountNumber, _ connection: Connection) throws -> AccountEntry? {
+        let select = try connection.statement(
+            """
+            SELECT DISTINCT account_event.scope FROM confirmed
+            JOIN account_event ON account_event.record = confirmed.record AND account_event.type = ?
+            WHERE confirmed.number = ?
+            """)
+        select.bind(wanted.type, wanted.serial.packed)
+        var scopes: [AccountScope] = []
+        while try select.next() { scopes.append(AccountScope(type: wanted.type, key: select.text(0))) }
+        for scope in scopes {
+            if let entry = try entries(in: scope, connection).first(where: { $0.number == wanted }) { return entry }
+        }
+        // A card can have opened an entry that another one shares since both name one case or one person.
+        for scope in scopes {
+            let entries = try entries(in: scope, connection)
+            let events = try AccountRows(connection).events(
+                of: scope, connection.statement(CentreSQL.selectEvents.text))
+            let opening = events.first { $0.basis == wanted.serial && $0.part == wanted.part }
+            let sharing = entries.first { entry in
+                opening?.concerns == entry.subject.map { AccountEvent.Concerns.subject($0) } ?? .nobody
+            }
+            if let entry = sharing ?? entries.first(where: { $0.basis.contains(wanted.serial) }) { return entry }
+        }
+        return nil
+    }
+
+    /// Returns the account entries of one scope with their histories.
+    package func entries(in scope: AccountScope) throws(StorageError) -> [AccountEntry] {
+        try file.readDerived { try entries(in: scope, $0) }
+    }
+
+    func entries(in scope: AccountScope, _ connection: Connection) throws -> [AccountEntry] {
+        let events = try AccountRows(connection).events(
+            of: scope, connection.statement(CentreSQL.selectEvents.text))
+        guard let first = events.map(\.day).min(), let type = law.rules.type(scope.type, on: first) else { return [] }
+        return accountEntries(of: events, type: type)
+    }
+
+    /// Counts the account entries that are open on the day of the log, by type.
+    package func openCounts() throws(StorageError) -> [String: UInt64] {
+        try file.readDerived { connection in
+            let day = try CentreStore.day(connection)
+            let rows = try connection.statement(
+                """
+                SELECT type, COUNT(*) FROM account WHERE is_ended = 0 AND (until IS NULL OR until >= ?) GROUP BY type
+                """)
+            rows.bind(Int64(day.number))
+            var counts: [String: UInt64] = [:]
+            while try rows.next() { counts[rows.text(0)] = UInt64(rows.integer(1)) }
+            return counts
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package import Law
+package import Storage
+
+/// Territorial body created or closed by an act. A body that only has a node has no row.
+package struct TerritoryBody: Hashable, Sendable {
+    package var code: String
+    package var name: String
+    /// Act that closed the body, as `act NUMBER of DAY`. Nil if the body is open.
+    package var closedBy: String?
+    package var successor: String
+    /// Last record that was transferred to the successor. Nil if no transfer is pending.
+    package var handed: Int64?
+
+    /// Number and day of the act that closed the body.
+    package var closingAct: (number: String, date: Day)? {
+        guard let words = closedBy, words.hasPrefix("act "), let day = Day(text: String(words.suffix(10))) else {
+            return nil
+        }
+        return (String(words.dropFirst("act ".count).dropLast(" of ".count + 10)), day)
+    }
+}
+
+extension CentreStore {
+    /// Returns all bodies, ascending by code.
+    package func bodies() throws(StorageError) -> [TerritoryBody] { try file.read { try Self.bodies($0) } }
+
+    static func bodies(_ connection: Connection) throws -> [TerritoryBody] {
+        let select = try connection.statement("SELECT code, name, closed_by, successor, handed FROM body ORDER BY code")
+        var bodies: [TerritoryBody] = []
+        while try select.next() {
+            bodies.append(
+                TerritoryBody(
+                    code: select.text(0), name: select.text(1), closedBy: select.isNull(2) ? nil : select.text(2),
+                    successor: select.text(3), handed: select.optionalInteger(4)))
+        }
+        return bodies
+    }
+}

@@ -1,0 +1,119 @@
+import Law
+import Records
+package import Reports
+package import Storage
+import TerritoryShard
+
+/// Cards that senders owed, and the ones that are missing (V015).
+package struct CentreDuties {
+    let file: DatabaseFile
+    let law: CentreLaw
+
+    /// Card kind that a sender owed for a month or a quarter and did not submit.
+    package struct MissingCard: Hashable, Sendable {
+        package var sender: String
+        package var name: String
+        package var kind: String
+        package var period: ReportPeriod
+        /// Territory in whose figures the duty counts; empty if the act names none.
+        package var territory: String
+    }
+
+    /// Lists missing cards by month, sender and kind. A quarterly card is listed under the last month of its quarter.
+    package func missing(in period: ReportPeriod) throws(StorageError) -> [MissingCard] {
+        try file.read { connection in
+            let senders = try Self.senders(connection)
+            return try duties(in: SubmissionCounts.months(of: period), of: senders, connection).filter { !$0.isMet }
+                .map { duty in
+                    MissingCard(
+                        sender: duty.sender, name: senders.sender(duty.sender)?.name ?? "", kind: duty.kind,
+                        period: duty.period, territory: duty.territory)
+                }
+        }
+    }
+
+    /// Answers count plans about duties (DI.02). A month that is not over by the leader's clock has no duties yet.
+    func answer(_ plans: [CountPlan], _ connection: Connection, _ answers: inout [[CountRow]]) throws {
+        let days = plans.filter { $0.kind == CountPlan.duties }.compactMap(\.accounted)
+        guard let first = days.map(\.lowerBound).min(), let last = days.map(\.upperBound).max() else { return }
+        let senders = try Self.senders(connection)
+        guard let began = senders.list.flatMap({ $0.duties.map(\.from) }).min() else { return }
+        let from = SubmissionCounts.month(of: max(first, began))
+        let to = min(SubmissionCounts.month(of: last), SubmissionCounts.month(of: try CentreStore.day(connection)) - 1)
+        guard from <= to else { return }
+        let rows = try duties(in: from...to, of: senders, connection)
+        for (place, plan) in plans.enumerated() where plan.kind == CountPlan.duties {
+            answers[place] = DutyRow.answer(plan, from: rows)
+        }
+    }
+
+    /// Returns the cards that each sender owed for these months and for quarters that end in them, by month, sender and
+    /// kind.
+    private func duties(
+        in months: ClosedRange<Int>, of senders: SenderRegister, _ connection: Connection
+    ) throws -> [DutyRow] {
+        // A quarter that ends in the first month began two months earlier.
+        let handed = try handed(in: months.lowerBound - 2...months.upperBound, connection)
+        var duties: [DutyRow] = []
+        for number in months {
+            guard let month = ReportPeriod(year: number / 12, length: .month, ordinal: number % 12 + 1) else {
+                continue
+            }
+            let quarter = ReportPeriod(holding: month.firstDay, length: .quarter)
+            for sender in senders.list {
+                guard let duty = senders.duty(of: sender.code, monthEnding: month.lastDay) else { continue }
+                for owed in duty.kinds.sorted().map({ OwedKind($0) })
+                where !owed.isQuarterly || quarter.lastDay == month.lastDay {
+                    let period = owed.isQuarterly ? quarter : month
+                    let isMet = SubmissionCounts.months(of: period).contains {
+                        handed.contains(Handed(month: $0, sender: sender.code, kind: owed.kind))
+                    }
+                    duties.append(
+                        DutyRow(
+                            territory: duty.territory, sender: sender.code, kind: owed.kind, period: period,
+                            isMet: isMet))
+                }
+            }
+        }
+        return duties
+    }
+
+    /// Month for which a sender submitted cards of one kind.
+    private struct Handed: Hashable {
+        var month: Int
+        var sender: String
+        var kind: String
+    }
+
+    /// Returns submissions by month. Documents count for the month in which they were accepted. A figure that the
+    /// sender itself computed arrives after its period, so it counts for the last month of the period.
+    private func handed(in months: ClosedRange<Int>, _ connection: Connection) throws -> Set<Handed> {
+        let figures = law.nation.catalogue.newest.kinds.filter(\.isOwed)
+        let select = try connection.statement(
+            "SELECT month, sender, kind, zeros FROM handed WHERE month BETWEEN ? AND ?")
+        select.bind(Int64(months.lowerBound), Int64(months.upperBound))
+        var handed: Set<Handed> = []
+        while try select.next() {
+            let row = Handed(month: Int(select.integer(0)), sender: select.text(1), kind: select.text(2))
+            if select.integer(3) > 0 || !figures.contains(where: { $0.code == row.kind }) { handed.insert(row) }
+        }
+        for kind in figures {
+            guard let table = law.tables[kind.code], let end = kind.field(path: "period_to"),
+                let column = kind.factColumns.first(where: { $0.path.field == end.number })
+            else { continue }
+            let rows = try connection.statement("SELECT DISTINCT sender, \(column.quotedName) FROM \(table.name)")
+            while try rows.next() {
+                let month = SubmissionCounts.month(of: Day(Int32(clamping: rows.integer(1))))
+                handed.insert(Handed(month: month, sender: rows.text(0), kind: kind.code))
+            }
+        }
+        return handed
+    }
+
+    /// Returns the register of senders that results from the decisions in this snapshot.
+    private static func senders(_ connection: Connection) throws -> SenderRegister {
+        var senders = SenderRegister()
+        for taken in try CentreStore.decisions(connection) { senders.apply(taken.decision) }
+        return senders
+    }
+}

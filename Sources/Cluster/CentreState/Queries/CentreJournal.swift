@@ -1,0 +1,369 @@
+package import Accounts
+package import Law
+package import Records
+package import Storage
+import TerritoryShard
+
+/// Reads the journal of all logs that the centre holds: who did what, to which subject.
+package struct CentreJournal {
+    let store: CentreStore
+
+    package struct Row: Sendable {
+        package var at: LogAddress
+        package var author: CentreStore.AuthorLine?
+        package var stamp: Stamp
+        package var officer: String
+        package var action: String
+        package var subjects: [UInt64]
+        /// Raft index at which the answer was read. 0 if there was no answer.
+        package var position: UInt64
+        /// Basis, purpose and search terms. Empty if their block cannot be opened.
+        package var opened: [Write]
+        /// True if basis and purpose were destroyed with the data of a person.
+        package var isDestroyed = false
+        /// Act behind a decision, a change of a body, or a transfer of a record. Nil for other entries.
+        package var act: Decision.Act?
+    }
+
+    /// Part of the journal that a search reads.
+    package struct Part: Hashable, Sendable {
+        /// Times of the entries, in Unix milliseconds. `to` is not included.
+        package var from: UInt64
+        package var to: UInt64
+        /// Only the log of this territory, and what the centre did for its officers. Nil for all logs.
+        package var territory: String?
+
+        package init(from: UInt64 = 0, to: UInt64 = .max, territory: String? = nil) {
+            self.from = from
+            self.to = to
+            self.territory = territory
+        }
+
+        fileprivate var firstStamp: Int64 { Self.stamp(from) }
+        /// Stamp after the last one.
+        fileprivate var endStamp: Int64 { Self.stamp(to) }
+
+        private static func stamp(_ milliseconds: UInt64) -> Int64 {
+            Int64(clamping: Stamp(milliseconds: min(milliseconds, 1 << 47)).bits)
+        }
+    }
+
+    /// Returns the latest matching rows, the oldest of them first.
+    ///
+    /// - Parameter isWanted: condition on values that an entry holds in sealed form.
+    package func rows(
+        officer: String? = nil, action: String? = nil, subjects: [SubjectNumber]? = nil, in part: Part = Part(),
+        limit: Int, _ isWanted: (Row) -> Bool = { _ in true }
+    ) throws(StorageError) -> [Row] {
+        try store.file.read { connection in
+            let authors = try part.territory.map { try Self.authors(of: [$0], connection) }
+            var found: [LogAddress: Row] = [:]
+            // Entries can name several of the subjects, and are listed once.
+            for (subject, end) in try Self.numbers(of: subjects, connection) {
+                let all = action == Self.namingActs ? Self.allActs : Self.allEntries
+                let select = try connection.statement(subject == nil ? all : Self.entriesAboutSubject)
+                select.bind(action, part.firstStamp, min(part.endStamp, end))
+                if let subject { select.bind(at: 4, Int64(subject.number)) }
+                defer { select.reset() }
+                var left = limit
+                while left > 0, try select.next() {
+                    let at = LogAddress(packed: select.integer(0))
+                    let name = JournalName(select.text(1))
+                    let isOfTerritory = authors?.contains(at.author) ?? true || name.territory == part.territory
+                    guard isOfTerritory, officer.map(name.matches) ?? true else { continue }
+                    let row = try row(at, connection)
+                    guard isWanted(row) else { continue }
+                    found[at] = row
+                    left -= 1
+                }
+            }
+            return found.values.sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }.suffix(limit)
+        }
+    }
+
+    /// Returns the numbers under which the journal has these subjects, each with the stamp before which it counts. Who
+    /// looked at a person before level 4 saw all cards that the number had then.
+    ///
+    /// - Returns: nil in place of a number if entries about nobody are wanted, too.
+    private static func numbers(
+        of subjects: [SubjectNumber]?, _ connection: Connection
+    ) throws -> [(subject: SubjectNumber?, end: Int64)] {
+        guard let subjects else { return [(nil, .max)] }
+        var counters = CentreCounters(connection: connection)
+        let since = try counters.value(CentreCounters.personsSince)
+        var numbers: [(subject: SubjectNumber?, end: Int64)] = subjects.map { ($0, .max) }
+        guard since > 0 else { return numbers }
+        let end = Part(to: UInt64(since) + 1).endStamp
+        let select = try connection.statement("SELECT number FROM earlier WHERE subject = ? ORDER BY number")
+        var earlier: Set<SubjectNumber> = []
+        for subject in subjects {
+            select.bind(Int64(subject.number))
+            while try select.next() { earlier.insert(SubjectNumber(UInt64(select.integer(0)))) }
+        }
+        numbers += earlier.subtracting(subjects).sorted().map { ($0, end) }
+        return numbers
+    }
+
+    /// Stands for an action in a search for acts that name a person. Earlier releases did not refuse them.
+    package static let namingActs = "act.naming"
+    private static let allActs = """
+        SELECT at, officer FROM journal
+        WHERE ?1 IS NOT NULL AND stamp >= ?2 AND stamp < ?3 AND (
+            at IN (SELECT at FROM decision) OR action = 'record.transferred' OR action LIKE 'territory.%')
+        ORDER BY stamp DESC, at DESC
+        """
+    private static let allEntries = """
+        SELECT at, officer FROM journal
+        WHERE (?1 IS NULL OR action = ?1) AND stamp >= ?2 AND stamp < ?3 ORDER BY stamp DESC, at DESC
+        """
+    /// The signs before `stamp` keep SQLite from the index of all entries: a subject has few.
+    private static let entriesAboutSubject = """
+        SELECT at, officer FROM journal
+        WHERE (?1 IS NULL OR action = ?1) AND +stamp >= ?2 AND +stamp < ?3
+            AND at IN (SELECT at FROM journal_subject WHERE subject = ?4) ORDER BY +stamp DESC, at DESC
+        """
+
+    private static func authors(of territories: Set<String>, _ connection: Connection) throws -> Set<AuthorNumber> {
+        Set(try CentreAuthor.all(connection).values.filter { territories.contains($0.territory) }.map(\.number))
+    }
+
+    // MARK: Looks
+
+    /// Counts the looks on these days.
+    ///
+    /// - Parameter officer: name in the journal, without a territory. Officers whose names begin with it are counted,
+    ///   too. Nil for all officers.
+    package func lookCounts(
+        on days: ClosedRange<Day>, by officer: String? = nil
+    ) throws(StorageError) -> LookCounts {
+        let part = Part(from: days.lowerBound.firstMillisecond, to: days.upperBound.adding(days: 1).firstMillisecond)
+        let actions = LookCounts.actions.sorted().map { "'\($0)'" }.joined(separator: ",")
+        return try store.file.read { connection in
+            // The quotient is the day in UTC+5: a stamp has 16 bits below its milliseconds.
+            let select = try connection.statement(
+                """
+                SELECT officer, at >> 40, ((stamp >> 16) / 1000 + 18000) / 86400, COUNT(*) FROM journal
+                WHERE stamp >= ?1 AND stamp < ?2 AND action IN (\(actions))
+                    AND (?3 IS NULL OR substr(officer, 1, length(?3)) = ?3)
+                GROUP BY 1, 2, 3
+                """)
+            select.bind(part.firstStamp, part.endStamp, officer)
+            defer { select.reset() }
+            let places = try CentreAuthor.all(connection).mapValues(\.territory)
+            var counts = LookCounts()
+            while try select.next() {
+                let place = places[AuthorNumber(UInt32(select.integer(1)))] ?? ""
+                counts.add(
+                    Int(select.integer(3)), by: JournalName(select.text(0)).person(in: place),
+                    on: Day(Int32(clamping: select.integer(2))))
+            }
+            return counts
+        }
+    }
+
+    /// Returns true if a search of this officer for persons has found one of these subjects since a moment.
+    ///
+    /// - Parameter officer: name in the journal, without a territory.
+    package func hasFound(
+        _ subjects: [SubjectNumber], by officer: String, since milliseconds: UInt64
+    ) throws(StorageError) -> Bool {
+        try store.file.read { connection in
+            // Only the centre searches for persons. A territory's log proves nothing here.
+            let select = try connection.statement(
+                """
+                SELECT journal.officer FROM journal_subject JOIN journal ON journal.at = journal_subject.at
+                WHERE journal_subject.subject = ?1 AND journal_subject.at >> 40 = ?2 AND journal.action = 'person.find'
+                    AND journal.stamp >= ?3
+                """)
+            defer { select.reset() }
+            for subject in subjects {
+                select.bind(
+                    Int64(subject.number), Int64(AuthorNumber.centre.number), Part(from: milliseconds).firstStamp)
+                while try select.next() {
+                    if JournalName(select.text(0)).officer == officer { return true }
+                }
+            }
+            return false
+        }
+    }
+
+    /// Returns the officer who issued the join token with this hash; nil if it was issued before this moment.
+    package func issuer(ofToken hash: [UInt8], since milliseconds: UInt64) throws(StorageError) -> String? {
+        try store.file.read { connection -> String? in
+            let reading = CentreReading(store: store, connection: connection)
+            let select = try connection.statement(
+                "SELECT at FROM journal WHERE action = 'token.issued' AND stamp >= ? ORDER BY stamp DESC")
+            select.bind(Part(from: milliseconds).firstStamp)
+            defer { select.reset() }
+            while try select.next() {
+                let at = LogAddress(packed: select.integer(0))
+                guard at.author == .centre, case .control(let control) = try reading.entry(at).body,
+                    case .tokenIssued(let held, _, _, _, let officer) = control, held == hash
+                else { continue }
+                return officer
+            }
+            return nil
+        }
+    }
+
+    /// Returns the provisional numbers of these records, and all territories that ever held one of them.
+    package func knownAtTerritories(
+        _ anchors: [Int64]
+    ) throws(StorageError) -> (numbers: Set<String>, territories: Set<String>) {
+        try store.file.read { connection in
+            var numbers: Set<String> = []
+            var territories: Set<String> = []
+            let reading = CentreReading(store: store, connection: connection)
+            let holding = try connection.statement("SELECT territory FROM holding WHERE record = ?")
+            for anchor in anchors {
+                for entry in try CentreStore.entries(of: anchor, reading) where entry.opens {
+                    guard let author = try CentreStore.line(of: entry.at.author, connection) else { continue }
+                    territories.insert(author.territory)
+                    numbers.insert(
+                        ProvisionalNumber(
+                            territory: author.territory, kind: entry.kind, number: entry.number, seat: author.seat
+                        ).text)
+                }
+                holding.bind(anchor)
+                while try holding.next() { territories.insert(holding.text(0)) }
+            }
+            return (numbers, territories)
+        }
+    }
+
+    /// Returns the latest reads of records by officers of territories, in no order. The entries hold the numbers of the
+    /// records in sealed form, so the search opens these entries one by one, the latest first.
+    package func looks(
+        at territories: Set<String>, officer: String?, action: String?, in part: Part = Part(), limit: Int,
+        _ isWanted: (Row) -> Bool
+    ) throws(StorageError) -> [Row] {
+        try store.file.read { connection in
+            let searched = part.territory.map { territories.intersection([$0]) } ?? territories
+            let actions = LookCounts.recordActions.map { "action LIKE '\($0)%'" }.joined(separator: " OR ")
+            let select = try connection.statement(
+                """
+                SELECT at, officer FROM journal WHERE at BETWEEN ?1 AND ?2 AND (?3 IS NULL OR action = ?3)
+                AND stamp >= ?4 AND stamp < ?5 AND (\(actions))
+                ORDER BY at DESC
+                """)
+            var found: [Row] = []
+            for author in try Self.authors(of: searched, connection).subtracting([.centre]) {
+                select.bind(
+                    LogAddress(author: author, index: 0).packed,
+                    LogAddress(author: author, index: (1 << 40) - 1).packed, action, part.firstStamp, part.endStamp)
+                var left = limit
+                while left > 0, try select.next() {
+                    guard officer.map(JournalName(select.text(1)).matches) ?? true else { continue }
+                    let row = try row(LogAddress(packed: select.integer(0)), connection)
+                    guard isWanted(row) else { continue }
+                    found.append(row)
+                    left -= 1
+                }
+                select.reset()
+            }
+            return found
+        }
+    }
+
+    /// Returns searches of the centre that found nobody and whose terms fulfil a condition, the latest first.
+    ///
+    /// - Parameters:
+    ///   - last: only searches before this place are examined; nil for all.
+    ///   - examined: number of searches whose terms are opened.
+    /// - Returns: the searches, and the place from which the next call continues; nil at the end.
+    package func unfound(
+        before last: Int64?, examined: Int, _ isWanted: (String) -> Bool
+    ) throws(StorageError) -> (searches: [EntryIndex], next: Int64?) {
+        try store.file.read { connection in
+            let reading = CentreReading(store: store, connection: connection)
+            let select = try connection.statement(
+                "SELECT at FROM unfound_look WHERE at < ? ORDER BY at DESC LIMIT ?")
+            select.bind(last ?? .max, Int64(examined))
+            defer { select.reset() }
+            var (found, count, next): ([EntryIndex], Int, Int64?) = ([], 0, nil)
+            while try select.next() {
+                let at = LogAddress(packed: select.integer(0))
+                (count, next) = (count + 1, at.packed)
+                guard at.author == .centre, case .access(var access) = try reading.entry(at).body else { continue }
+                access.block = nil
+                let terms = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
+                let isFound = terms.contains { write in
+                    if case .text(let text)? = write.value { isWanted(text) } else { false }
+                }
+                if isFound { found.append(at.index) }
+            }
+            return (found, count == examined ? next : nil)
+        }
+    }
+
+    /// Returns looks whose typed reasons fulfil a condition, from all logs.
+    ///
+    /// - Parameters:
+    ///   - last: only looks before this one are examined; nil for all.
+    ///   - examined: number of entries whose reasons are opened, the latest first.
+    /// - Returns: the looks, and the place from which the next call continues; nil at the end.
+    package func reasons(
+        before last: (stamp: Int64, at: Int64)?, examined: Int, _ isWanted: (String) -> Bool
+    ) throws(StorageError) -> (looks: [LogAddress], next: (stamp: Int64, at: Int64)?) {
+        try store.file.read { connection in
+            let reading = CentreReading(store: store, connection: connection)
+            let select = try connection.statement(
+                "SELECT stamp, at FROM journal WHERE (stamp, at) < (?, ?) ORDER BY stamp DESC, at DESC LIMIT ?")
+            select.bind(last?.stamp ?? .max, last?.at ?? .max, Int64(examined))
+            defer { select.reset() }
+            var (found, count, next): ([LogAddress], Int, (stamp: Int64, at: Int64)?) = ([], 0, nil)
+            while try select.next() {
+                let at = LogAddress(packed: select.integer(1))
+                (count, next) = (count + 1, (stamp: select.integer(0), at: at.packed))
+                guard case .access(var access) = try reading.entry(at).body, access.block != nil else { continue }
+                access.terms = nil
+                let notes = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
+                let isFound = notes.contains { write in
+                    if case .text(let text)? = write.value { isWanted(text) } else { false }
+                }
+                if isFound { found.append(at) }
+            }
+            return (found, count == examined ? next : nil)
+        }
+    }
+
+    /// Returns the row of one entry.
+    package func row(at: LogAddress) throws(StorageError) -> Row {
+        try store.file.read { try row(at, $0) }
+    }
+
+    private func row(_ at: LogAddress, _ connection: Connection) throws -> Row {
+        let reading = CentreReading(store: store, connection: connection)
+        let entry = try reading.entry(at)
+        var row = Row(
+            at: at, author: try CentreStore.line(of: at.author, connection), stamp: entry.stamp, officer: "",
+            action: "",
+            subjects: [], position: 0, opened: [], act: nil)
+        switch entry.body {
+        case .access(var access):
+            if let terms = access.terms, try CentreErasures.isErased(terms, by: at.author, connection) {
+                access.terms = nil
+            }
+            if let block = access.block, try CentreErasures.isErased(block, by: at.author, connection) {
+                (access.block, row.isDestroyed) = (nil, true)
+            }
+            row.officer = access.officer
+            row.action = access.action
+            row.subjects = access.subjects
+            row.position = access.position
+            row.opened = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
+        case .control, .document:
+            switch entry.body {
+            case .control(.decision(let decision)): row.act = decision.act
+            case .control(.territory(let act)): row.act = act.act
+            case .control(.transferred(let transfer)): row.act = transfer.act
+            default: break
+            }
+            let select = try connection.statement("SELECT officer, action FROM journal WHERE at = ?")
+            select.bind(at.packed)
+            if try select.next() { (row.officer, row.action) = (select.text(0), select.text(1)) }
+            select.reset()
+        }
+        return row
+    }
+}

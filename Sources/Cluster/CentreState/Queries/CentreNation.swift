@@ -1,0 +1,219 @@
+import Accounts
+import Law
+import Records
+import Roles
+import Storage
+import Synchronization
+import Vault
+
+extension NationRecord {
+    init(_ record: DescribedRecord) {
+        self.init(
+            kind: record.kind.code, sender: record.sender, document: record.document,
+            acceptedMilliseconds: record.accepted.milliseconds, values: record.values)
+    }
+}
+
+/// Records of the whole country as national rules see them: all entries before the judged entry, and the judged entry.
+///
+/// Many tests about one record ask for the same accounts and cards, so a view is used for all of them, and for one
+/// record only.
+final class CentreNation: NationView {
+    let apply: CentreApply
+    /// Subjects of the judged record, by slot. Nil if nobody has looked them up.
+    private var subjects: [UInt16: SubjectNumber]?
+    /// Accounts that tests have asked for, by subject and type.
+    private var heldAccounts: [SubjectNumber: [String: [NationAccount]]] = [:]
+    /// Cards of persons that tests have asked for, by subject.
+    private var heldCards: [SubjectNumber: [(anchor: Int64, kind: String)]] = [:]
+    private let asking: Asking
+    /// First error of a lookup. Rules cannot throw, so the caller throws this error after they return.
+    var failure: (any Error)?
+
+    init(apply: CentreApply, subjects: [UInt16: SubjectNumber]? = nil, asking: Asking = Asking()) {
+        self.apply = apply
+        self.subjects = subjects
+        self.asking = asking
+    }
+
+    func records(kind: String, keyPath: String, text: String) -> [NationRecord] {
+        guarded([]) {
+            let anchors = try apply.values(of: token(kind + "." + keyPath, text)).map { Int64($0) }
+            return try nation(anchors, kind: kind, having: (keyPath, text))
+        }
+    }
+
+    func count(kind: String, keyPath: String, text: String) -> Int {
+        guarded(0) {
+            return try apply.values(of: token(kind + "." + keyPath, text)).count { value in
+                guard let held = try held(Int64(value), ofKind: kind) else { return false }
+                guard held.isAmended else { return true }
+                return try (held.recent ?? seen(held.anchor)).map { has($0.record, keyPath, text) } ?? false
+            }
+        }
+    }
+
+    func record(sender: String, document: String) -> NationRecord? {
+        guarded(nil) {
+            guard let known = try apply.known(RecordID(sender: sender, document: document)) else { return nil }
+            return try seen(known.opening.packed)?.record
+        }
+    }
+
+    func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] {
+        guarded([]) {
+            guard let subject = try subject(of: record, slot: slot) else { return [] }
+            let cards = try cards(about: subject).filter { $0.kind == kind }
+            return cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind)
+        }
+    }
+
+    /// Returns the first cards of the person to whom a subject belongs.
+    private func cards(about subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
+        if let known = heldCards[subject] { return known }
+        let cards = try apply.persons().members(of: subject).flatMap { try apply.kindsOfRecords(of: $0) }
+        heldCards[subject] = cards
+        return cards
+    }
+
+    func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount] {
+        guarded([]) {
+            guard let subject = try subject(of: record, slot: slot) else { return [] }
+            if let known = heldAccounts[subject]?[type] { return known }
+            let select = try apply.connection.statement(
+                """
+                SELECT scope, state, is_ended, IFNULL(ended, opened) FROM account
+                WHERE subject = ? AND subject > 0 AND type = ?
+                """)
+            select.bind(Int64(try apply.persons().person(of: subject).number), type)
+            var found: [NationAccount] = []
+            while try select.next() {
+                found.append(
+                    NationAccount(
+                        scope: select.text(0), state: select.text(1),
+                        ended: select.integer(2) == 0 ? nil : Day(Int32(select.integer(3)))))
+            }
+            heldAccounts[subject, default: [:]][type] = found
+            return found
+        }
+    }
+
+    func scope(of number: String) -> String { apply.sealed(AccountScope(type: "", key: "#" + number)).key }
+
+    private func token(_ domain: String, _ text: String) -> Token {
+        asking.terms.first { $0.term.text == text && $0.term.domain == domain }?.token
+            ?? apply.store.blind.token(domain, text)
+    }
+
+    /// Returns a subject of the judged record, usually from `subjects`. Rules never ask for subjects of another record.
+    private func subject(of record: NationRecord, slot: UInt16) throws -> SubjectNumber? {
+        if let subjects { return subjects[slot] }
+        let known = try apply.known(RecordID(sender: record.sender, document: record.document))
+        let found = try known.map { try apply.slots(of: $0.opening.packed) } ?? [:]
+        subjects = found
+        return found[slot]
+    }
+
+    /// Returns the records that count, by ascending confirmed number, so that every voter finds the same ones.
+    ///
+    /// - Parameter key: field and text by which the index found the records. The index also keeps former values, so an
+    ///   amended record is compared again.
+    private func nation(
+        _ anchors: [Int64], kind: String, having key: (path: String, text: String)? = nil
+    ) throws -> [NationRecord] {
+        var wanted = try anchors.compactMap { try held($0, ofKind: kind) }
+        if wanted.count > 1 { wanted.sort { $0.number.packed < $1.number.packed } }
+        return try wanted.prefix(CentreLimits.nationRecords).compactMap { held in
+            guard let record = try (held.recent ?? seen(held.anchor))?.record else { return nil }
+            if let key, held.isAmended, !has(record, key.path, key.text) { return nil }
+            return record
+        }
+    }
+
+    private func has(_ record: NationRecord, _ path: String, _ text: String) -> Bool {
+        // A field's number is the same in every edition.
+        guard let field = apply.law.catalogue.newest.kind(record.kind)?.field(path: path) else { return false }
+        return record.values[field.number].contains { $0.value == .text(text) }
+    }
+
+    /// Record that counts. No block of it has been opened yet.
+    private struct ValidRecord {
+        var anchor: Int64
+        var number: Serial
+        var isAmended: Bool
+        var recent: SeenRecord?
+    }
+
+    /// Returns nil if the record has another kind or does not count.
+    private func held(_ anchor: Int64, ofKind kind: String) throws -> ValidRecord? {
+        if let recent = apply.store.recent.withLock({ $0[anchor] }) {
+            guard recent.record.kind == kind else { return nil }
+            return ValidRecord(anchor: anchor, number: recent.number, isAmended: recent.isAmended, recent: recent)
+        }
+        guard let standing = try apply.standing(anchor), standing.kind == kind, standing.isAccounted else {
+            return nil
+        }
+        return ValidRecord(anchor: anchor, number: standing.number, isAmended: standing.isAmended)
+    }
+
+    /// Returns the record with the values that rules about other records read, from memory if possible.
+    func seen(_ anchor: Int64) throws -> SeenRecord? {
+        if let recent = apply.store.recent.withLock({ $0[anchor] }) { return recent }
+        guard let (merged, stored) = try merged(anchor), let asked = apply.law.askedOfOthers[merged.kind.code] else {
+            return nil
+        }
+        let seen = SeenRecord(
+            merged, asked: asked, number: stored.number,
+            isAmended: stored.documents.count > 1
+                || apply.preparer.names.areOwn(to: LogAddress(packed: anchor).author))
+        apply.store.recent.withLock { $0.keep(seen, at: anchor) }
+        return seen
+    }
+
+    private func merged(_ anchor: Int64) throws -> (DescribedRecord, CentreReading.Record)? {
+        let reading = apply.reading
+        guard let stored = try reading.record(anchor),
+            let merged = apply.preparer.merge(
+                stored, stepValues: try reading.stepValues(of: anchor, kind: stored.kind, apply.preparer)),
+            merged.isOpened, !merged.isCancelled
+        else { return nil }
+        return (merged, stored)
+    }
+
+    /// Returns a record with all its values, for judging.
+    func whole(_ anchor: Int64) throws -> DescribedRecord? {
+        try merged(anchor)?.0
+    }
+
+    private func guarded<Answer>(_ otherwise: Answer, _ body: () throws -> Answer) -> Answer {
+        guard failure == nil else { return otherwise }
+        do {
+            return try body()
+        } catch {
+            failure = error
+            return otherwise
+        }
+    }
+}
+
+/// Values from a record's row that decide whether and how the record counts.
+struct RecordSummary {
+    var kind: String
+    var number: Serial
+    var isAccounted: Bool
+    var isAmended: Bool
+}
+
+extension CentreApply {
+    func standing(_ anchor: Int64) throws -> RecordSummary? {
+        let select = try statements[.selectStanding]
+        select.bind(anchor)
+        defer { select.reset() }
+        guard try select.next() else { return nil }
+        return RecordSummary(
+            kind: select.text(0), number: Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2))),
+            isAccounted: select.integer(3) == RecordStatus.accounted.rawValue,
+            // The index may still find a card by a name that means another record by now.
+            isAmended: select.integer(4) != 0 || preparer.names.areOwn(to: LogAddress(packed: anchor).author))
+    }
+}

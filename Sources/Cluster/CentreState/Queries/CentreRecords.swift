@@ -1,0 +1,307 @@
+package import Accounts
+package import Law
+package import Records
+import Roles
+package import Storage
+import Synchronization
+import TerritoryShard
+import Vault
+import Wire
+
+/// Record with all its documents. Blocks are open if their keys are held.
+package struct StoredRecord: Sendable {
+    /// Address of the first entry of the record that the centre applied. It is the key of the record.
+    package var anchor: Int64
+    /// Id by which the centre finds the record. It differs from the id in the entries if another record has that one.
+    package var id: RecordID
+    package var kind: String
+    /// Territory that opened the record.
+    package var territory: String
+    package var confirmed: Serial
+    package var accounted: Day
+    package var documents: [CentreDocument]
+    package var findings: [(at: LogAddress, finding: Law.Finding)]
+    /// Authors of the record's entries.
+    package var authors: [AuthorNumber: CentreStore.AuthorLine]
+}
+
+/// Record as lists show it: its entries, with no opened block but the one of numbers.
+package struct ListedRecord: Hashable, Sendable {
+    package var anchor: Int64
+    package var kind: String
+    package var territory: String
+    package var provisional: Serial
+    package var seat: UInt32
+    package var confirmed: Serial
+    package var isCancelled: Bool
+    /// Opening document, then corrections, cancellations, and copies that arrived through other territories.
+    package var documents: [Document]
+    /// Start of the next page.
+    package var place: Int64
+
+    package struct Document: Hashable, Sendable {
+        package var entry: DocumentEntry
+        package var stamp: Stamp
+        /// Sealed numbers of cases and acts.
+        package var numbers: [Write]
+
+        /// Returns nil if the entry is not a document.
+        init?(_ bytes: [UInt8], at address: LogAddress, _ reading: CentreReading) throws {
+            let entry = try EntryCodec.decode(bytes)
+            guard case .document(let document) = entry.body else { return nil }
+            (self.entry, stamp) = (document, entry.stamp)
+            numbers = try reading.store.opening.numbers(in: document, at: address) { try reading.salt(of: address) }
+        }
+    }
+}
+
+/// Reads records by number or identity, and lists them page by page.
+package struct CentreRecords {
+    let store: CentreStore
+
+    /// Returns the record with this confirmed number (`2026/00000123`) or provisional number, as a person can type it.
+    /// Nil if no record has the number.
+    package func find(_ number: String) throws(StorageError) -> StoredRecord? {
+        try store.file.read { connection in
+            try DocumentNumbers(connection: connection).anchor(of: WrittenNumbers.record(number))
+                .flatMap { try stored($0, connection) }
+        }
+    }
+
+    /// Returns the record that contains the document with this identity.
+    package func find(_ identity: RecordID) throws(StorageError) -> StoredRecord? {
+        guard let known = try store.index.known([identity])[identity] else { return nil }
+        return try store.file.read { try stored(known.opening.packed, $0) }
+    }
+
+    /// Returns the record with this anchor.
+    package func record(at anchor: Int64) throws(StorageError) -> StoredRecord? {
+        try store.file.read { try stored(anchor, $0) }
+    }
+
+    /// Returns records of a kind whose key field has this text, or had it before a correction.
+    ///
+    /// - Parameter path: path of the key field.
+    package func records(kind: String, path: String, text: String, limit: Int) throws(StorageError) -> [StoredRecord] {
+        let token = store.blind.token(kind + "." + path, text)
+        let anchors = try store.index.values(of: [token], limit: limit).first ?? []
+        return try store.file.read { connection in
+            try anchors.compactMap { try stored(Int64($0), connection) }.filter { $0.kind == kind }
+        }
+    }
+
+    /// Returns the address of the document with this confirmed or provisional number.
+    package func address(of text: String) throws(StorageError) -> LogAddress? {
+        try store.file.read { connection in
+            try DocumentNumbers(connection: connection).address(
+                of: text, in: CentreReading(store: store, connection: connection))
+        }
+    }
+
+    /// Returns the confirmed number of the record that `find` returns for a number.
+    package func presentNumber(of text: String) throws(StorageError) -> Serial? {
+        try store.file.read { connection in
+            let numbers = DocumentNumbers(connection: connection)
+            return try numbers.anchor(of: text).flatMap(numbers.confirmedNumber(of:))
+        }
+    }
+
+    /// Returns the earlier numbers of the record that `find` returns for a number, and the other records that were once
+    /// given this number: by two copies of a territory's node, or again after a data loss at the centre.
+    package func formerNumbers(
+        of number: String
+    ) throws(StorageError) -> (former: [String], others: [StoredRecord]) {
+        try store.file.read { connection in
+            let numbers = DocumentNumbers(connection: connection)
+            guard let anchor = try numbers.anchor(of: number) else { return ([], []) }
+            let others = try numbers.formerAnchors(of: number).filter { $0 != anchor }
+            return (try numbers.formerNumbers(of: anchor), try others.compactMap { try stored($0, connection) })
+        }
+    }
+
+    /// Returns the address of a lost document for which a confirmed number is reserved. Nil if the number is free or a
+    /// document has it.
+    package func lostDocument(with number: String) throws(StorageError) -> LogAddress? {
+        try store.file.read { try DocumentNumbers(connection: $0).lostDocument(with: number) }
+    }
+
+    private func stored(_ anchor: Int64, _ connection: Connection) throws -> StoredRecord? {
+        guard let record = try CentreReading(store: store, connection: connection).record(anchor) else { return nil }
+        var findings: [(at: LogAddress, finding: Law.Finding)] = []
+        let rows = try connection.statement(
+            """
+            SELECT at, code, severity, path, other FROM finding WHERE record = ? AND withdrawn IS NULL
+            ORDER BY at, code, path, other
+            """)
+        rows.bind(anchor)
+        while try rows.next() {
+            let finding = Law.Finding(
+                code: rows.text(1), severity: RuleSeverity(rawValue: UInt8(rows.integer(2))) ?? .warning,
+                path: rows.text(3), other: rows.text(4))
+            findings.append((LogAddress(packed: rows.integer(0)), finding))
+        }
+        var authors: [AuthorNumber: CentreStore.AuthorLine] = [:]
+        for author in Set(record.documents.map(\.at.author)) {
+            authors[author] = try CentreStore.line(of: author, connection)
+        }
+        return StoredRecord(
+            anchor: anchor, id: record.id, kind: record.kind, territory: record.territory, confirmed: record.number,
+            accounted: record.day, documents: record.documents, findings: findings, authors: authors)
+    }
+
+    /// Returns true if a territory holds a record: it opened the record or received it, and has not passed it on.
+    private func isHeld(_ anchor: Int64, by territory: String, _ connection: Connection) throws -> Bool {
+        let holders = try CentreStore.holders(of: anchor, CentreReading(store: store, connection: connection))
+        return holders.territories.contains(territory)
+    }
+
+    /// Returns records with unresolved discrepancies and the fields concerned, ascending by address, after an anchor.
+    ///
+    /// - Parameter holder: territory that must hold the records; nil for all records.
+    package func discrepancies(
+        territory: String? = nil, kind: String? = nil, holder: String? = nil, after anchor: Int64 = 0, limit: Int
+    ) throws(StorageError) -> [(record: StoredRecord, fields: [FieldNumber])] {
+        try store.file.read { connection in
+            let select = try connection.statement(
+                """
+                SELECT record, field FROM discrepancy
+                WHERE record > ?3 AND (?1 IS NULL OR territory = ?1) AND (?2 IS NULL OR kind = ?2)
+                    AND (?5 IS NULL OR \(Self.mayBeHeld("discrepancy.record")))
+                ORDER BY record, field
+                """)
+            select.bind(territory, kind, anchor)
+            select.bind(at: 5, holder)
+            var found: [(anchor: Int64, fields: [FieldNumber])] = []
+            var skipped: Int64?
+            while try select.next() {
+                let anchor = select.integer(0)
+                if anchor == skipped { continue }
+                if found.last?.anchor != anchor {
+                    if found.count == limit { break }
+                    if let holder, try !isHeld(anchor, by: holder, connection) {
+                        skipped = anchor
+                        continue
+                    }
+                    found.append((anchor, []))
+                }
+                found[found.count - 1].fields.append(FieldNumber(select.integer(1)))
+            }
+            select.reset()
+            return try found.compactMap { anchor, fields in try stored(anchor, connection).map { ($0, fields) } }
+        }
+    }
+
+    // MARK: Lists
+
+    /// Searches the next `scanned` records after a place, in the order in which the centre applied them.
+    /// With `isNewestFirst`, records with the greatest confirmed numbers come first. Nil for territory or kind matches
+    /// all records.
+    ///
+    /// - Parameter holder: territory that must hold the records; nil for all records.
+    /// - Returns: matching records, and the place after which the search continues; nil after the last record.
+    package func list(
+        territory: String?, kind: String?, holder: String? = nil, after place: Int64?, scanned: Int,
+        isNewestFirst: Bool = false
+    ) throws(StorageError) -> (lines: [ListedRecord], next: Int64?) {
+        try store.file.read { connection in
+            let part = isNewestFirst ? Self.partByNumber : Self.partByAddress
+            let start = place ?? (isNewestFirst ? .max : 0)
+            let ends = try connection.statement(
+                "SELECT count(*), \(isNewestFirst ? "min" : "max")(place) FROM (\(part))")
+            defer { ends.reset() }
+            ends.bind(start, Int64(scanned))
+            let next = try ends.next() && ends.integer(0) == scanned ? ends.integer(1) : nil
+            // CROSS JOIN fixes the order of the tables: SQLite reads the searched part first.
+            let select = try connection.statement(
+                """
+                SELECT record.at, record.kind, record.territory, author.seat, record.year, record.serial,
+                    record.state, archive.bytes, part.place
+                FROM (\(part)) AS part CROSS JOIN record ON record.at = part.at
+                    CROSS JOIN author ON author.number = record.at >> 40
+                    CROSS JOIN archive ON archive.at = record.at
+                WHERE (?3 IS NULL OR record.territory = ?3) AND (?4 IS NULL OR record.kind = ?4)
+                    AND (?5 IS NULL OR \(Self.mayBeHeld("record.at")))
+                    \(isNewestFirst ? "AND part.place = (record.year << 32 | record.serial)" : "")
+                ORDER BY part.place \(isNewestFirst ? "DESC" : "")
+                """)
+            let amendments = try connection.statement(
+                """
+                SELECT archive.bytes, archive.at FROM amendment JOIN archive ON archive.at = amendment.at
+                WHERE amendment.record = ? ORDER BY amendment.at
+                """)
+            select.bind(start, Int64(scanned), territory, kind, holder)
+            let reading = CentreReading(store: store, connection: connection)
+            var lines: [ListedRecord] = []
+            while try select.next() {
+                if let holder, try !isHeld(select.integer(0), by: holder, connection) { continue }
+                if let line = try Self.listed(select, amendments, reading) { lines.append(line) }
+            }
+            return (lines, next)
+        }
+    }
+
+    /// Returns the records with a document of one of these senders that has this id, in the order of their opening.
+    package func list(
+        document: String, of senders: [String], territory: String?, kind: String?, holder: String?
+    ) throws(StorageError) -> [ListedRecord] {
+        let names = store.names.withLock { $0 }
+        let ids = senders.flatMap { names.ids(of: RecordID(sender: $0, document: document)) }
+        var lines: [ListedRecord] = []
+        for anchor in Set(try store.index.known(ids).values.map(\.opening.packed)).sorted() {
+            lines += try list(territory: territory, kind: kind, holder: holder, after: anchor - 1, scanned: 1).lines
+        }
+        return lines
+    }
+
+    private static func listed(
+        _ select: Statement, _ amendments: Statement, _ reading: CentreReading
+    ) throws -> ListedRecord? {
+        // No row holds the provisional number by record, so it is read from the entry.
+        let opening = LogAddress(packed: select.integer(0))
+        guard let first = try ListedRecord.Document(select.bytes(7), at: opening, reading) else { return nil }
+        var documents = [first]
+        amendments.bind(select.integer(0))
+        while try amendments.next() {
+            let at = LogAddress(packed: amendments.integer(1))
+            if let document = try ListedRecord.Document(amendments.bytes(0), at: at, reading) {
+                documents.append(document)
+            }
+        }
+        return ListedRecord(
+            anchor: select.integer(0), kind: select.text(1), territory: select.text(2),
+            provisional: first.entry.number, seat: UInt32(select.integer(3)),
+            confirmed: Serial(year: UInt16(select.integer(4)), serial: UInt32(select.integer(5))),
+            isCancelled: select.integer(6) == RecordStatus.cancelled.rawValue,
+            documents: documents, place: select.integer(8))
+    }
+
+    /// Returns a condition that is true for all records that the territory of the fifth parameter holds, and for few
+    /// others. `isHeld` is exact, but reads the entries of the record.
+    ///
+    /// - Parameter anchor: column with the record's address.
+    private static func mayBeHeld(_ anchor: String) -> String {
+        let own = "IN (SELECT number FROM author WHERE territory = ?5)"
+        return """
+            \(anchor) >> 40 \(own)
+            OR EXISTS(SELECT 1 FROM holding WHERE holding.record = \(anchor) AND holding.territory = ?5)
+            OR EXISTS(SELECT 1 FROM amendment WHERE amendment.record = \(anchor) AND amendment.at >> 40 \(own))
+            """
+    }
+
+    private static let partByAddress = "SELECT at, at AS place FROM record WHERE at > ?1 ORDER BY at LIMIT ?2"
+    /// Corrections have confirmed numbers, too, which lead to the same record. `list` skips them.
+    private static let partByNumber =
+        "SELECT record AS at, number AS place FROM confirmed WHERE number < ?1 ORDER BY number DESC LIMIT ?2"
+
+    /// Returns the subjects that a record describes, ascending.
+    package func subjects(of anchor: Int64) throws(StorageError) -> [SubjectNumber] {
+        try store.file.read { connection in
+            let select = try connection.statement(
+                "SELECT DISTINCT subject FROM party WHERE record = ? ORDER BY subject")
+            select.bind(anchor)
+            var subjects: [SubjectNumber] = []
+            while try select.next() { subjects.append(SubjectNumber(UInt64(bitPattern: select.integer(0)))) }
+            return subjects
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package import Accounts
+package import Law
+package import Records
+package import Storage
+import TerritoryShard
+
+/// Search for a person or an organisation.
+package enum SubjectQuery: Hashable, Sendable {
+    case iin(String)
+    case bin(String)
+    /// Current or previous name. Different spellings of a name match.
+    case name(surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "")
+
+    var isNumber: Bool { if case .name = self { false } else { true } }
+
+    /// Returns true if the subject has the name only in another spelling, if another fact of the query differs, or if
+    /// the query has a birth date and the subject none.
+    package func isOtherSpelling(of subject: StoredSubject) -> Bool {
+        guard case .name(let surname, let name, let birth, _, _) = self else { return false }
+        if birth != nil, subject.hasUnknownBirth { return true }
+        if !subject.facts.similar.isEmpty || !subject.facts.different.isEmpty { return true }
+        guard !surname.isEmpty, !name.isEmpty else { return false }
+        let key = Names.key(surname: surname, name: name)
+        return !subject.identities.flatMap(\.allNames).contains { Names.key(surname: $0.surname, name: $0.name) == key }
+    }
+}
+
+/// Subject with the identities that its records state, and its account entries.
+package struct StoredSubject: Sendable {
+    /// Smallest number of the linked subjects. Accounts use this number.
+    package var number: SubjectNumber
+    /// Subjects that acts have linked, including this one, ascending.
+    package var members: [SubjectNumber]
+    /// Pairs that the acts have linked, ascending. Only these links can be undone.
+    package var bonds: [SubjectBonds.Bond]
+    /// Different identities that the records state, those of the latest record first.
+    package var identities: [PartyIdentity]
+    package var records: [RecordLine]
+    package var accounts: [StoredAccount]
+    /// True if a search by name and birth date found the subject by the name alone, because no card states a date.
+    package var hasUnknownBirth = false
+    /// Facts of the query that the subject has, too, and those in which it differs.
+    package var facts = PersonComparison()
+
+    package struct RecordLine: Hashable, Sendable {
+        package var anchor: Int64
+        package var kind: String
+        package var territory: String
+        package var confirmed: Serial
+        package var isCancelled: Bool
+        /// Matters that hide personal data of the record, ascending.
+        package var closures: [UInt32]
+    }
+}
+
+/// Reads persons and organisations.
+package struct CentreSubjects {
+    let store: CentreStore
+
+    /// Returns subjects that match the query; at most `limit`.
+    package func find(_ query: SubjectQuery, limit: Int = 100) throws(StorageError) -> [StoredSubject] {
+        try search(query, limit: limit).subjects
+    }
+
+    /// Returns subjects that match the query; at most `limit`. The likeliest come first.
+    package func search(_ query: SubjectQuery, limit: Int = 100) throws(StorageError) -> FoundSubjects {
+        try store.file.read { try searchPersons(query, limit: limit, $0) }
+    }
+
+    /// - Parameter showsBlocked: true to read the names of blocked data, too. They must not be shown.
+    package func subject(
+        _ number: SubjectNumber, showsBlocked: Bool = false
+    ) throws(StorageError) -> StoredSubject {
+        try store.file.read { connection in
+            let persons = try store.persons(connection)
+            let number = try PersonNumbers.present(number, connection) ?? number
+            return try subject(number, persons, showsBlocked: showsBlocked)
+        }
+    }
+
+    /// Returns what records state about these persons, blocked data included. It must not be shown.
+    package func identities(of subjects: Set<SubjectNumber>) throws(StorageError) -> [PartyIdentity] {
+        var identities: [PartyIdentity] = []
+        for subject in subjects.sorted() { identities += try self.subject(subject, showsBlocked: true).identities }
+        return identities
+    }
+
+    /// Returns the cards that are about somebody else than they say (`PartedCards`), each with what it says about that
+    /// person. Blocked and destroyed data are left out. If there are more than `limit`, the newest decisions count.
+    package func partedCards(
+        limit: Int = 5000
+    ) throws(StorageError) -> (cards: [(number: Serial, stated: [PartyIdentity])], isCut: Bool) {
+        try store.file.read { connection in
+            let select = try connection.statement(
+                "SELECT record, subject FROM parted ORDER BY number DESC, record, slot LIMIT ?")
+            select.bind(Int64(limit + 1))
+            var rows: [(anchor: Int64, subject: SubjectNumber)] = []
+            while try select.next() { rows.append((select.integer(0), SubjectNumber(UInt64(select.integer(1))))) }
+            let reading = CentreReading(store: store, connection: connection)
+            var cards: [(number: Serial, stated: [PartyIdentity])] = []
+            for (anchor, subject) in rows.prefix(limit) {
+                let stated = try parties(of: anchor, subjects: [subject], connection, showsBlocked: false)
+                guard !stated.isEmpty, let record = try reading.record(anchor) else { continue }
+                cards.append((record.number, stated))
+            }
+            return (cards, rows.count > limit)
+        }
+    }
+
+    /// Number of records with a name whose blocks are opened to list the names of one subject.
+    private static let namedRecords = 16
+    /// Number of records whose blocks are opened to find those with a name. Questions often state only an IIN.
+    private static let openedRecords = 64
+
+    func subject(
+        _ number: SubjectNumber, _ persons: PersonNumbers, showsBlocked: Bool = false
+    ) throws -> StoredSubject {
+        let connection = persons.connection
+        let members = try persons.members(of: number)
+        let select = try connection.statement(
+            """
+            SELECT record.at, record.kind, record.territory, record.year, record.serial, record.state
+            FROM link JOIN record ON record.at = link.record WHERE link.subject = ?
+            """)
+        let reading = CentreReading(store: store, connection: connection)
+        var lines: Set<StoredSubject.RecordLine> = []
+        for member in members {
+            select.bind(Int64(member.number))
+            while try select.next() {
+                lines.insert(
+                    StoredSubject.RecordLine(
+                        anchor: select.integer(0), kind: select.text(1), territory: select.text(2),
+                        confirmed: Serial(year: UInt16(select.integer(3)), serial: UInt32(select.integer(4))),
+                        isCancelled: select.integer(5) == RecordStatus.cancelled.rawValue,
+                        closures: try closures(of: select.integer(0), reading).map(\.number)))
+            }
+        }
+        let ordered = lines.sorted { $0.confirmed.packed < $1.confirmed.packed }
+        var identities: [PartyIdentity] = []
+        var left = Self.namedRecords
+        // The newest records can all be questions that state only an IIN. So the newest one of each kind is opened,
+        // too.
+        var kinds: Set<String> = []
+        let opened = ordered.reversed().enumerated().filter { place, line in
+            kinds.insert(line.kind).inserted || place < Self.openedRecords
+        }
+        for (_, line) in opened where left > 0 {
+            let parties = try parties(of: line.anchor, subjects: members, connection, showsBlocked: showsBlocked)
+            if parties.contains(where: { !$0.allNames.isEmpty || !$0.entityNames.isEmpty }) { left -= 1 }
+            for identity in parties {
+                var plain = identity
+                plain.slot = 0
+                if !identities.contains(plain) { identities.append(plain) }
+            }
+        }
+        let root = try persons.person(of: number)
+        let accounts = try connection.statement(
+            CentreAccounts.select + " WHERE subject = ? AND subject > 0 ORDER BY type, year, serial, part")
+        accounts.bind(Int64(root.number))
+        return StoredSubject(
+            number: root, members: members, bonds: try persons.bonds(of: number), identities: identities,
+            records: ordered,
+            accounts: try CentreAccounts.all(accounts))
+    }
+
+    func parties(
+        of anchor: Int64, subjects: [SubjectNumber], _ connection: Connection, showsBlocked: Bool
+    ) throws -> [PartyIdentity] {
+        let slots = try slots(of: subjects, in: anchor, connection)
+        let reading = CentreReading(store: store, connection: connection)
+        guard var record = try reading.record(anchor), let kind = store.catalogue.newest.kind(record.kind)
+        else { return [] }
+        if !showsBlocked {
+            let blocked = try closures(of: anchor, reading).filter { $0.state == .blocked }.flatMap(\.parts)
+            record.hide(blocked, kind)
+        }
+        guard let described = store.describe(record) else { return [] }
+        return described.kind.parties(in: described.values)
+            .filter { slots.contains($0.slot) && !described.closedSlots.contains($0.slot) }
+    }
+
+    /// Returns the slots of a record that describe these subjects.
+    private func slots(
+        of subjects: [SubjectNumber], in anchor: Int64, _ connection: Connection
+    ) throws -> Set<UInt16> {
+        let described = try CentreReading(store: store, connection: connection).subjects(of: anchor)
+        return Set(described.filter { subjects.contains($0.value) }.keys)
+    }
+
+    func closures(of anchor: Int64, _ reading: CentreReading) throws -> [PersonalRegister.Matter] {
+        let personal = store.lawInForce.current.personal
+        guard !personal.matters.isEmpty,
+            case .document(let document) = try reading.entry(LogAddress(packed: anchor)).body
+        else { return [] }
+        return personal.closures(of: document.record, isApart: try reading.isApart(anchor, from: document.record))
+    }
+}

@@ -1,0 +1,59 @@
+package import Accounts
+package import Law
+package import Records
+package import Storage
+
+/// Lists what officials have to decide about subjects.
+extension CentreSubjects {
+    /// Returns the links that make two subjects one person. Empty if they are two persons.
+    package func bonds(joining pair: SubjectBonds.Bond) throws(StorageError) -> [SubjectBonds.Bond] {
+        try store.file.read { connection in
+            let persons = try store.persons(connection)
+            guard try persons.person(of: pair.first) == persons.person(of: pair.second) else { return [] }
+            return try persons.bonds(of: pair.first)
+        }
+    }
+
+    /// Two subjects that may be one person, according to a finding on the record with this number.
+    package struct Conflict: Hashable, Sendable {
+        package var pair: SubjectBonds.Bond
+        /// Rule of the finding; empty for persons who were one person below level 4.
+        package var code: String
+        package var record: Serial
+        package var day: Day
+    }
+
+    /// Returns conflicts that wait for a decision, the oldest first; at most `limit`. Persons with an
+    /// open search, accusation or conviction come before others.
+    package func conflicts(limit: Int) throws(StorageError) -> [Conflict] {
+        // Accounts that can also name organisations are about fines and debts.
+        let types = store.catalogue.newest.accountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
+        return try store.file.readDerived { connection in
+            let rows = try connection.statement(
+                """
+                SELECT first, second, reason, record.year, record.serial, question.day
+                FROM question JOIN record ON record.at = question.record
+                ORDER BY NOT EXISTS(
+                    SELECT 1 FROM account WHERE subject > 0 AND subject IN (first, second)
+                        AND is_ended = 0 AND type IN (\(types.sorted().joined(separator: ", ")))),
+                    question.day, first, second LIMIT ?
+                """)
+            rows.bind(Int64(limit))
+            return try conflicts(in: rows)
+        }
+    }
+
+    private func conflicts(in rows: Statement) throws -> [Conflict] {
+        var found: [Conflict] = []
+        while try rows.next() {
+            found.append(
+                Conflict(
+                    pair: SubjectBonds.Bond(
+                        SubjectNumber(UInt64(rows.integer(0))), SubjectNumber(UInt64(rows.integer(1)))),
+                    code: PersonQuestion.code(ofReason: rows.text(2)),
+                    record: Serial(year: UInt16(rows.integer(3)), serial: UInt32(rows.integer(4))),
+                    day: Day(Int32(rows.integer(5)))))
+        }
+        return found
+    }
+}

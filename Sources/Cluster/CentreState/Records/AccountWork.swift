@@ -1,0 +1,273 @@
+import Accounts
+import Law
+import Records
+import Roles
+import Storage
+import Vault
+
+/// Derives the special accounts from records.
+struct AccountWork: CentreDuty {
+    let apply: CentreApply
+
+    /// Replaces the account events of a record, and derives every scope again that has or had such an event.
+    ///
+    /// - Parameters:
+    ///   - subjects: the record's subjects by slot. Subjects of one person share their accounts.
+    ///   - formerScopes: scopes of the events that the record had before.
+    ///   - last: last subject before a new record. No other card and no finding is about a later one yet.
+    func update(
+        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber],
+        formerScopes: [AccountScope], after last: SubjectNumber = SubjectNumber(.max)
+    ) throws {
+        let isNew = last < SubjectNumber(.max)
+        let (scopes, concerned, events) = try replaceEvents(
+            record, anchor: anchor, number: number, subjects: subjects, formerScopes: formerScopes, isNew: isNew)
+        let hadNoEvents = formerScopes.isEmpty && statements.sets == [.present]
+        for scope in scopes.sorted() {
+            try derive(scope, newEvents: hadNoEvents ? events.count { $0.scope == scope } : 0)
+        }
+        let types = Set(scopes.map(\.type))
+        let known = concerned.filter { $0 <= last }
+        if known.count < concerned.count {
+            apply.judge.noteLastingTests(of: record.kind.code, anchor: anchor, types: types)
+        }
+        if known.isEmpty { return }
+        try apply.judge.noteTestsOfAccounts(types: types, of: known, except: isNew ? anchor : nil)
+    }
+
+    /// Derives the accounts of a stored record again.
+    ///
+    /// - Parameter isRaised: true if the rules may have changed since the last time.
+    /// - Returns: the record as it is stored and merged; nil if there is none.
+    @discardableResult
+    func deriveAgain(
+        _ anchor: Int64, isRaised: Bool = false
+    ) throws -> (stored: CentreReading.Record, record: DescribedRecord)? {
+        guard let found = try replaceStoredEvents(anchor, isRaised: isRaised) else { return nil }
+        for scope in found.scopes.sorted() { try derive(scope) }
+        if statements.sets.contains(.present) {
+            try apply.judge.noteTestsOfAccounts(types: Set(found.scopes.map(\.type)), of: found.subjects)
+        }
+        return (found.stored, found.record)
+    }
+
+    /// Writes the events of a stored record again. Returns nil if there is no such record.
+    func replaceStoredEvents(
+        _ anchor: Int64, isRaised: Bool = false
+    ) throws -> (
+        stored: CentreReading.Record, record: DescribedRecord, scopes: Set<AccountScope>, subjects: Set<SubjectNumber>
+    )? {
+        let reading = apply.reading
+        guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
+        else { return nil }
+        var formerScopes = record.claims.map(\.scope)
+        if isRaised {
+            // Below level 4, numbers were compared as they were written.
+            for values in Set([record.values, record.written]) {
+                formerScopes += law.rules.scopes(
+                    of: AccountRecord(
+                        kind: record.kind.code, reference: record.name, accounted: record.accounted, values: values,
+                        slots: []))
+            }
+        }
+        let (scopes, subjects, _) = try replaceEvents(
+            record, anchor: anchor, number: stored.number, subjects: try apply.subjects(of: anchor),
+            formerScopes: formerScopes)
+        return (stored, record, scopes, subjects)
+    }
+
+    /// Replaces the account events of a record. Returns the scopes that must be derived again, and the subjects that
+    /// they may concern.
+    ///
+    /// - Parameter isNew: true for a record that has just arrived.
+    private func replaceEvents(
+        _ record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber],
+        formerScopes: [AccountScope], isNew: Bool = false
+    ) throws -> (scopes: Set<AccountScope>, subjects: Set<SubjectNumber>, events: [AccountEvent]) {
+        if record.claims.isEmpty && formerScopes.isEmpty { return ([], [], []) }
+        let formerScopes = Set(formerScopes)
+        let all = try events(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
+        for set in statements.sets {
+            for scope in formerScopes {
+                let delete = try statements[.deleteEvents, in: set]
+                try delete.run(scope.type, apply.sealed(scope).key, anchor)
+            }
+            let insert = try statements[.insertEvent, in: set]
+            for var event in all {
+                event.scope = apply.sealed(event.scope)
+                try AccountRows(connection).insert(event, record: anchor, insert)
+            }
+        }
+        var concerned = Set(subjects.values)
+        for case .subject(let subject) in all.map(\.concerns) { concerned.insert(subject) }
+        let scopes = formerScopes.union(all.map(\.scope))
+        let namesNobody = all.contains { $0.concerns == .everyone }
+        if namesNobody || !formerScopes.isEmpty { concerned.formUnion(try persons(on: scopes)) }
+        return (scopes, try apply.persons().members(of: concerned), all)
+    }
+
+    /// Returns the subjects of all entries in these scopes. A card that ends a matter often names nobody.
+    private func persons(on scopes: Set<AccountScope>) throws -> Set<SubjectNumber> {
+        var subjects: Set<SubjectNumber> = []
+        let select = try connection.statement(
+            "SELECT subject FROM account WHERE type = ? AND scope = ? AND subject > 0")
+        for scope in scopes {
+            select.bind(scope.type, apply.sealed(scope).key)
+            while try select.next() { subjects.insert(SubjectNumber(UInt64(select.integer(0)))) }
+        }
+        return subjects
+    }
+
+    private func events(
+        of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
+    ) throws -> [AccountEvent] {
+        guard record.isOpened, !record.claims.isEmpty else { return [] }
+        let persons = apply.persons()
+        let rows = AccountRows(connection)
+        let slots = try rows.slots(of: anchor, subjects, persons, isNew: isNew)
+        return try accountEvents(
+            of: record.claims, basis: number, stamp: record.latest, isCancelled: record.isCancelled,
+            slot: { slots[$0] },
+            partiesOf: { name in
+                guard let (other, subjects) = try self.record(named: name) else { return [] }
+                return try rows.slots(of: other, subjects, persons, since: number)
+                    .sorted { $0.key < $1.key }.map(\.value)
+            },
+            standing: { named in
+                guard let known = try apply.known(RecordID(name: named.name)) else {
+                    return named.isOptional ? .holds : .fails
+                }
+                return apply.preparer.standing(of: named, in: try apply.reading.record(known.opening.packed))
+            },
+            followUps: { followUp in
+                try FollowUpReading(
+                    reading: apply.reading, preparer: apply.preparer, persons: persons, values: apply.values
+                ).cards(for: followUp) { subjects[$0] }
+            })
+    }
+
+    /// Derives the accounts of cards that name persons of this record and arrived before it. If there are many cards,
+    /// the rest is deferred.
+    func deriveAwaiting(_ record: DescribedRecord, anchor: Int64) throws {
+        for token in record.awaiting {
+            let waiting = try apply.values(of: token).map { Int64($0) }
+            for other in waiting.prefix(CentreLimits.awaitingRecords) where other != anchor { try deriveAgain(other) }
+            for other in waiting.dropFirst(CentreLimits.awaitingRecords) where other != anchor {
+                try apply.deferredTasks.put(off: .accounts, on: other)
+            }
+        }
+    }
+
+    /// Derives the accounts of earlier records again whose claims this card causes, or caused before it changed.
+    ///
+    /// - Parameters:
+    ///   - subjects: persons of the card, now and before it changed.
+    ///   - areKeysNew: true for only those records that find the card by a common number.
+    func deriveCaused(
+        by record: DescribedRecord, anchor: Int64, previous: DescribedRecord?, subjects: Set<SubjectNumber>,
+        areKeysNew: Bool = false
+    ) throws {
+        var earlier = try earlierRecords(about: subjects, than: record, anchor: anchor, isNew: previous == nil)
+        for rule in law.rules.followUpsByName[record.kind.code] ?? [] {
+            if areKeysNew {
+                guard case .common = rule.link else { continue }
+            }
+            func named(_ field: FieldNumber) -> Set<String> {
+                let cards = [record, previous].compactMap { $0 }.filter { card in
+                    rule.condition.holds(
+                        over: card.values, in: ConditionContext(edition: card.edition, received: card.accounted))
+                }
+                return Set(cards.compactMap { $0.values.text(field) })
+            }
+            switch rule.link {
+            case .reference(let field, _):
+                for name in named(field) {
+                    if let known = try apply.known(RecordID(name: name)) { earlier.insert(known.opening.packed) }
+                }
+            case .common(let link):
+                for name in named(link.field) {
+                    earlier.formUnion(try apply.values(of: store.blind.token(link.domain, name)).map { Int64($0) })
+                }
+            case .alike(let alike):
+                var subjects = subjects
+                if let reference = alike.reference, rule.kind == record.kind.code {
+                    for name in named(reference.field) {
+                        subjects.formUnion(try self.record(named: name)?.subjects.values.map(\.self) ?? [])
+                    }
+                }
+                earlier.formUnion(try records(of: alike.kind, about: subjects, in: alike.slot))
+            case .person, .moved: continue
+            }
+        }
+        for other in earlier.sorted() where other != anchor { try deriveAgain(other) }
+    }
+
+    /// Returns the earlier records about these persons whose claims the card can cause.
+    ///
+    /// - Parameter isNew: true if no former version of the card can have caused claims.
+    private func earlierRecords(
+        about subjects: Set<SubjectNumber>, than card: DescribedRecord, anchor: Int64, isNew: Bool
+    ) throws -> Set<Int64> {
+        if subjects.isEmpty { return [] }
+        // While new rules are applied to old cards, all of them are derived again.
+        let isCompared = isNew && statements.sets == [.present]
+        let names = apply.preparer.names
+        let view = CentreNation(apply: apply)
+        var found: Set<Int64> = []
+        for cards in law.rules.earlierCards[card.kind.code] ?? [] {
+            for other in try records(of: cards.kind, about: subjects, in: cards.slot) where other != anchor {
+                // Most cards about a person concern one case, and cause no claims of each other. Only the archive tells
+                // whether a card with names of its own counts as amended, so such cards are not compared.
+                if isCompared, !names.areOwn(to: LogAddress(packed: other).author),
+                    let seen = try view.seen(other), !seen.isAmended,
+                    !cards.mayChange(seen.record.values, after: card.values)
+                {
+                    continue
+                }
+                found.insert(other)
+            }
+        }
+        return found
+    }
+
+    private func records(of kind: String, about subjects: Set<SubjectNumber>, in slot: UInt16) throws -> [Int64] {
+        if subjects.isEmpty { return [] }
+        let persons = apply.persons()
+        return try apply.reading.records(of: kind, about: persons.members(of: subjects).sorted(), in: slot, persons.set)
+    }
+
+    /// Returns the subjects of the record with this name by slot; nil if the record has not arrived.
+    private func record(named name: String) throws -> (anchor: Int64, subjects: [UInt16: SubjectNumber])? {
+        guard let anchor = try apply.known(RecordID(name: name))?.opening.packed else { return nil }
+        return (anchor, try apply.subjects(of: anchor))
+    }
+
+    /// Derives the account entries of a scope from its events, in all sets that are written.
+    ///
+    /// - Parameter newEvents: number of events just inserted for a record that had none. If the scope has no others, it
+    ///   has no account entries yet, so the delete is skipped.
+    func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
+        for set in statements.sets { try derive(scope, in: set, newEvents) }
+        if statements.sets.contains(.next) {
+            // Rows from before level 4 have the numbers in clear.
+            let sealed = apply.sealed(scope)
+            try ChangedAccounts(connection: connection).note(sealed, former: law.persons == .present ? sealed : scope)
+        }
+        if statements.sets.contains(.present), law.catalogue.newest.likeness.accounts.contains(scope.type) {
+            apply.likeness.touched.insert(scope)
+        }
+    }
+
+    private func derive(_ scope: AccountScope, in set: TableSet, _ newEvents: Int) throws {
+        let scope = apply.sealed(scope)
+        let events = try AccountRows(connection).events(of: scope, try statements[.selectEvents, in: set])
+        if newEvents == 0 || events.count != newEvents {
+            let delete = try statements[.deleteAccounts, in: set]
+            try delete.run(scope.type, scope.key)
+        }
+        guard let first = events.map(\.day).min(), let type = law.rules.type(scope.type, on: first) else { return }
+        for entry in accountEntries(of: events, type: type) {
+            try AccountRows(connection).insert(entry, try statements[.insertAccount, in: set])
+        }
+    }
+}

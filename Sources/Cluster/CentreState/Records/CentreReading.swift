@@ -1,0 +1,179 @@
+import Accounts
+import Law
+import Records
+import Storage
+import TerritoryShard
+import Wire
+
+/// Reads records from the archive, on the connection of a transaction or of a reader.
+struct CentreReading {
+    let store: CentreStore
+    let connection: Connection
+    /// Cards that the transaction has applied, by address. They need not be decoded and decrypted again.
+    var newCards: [Int64: PreparedEntry] = [:]
+    /// Cards about persons, if the transaction remembers them.
+    var linked: LinkedCards?
+
+    /// Stored record with all its entries. Blocks are decrypted if this node has their keys.
+    struct Record {
+        var anchor: Int64
+        /// Id by which the index finds the record.
+        var id: RecordID
+        var kind: String
+        var territory: String
+        var number: Serial
+        /// Day from which the record counts.
+        var day: Day
+        var documents: [CentreDocument]
+        /// Destroyed parts; nil if there are none.
+        var closure: RecordClosure?
+        /// The only document, if the transaction has applied it and no other card decides what it says.
+        var prepared: PreparedDocument?
+    }
+
+    func record(_ anchor: Int64) throws -> Record? {
+        let select = try connection.statement(
+            """
+            SELECT kind, territory, year, serial, day, first_number, high, low,
+                EXISTS(SELECT 1 FROM amendment WHERE amendment.record = record.at)
+            FROM record WHERE at = ?
+            """)
+        select.bind(anchor)
+        guard try select.next() else { return nil }
+        var record = Record(
+            anchor: anchor,
+            id: select.recordID(6),
+            kind: select.text(0), territory: select.text(1),
+            number: Serial(year: UInt16(select.integer(2)), serial: UInt32(select.integer(3))),
+            day: Day(Int32(select.integer(4))), documents: [])
+        let first = select.optionalInteger(5).map { Serial(packed: $0) }
+        let isAmended = select.integer(8) != 0
+        select.reset()
+        var entries: [(at: Int64, confirmed: Serial)] = [(anchor, first ?? record.number)]
+        if isAmended { entries += try amendments(of: anchor) }
+        for (at, confirmed) in entries {
+            if let document = try document(at, confirmed: confirmed) { record.documents.append(document) }
+        }
+        record.closure = try closure(of: anchor)
+        if let closure = record.closure {
+            record.documents = record.documents.map { $0.closed(by: closure) }
+        } else if record.documents.count == 1, record.documents[0].numbered.isEmpty,
+            case .document(let document)? = newCards[anchor]?.body
+        {
+            record.prepared = document
+        }
+        return record
+    }
+
+    private func amendments(of anchor: Int64) throws -> [(at: Int64, confirmed: Serial)] {
+        try connection.rows("SELECT at, year, serial FROM amendment WHERE record = ? ORDER BY at", anchor) { row in
+            (at: row.integer(0), confirmed: Serial(year: UInt16(row.integer(1)), serial: UInt32(row.integer(2))))
+        }
+    }
+
+    /// Returns the subjects that a record describes, by slot.
+    func subjects(of anchor: Int64) throws -> [UInt16: SubjectNumber] {
+        let select = try connection.statement("SELECT slot, subject FROM party WHERE record = ?")
+        select.bind(anchor)
+        var subjects: [UInt16: SubjectNumber] = [:]
+        while try select.next() { subjects[UInt16(select.integer(0))] = SubjectNumber(UInt64(select.integer(1))) }
+        return subjects
+    }
+
+    /// Returns the document at an address, or nil if the entry is no document.
+    func document(_ at: Int64, confirmed: Serial) throws -> CentreDocument? {
+        var found: CentreDocument
+        if let new = newCards[at], case .document(let document) = new.body {
+            found = CentreDocument(new, document, confirmed: confirmed)
+        } else {
+            guard let archived = try archived(LogAddress(packed: at), confirmed: confirmed) else { return nil }
+            found = archived
+        }
+        found.numbered = try cards(numberedIn: found.entry)
+        return found
+    }
+
+    /// Reads a document and opens its blocks. Rules read many earlier cards, so one statement gets all that this needs.
+    private func archived(_ at: LogAddress, confirmed: Serial) throws -> CentreDocument? {
+        let select = try connection.statement(
+            """
+            SELECT bytes, EXISTS(SELECT 1 FROM suspect WHERE suspect.at = ?1),
+                (SELECT salt.salt FROM salt WHERE salt.at BETWEEN ?2 AND ?1 ORDER BY salt.at DESC LIMIT 1)
+            FROM archive WHERE archive.at = ?1
+            """)
+        select.bind(at.packed, LogAddress(author: at.author, index: 0).packed)
+        defer { select.reset() }
+        let entry = try decode(select.next() ? select.bytes(0) : nil, at)
+        guard case .document(let document) = entry.body else { return nil }
+        let opened = store.opening.open(document, at: at, salt: UInt64(bitPattern: select.integer(2)))
+        return CentreDocument(
+            at: at, stamp: entry.stamp, isSuspect: select.integer(1) != 0, entry: document, opened: opened,
+            confirmed: confirmed)
+    }
+
+    /// Returns true if the entry's clock was ahead of the centre's when the centre received the entry.
+    func isSuspect(_ at: LogAddress) throws -> Bool {
+        let suspect = try connection.statement("SELECT 1 FROM suspect WHERE at = ?")
+        suspect.bind(at.packed)
+        defer { suspect.reset() }
+        return try suspect.next()
+    }
+
+    func entry(_ at: LogAddress) throws -> Entry { try decode(bytes(at), at) }
+
+    /// - Parameter bytes: nil if the archive lacks the entry.
+    private func decode(_ bytes: [UInt8]?, _ at: LogAddress) throws -> Entry {
+        guard let bytes else {
+            throw StorageError.damaged(file: connection.file, what: "entry \(at.index) of author \(at.author.number)")
+        }
+        do {
+            return try EntryCodec.decode(bytes)
+        } catch {
+            throw StorageError.damaged(
+                file: connection.file, what: "entry \(at.index) of author \(at.author.number): \(error)")
+        }
+    }
+
+    func bytes(_ at: LogAddress) throws -> [UInt8]? {
+        let select = try connection.statement("SELECT bytes FROM archive WHERE at = ?")
+        select.bind(at.packed)
+        defer { select.reset() }
+        return try select.next() ? select.bytes(0) : nil
+    }
+
+    /// Returns the salt of the author's last start before an entry. The nonces of the entry's blocks contain it.
+    func salt(of at: LogAddress) throws -> UInt64 {
+        let select = try connection.statement("SELECT salt FROM salt WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1")
+        select.bind(LogAddress(author: at.author, index: 0).packed, at.packed)
+        defer { select.reset() }
+        return try select.next() ? UInt64(bitPattern: select.integer(0)) : 0
+    }
+}
+
+extension CentreDocument {
+    init(_ entry: PreparedEntry, _ document: PreparedDocument, confirmed: Serial) {
+        self.init(
+            at: entry.at, stamp: entry.stamp, isSuspect: entry.isSuspect, entry: document.entry,
+            opened: document.opened, confirmed: confirmed)
+    }
+}
+
+extension CentrePreparer {
+    /// Merges a stored record and derives all that the store keeps.
+    func describe(_ stored: CentreReading.Record, stepValues: [FieldValue] = []) -> DescribedRecord? {
+        prepared(stored, stepValues) ?? describe(stored.documents, accounted: stored.day, stepValues: stepValues)
+    }
+
+    /// Merges a stored record. It may lack parties, search terms, facts and claims.
+    func merge(_ stored: CentreReading.Record, stepValues: [FieldValue] = []) -> DescribedRecord? {
+        prepared(stored, stepValues) ?? merge(stored.documents, accounted: stored.day, stepValues: stepValues)
+    }
+
+    /// Returns a record as it was prepared; nil if something has changed it since.
+    private func prepared(_ stored: CentreReading.Record, _ stepValues: [FieldValue]) -> DescribedRecord? {
+        guard let alone = stored.prepared?.alone, alone.accounted == stored.day, stepValues.isEmpty,
+            !names.areOwn(to: LogAddress(packed: stored.anchor).author)
+        else { return nil }
+        return alone
+    }
+}

@@ -1,0 +1,103 @@
+import Accounts
+import Law
+import Storage
+
+/// Rows that reports and lists read: the facts of a record and its discrepancies.
+struct FactRows: CentreDuty {
+    let apply: CentreApply
+
+    /// Replaces the facts of a record in all sets that are written. A record that does not count has none.
+    ///
+    /// - Parameters:
+    ///   - territory: territory under which reports count the record.
+    ///   - isNew: true if the record has no row yet.
+    func write(
+        _ record: DescribedRecord, anchor: Int64, to table: FactTable, territory: String,
+        subjects: [UInt16: SubjectNumber], isNew: Bool
+    ) throws {
+        let isCounted = record.isCounted && record.isOpened && !record.isCancelled
+        if !isCounted && isNew { return }
+        if statements.sets.contains(.present) {
+            if isCounted { apply.changedFacts.append(Int64(record.counted.number), of: table.kind) }
+            if !isNew { try noteFormerDays(of: anchor, in: table) }
+        }
+        for set in statements.sets {
+            let statement = try statements.facts(table, in: set)
+            if !isNew { try statement.deletion.run(anchor) }
+            guard isCounted else { continue }
+            try insert(record, anchor, table, territory, subjects, in: set, by: statement.insertion)
+        }
+    }
+
+    /// Notes that the cards of a subject count for another person now.
+    func noteOtherPerson(of subject: SubjectNumber) throws {
+        let records = try apply.kindsOfRecords(of: subject)
+        // While cards are derived again, a present row can name a subject that its card no longer has.
+        guard statements.sets == [.present], records.count < CentreLimits.nationRecords else {
+            apply.changedFacts.hasOtherPersons = true
+            return
+        }
+        for record in records {
+            if let table = law.tables[record.kind] { try noteFormerDays(of: record.anchor, in: table) }
+        }
+    }
+
+    /// Notes the days in the row that an entry replaces.
+    private func noteFormerDays(of anchor: Int64, in table: FactTable) throws {
+        let select = try connection.statement(table.days)
+        select.bind(anchor)
+        defer { select.reset() }
+        guard try select.next() else { return }
+        apply.changedFacts.append(select.integer(0), of: table.kind)
+        for (place, column) in table.dayColumns.enumerated() {
+            guard let day = select.optionalInteger(Int32(place + 1)) else { continue }
+            apply.changedFacts.append(day, of: table.kind, in: column.name)
+        }
+    }
+
+    private func insert(
+        _ record: DescribedRecord, _ anchor: Int64, _ table: FactTable, _ territory: String,
+        _ subjects: [UInt16: SubjectNumber], in set: TableSet, by row: Statement
+    ) throws {
+        // A card states few of its facts. The others stay NULL.
+        row.clear()
+        row.bind(anchor, Int64(record.counted.number), territory, record.sender, record.name, record.isLate)
+        let firstSlot = 7
+        for (position, slot) in table.slots.enumerated() {
+            if let subject = subjects[slot] { row.bind(at: Int32(firstSlot + position), Int64(subject.number)) }
+        }
+        let firstFact = firstSlot + table.slots.count
+        for (place, fact) in record.facts.enumerated() where fact != .absent {
+            guard let position = table.position(of: record.kind.factColumns[place], near: place) else { continue }
+            let parameter = Int32(firstFact + position)
+            switch fact {
+            case .absent: break
+            case .integer(let integer):
+                row.bind(at: parameter, integer)
+                let column = table.columns[position]
+                if set == .present, column.storage == .day {
+                    apply.changedFacts.append(integer, of: table.kind, in: column.name)
+                }
+            case .text(let text):
+                row.bind(at: parameter, table.haveNumbers[position] ? apply.numberToken(text) : text)
+            }
+        }
+        try row.run()
+    }
+
+    /// Replaces the discrepancies of a record.
+    ///
+    /// - Parameter previous: the record before this entry, or nil if the entry is its first.
+    func writeDiscrepancies(
+        of record: DescribedRecord, anchor: Int64, territory: String, previous: DescribedRecord?
+    ) throws {
+        if let previous, !previous.discrepancies.isEmpty {
+            let delete = try statements[.deleteDiscrepancies]
+            try delete.run(anchor)
+        }
+        for field in record.discrepancies {
+            let insert = try statements[.insertDiscrepancy]
+            try insert.run(anchor, Int64(field), record.kind.code, territory)
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import Accounts
+import Law
+import Records
+import Storage
+import Vault
+
+/// Finds the later cards that cause claims of earlier records.
+struct FollowUpReading {
+    let reading: CentreReading
+    let preparer: CentrePreparer
+    let persons: PersonNumbers
+    /// Returns the records that a search term leads to.
+    let values: (Token) throws -> [UInt64]
+
+    /// Returns the accounted cards that may cause the claim. Some no longer name its record, because the index keeps
+    /// former values.
+    ///
+    /// - Parameter subject: returns the person in a slot of the record that makes the claim.
+    func cards(
+        for followUp: AccountClaim.FollowUp, subject: (UInt16) -> SubjectNumber?
+    ) throws -> [FollowUpCard] {
+        let kind = followUp.rule.kind
+        switch followUp.rule.link {
+        case .reference(_, let path): return try cards(of: kind, path, followUp.common)
+        case .common(let link): return try cards(of: kind, link.path, followUp.common)
+        case .person(let slot, _):
+            guard let person = subject(slot) else { return [] }
+            return try reading.records(of: kind, about: persons.members(of: person), in: slot, persons.set)
+                .compactMap(card)
+        case .alike(let alike):
+            guard let person = subject(alike.slot) else { return [] }
+            let kindAboutPerson = alike.reference == nil ? kind : alike.kind
+            let cards = try reading.records(
+                of: kindAboutPerson, about: persons.members(of: person), in: alike.slot, persons.set
+            ).compactMap(card)
+            guard let reference = alike.reference else { return cards }
+            return try cards.flatMap { try self.cards(of: kind, reference.path, $0.name) }
+        case .moved(let moved):
+            guard let person = subject(moved.slot) else { return [] }
+            let members = try persons.members(of: person)
+            return try Set([kind, moved.kind]).sorted().flatMap { kind in
+                try reading.records(of: kind, about: members, in: moved.slot, persons.set).flatMap(versions)
+            }
+        }
+    }
+
+    /// Returns the cards of a kind that name a record in the field with this path.
+    private func cards(of kind: String, _ path: String, _ name: String?) throws -> [FollowUpCard] {
+        guard let name else { return [] }
+        let token = preparer.blind.token(kind + "." + path, name)
+        return try values(token).prefix(CentreLimits.awaitingRecords).compactMap { try card(Int64($0)) }
+    }
+
+    private func card(_ anchor: Int64) throws -> FollowUpCard? { try versions(anchor).last { $0.until == nil } }
+
+    /// Returns what a card says, unless it is cancelled, after all that it said before.
+    private func versions(_ anchor: Int64) throws -> [FollowUpCard] {
+        guard let stored = try reading.record(anchor),
+            let record = preparer.merge(stored), record.isCounted, record.isOpened
+        else { return [] }
+        let card = FollowUpCard(
+            name: record.name, kind: record.kind.code, values: record.values,
+            context: ConditionContext(edition: record.edition, received: record.accounted),
+            number: stored.number, stamp: record.latest)
+        let former = preparer.formerVersions(of: record, stored.documents).map { version in
+            var earlier = card
+            (earlier.values, earlier.stamp, earlier.until) = (version.values, version.from, version.until)
+            return earlier
+        }
+        return former + (record.isCancelled ? [] : [card])
+    }
+}
+
+extension CentreReading {
+    /// Returns the first records of a kind that describe one of these subjects in a slot, ascending.
+    func records(
+        of kind: String, about subjects: [SubjectNumber], in slot: UInt16, _ set: TableSet = .present
+    ) throws -> [Int64] {
+        var subjects = subjects
+        if set == .present, let linked { subjects = try subjects.filter { try !linked.lacks(kind, about: $0) } }
+        if subjects.isEmpty { return [] }
+        let select = try connection.statement(
+            """
+            SELECT link.record FROM \(set.name("link")) AS link
+            CROSS JOIN \(set.name("party")) AS party
+                ON party.record = link.record AND party.slot = ? AND party.subject = link.subject
+            CROSS JOIN record ON record.at = link.record AND record.kind = ?
+            WHERE link.subject = ? ORDER BY link.record LIMIT ?
+            """)
+        var found: Set<Int64> = []
+        for subject in subjects {
+            select.bind(Int64(slot), kind, Int64(subject.number), Int64(CentreLimits.awaitingRecords))
+            while try select.next() { found.insert(select.integer(0)) }
+        }
+        return found.sorted()
+    }
+}
+
+/// First cards about each subject. `CentreApply` keeps them while it derives everything from one card. No subject gets
+/// or loses a card in this time, and accounts and rules ask for the same subjects many times.
+final class LinkedCards {
+    typealias Card = (anchor: Int64, kind: String)
+
+    private let statements: CentreStatements
+    private var known: [SubjectNumber: [Card]] = [:]
+
+    init(_ statements: CentreStatements) {
+        self.statements = statements
+    }
+
+    /// Notes a new subject, whom only this card describes.
+    func learn(_ subject: SubjectNumber, _ card: Card) { known[subject] = [card] }
+
+    /// Returns the first cards about a subject, as many as a national rule sees.
+    func cards(about subject: SubjectNumber) throws -> [Card] {
+        if let cards = known[subject] { return cards }
+        let select = try statements[.selectLinkedKinds]
+        select.bind(Int64(subject.number), Int64(CentreLimits.nationRecords))
+        var cards: [Card] = []
+        while try select.next() { cards.append((select.integer(0), select.text(1))) }
+        known[subject] = cards
+        return cards
+    }
+
+    /// Returns true if no card of a kind is about a subject. False if there are too many cards to tell.
+    func lacks(_ kind: String, about subject: SubjectNumber) throws -> Bool {
+        let cards = try cards(about: subject)
+        return cards.count < CentreLimits.nationRecords && !cards.contains { $0.kind == kind }
+    }
+}

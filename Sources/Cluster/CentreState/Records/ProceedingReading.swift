@@ -1,0 +1,94 @@
+import Law
+import Records
+import Storage
+import Vault
+
+/// Reads the cards of one proceeding, and computes its state.
+struct ProceedingReading {
+    let reading: CentreReading
+    let preparer: CentrePreparer
+    /// Returns the records that a search term leads to.
+    let values: (Token) throws -> [UInt64]
+
+    /// Greatest number of steps of one proceeding. A case that is issued and returned each week reaches it in ten
+    /// years.
+    static let stepLimit = 1_024
+
+    struct ReadProceeding {
+        var state: ProceedingState
+        var opening: DescribedRecord
+        var stored: CentreReading.Record
+        /// Anchors of the steps by the names of their cards.
+        var steps: [String: (anchor: Int64, sender: String)] = [:]
+
+        /// Anchor of the last step; nil before the first.
+        var last: Int64? { state.steps.last.flatMap { steps[$0.name]?.anchor } }
+    }
+
+    /// Returns nil if the record opens no proceeding. A cancelled card keeps its steps.
+    func found(_ stored: CentreReading.Record) throws -> ReadProceeding? {
+        guard let opening = preparer.merge(stored), opening.isCase,
+            let proceeding = opening.edition.proceeding(openedBy: opening.kind.code)
+        else { return nil }
+        var steps: [String: (anchor: Int64, sender: String)] = [:]
+        var cards: [ProceedingCard] = []
+        for kind in proceeding.stepKinds {
+            guard let step = proceeding.steps.first(where: { $0.kind == kind }), let reference = step.reference,
+                let path = opening.edition.kind(kind)?.field(reference)?.path
+            else { continue }
+            let token = preparer.blind.token(kind + "." + path, opening.name)
+            for value in try values(token).prefix(Self.stepLimit) {
+                guard let stored = try reading.record(Int64(value)), stored.kind == kind,
+                    let card = preparer.merge(stored), card.isCase, !card.isCancelled,
+                    // The index also keeps former values.
+                    card.values.text(reference) == opening.name
+                else { continue }
+                steps[card.name] = (stored.anchor, card.sender)
+                cards.append(ProceedingCard(card, stored))
+            }
+        }
+        guard let state = proceeding.state(of: ProceedingCard(opening, stored), after: cards, in: opening.edition)
+        else { return nil }
+        return ReadProceeding(state: state, opening: opening, stored: stored, steps: steps)
+    }
+}
+
+extension DescribedRecord {
+    /// True if the opening document has arrived and registers a case.
+    fileprivate var isCase: Bool { isCounted && isOpened }
+
+    /// Returns the values that the record, as the last step of a proceeding, gives to its opening card.
+    func stepValues(for opening: String) -> [FieldValue] {
+        edition.kind(opening)?.values(from: values, of: kind) ?? []
+    }
+}
+
+extension ProceedingCard {
+    fileprivate init(_ card: DescribedRecord, _ stored: CentreReading.Record) {
+        // A card that arrived through two territories has two openings. Their order of arrival must not matter.
+        let first = stored.documents.filter(\.entry.act.opens).min { $0.rank < $1.rank } ?? stored.documents[0]
+        self.init(
+            name: card.name, kind: card.kind, values: card.written, accepted: stored.day,
+            earlierDay: card.counted == stored.day ? nil : card.counted,
+            order: .init(isSuspect: first.isSuspect, stamp: first.stamp.bits, address: first.at.packed))
+    }
+}
+
+extension CentreReading {
+    /// Returns the values that the last step of a proceeding gives to its opening card.
+    func stepValues(of anchor: Int64, kind: String, _ preparer: CentrePreparer) throws -> [FieldValue] {
+        guard preparer.law.openings.contains(kind) else { return [] }
+        let select = try connection.statement("SELECT last FROM proceeding WHERE record = ? AND last <> record")
+        select.bind(anchor)
+        guard try select.next() else { return [] }
+        let last = select.integer(0)
+        select.reset()
+        guard let stored = try record(last) else { return [] }
+        return preparer.merge(stored)?.stepValues(for: kind) ?? []
+    }
+
+    /// Merges a stored record and derives all that the store keeps.
+    func describe(_ record: Record, _ preparer: CentrePreparer) throws -> DescribedRecord? {
+        preparer.describe(record, stepValues: try stepValues(of: record.anchor, kind: record.kind, preparer))
+    }
+}

@@ -1,0 +1,59 @@
+import Law
+import Records
+import Reports
+import Storage
+
+/// Number of documents that each sender submitted for each month (V015). New documents count in the month in which they
+/// were accepted, zero reports in the months of their period. A transaction counts in memory and writes once.
+struct SubmissionCounts {
+    private struct Key: Hashable {
+        var month: Int
+        var sender: String
+        var kind: String
+    }
+
+    private var documents: [Key: Int64] = [:]
+    private var zeros: [Key: Int64] = [:]
+
+    mutating func add(_ document: PreparedDocument, accepted: Day) {
+        let entry = document.entry
+        if entry.act == .register {
+            let key = Key(month: Self.month(of: accepted), sender: entry.sender, kind: entry.kind)
+            documents[key, default: 0] += 1
+        } else if entry.act == .zero, let record = document.alone, let period = Self.period(of: record) {
+            for month in Self.months(of: period) {
+                zeros[Key(month: month, sender: entry.sender, kind: entry.kind), default: 0] += 1
+            }
+        }
+    }
+
+    private static func period(of record: DescribedRecord) -> ReportPeriod? {
+        guard let field = record.kind.field(path: "period") else { return nil }
+        return record.values.text(field.number).flatMap { ReportPeriod(ofZeroReport: $0) }
+    }
+
+    func save(_ connection: Connection) throws {
+        let keys = Set(documents.keys).union(zeros.keys)
+        guard !keys.isEmpty else { return }
+        let upsert = try connection.statement(
+            """
+            INSERT INTO handed(month, sender, kind, documents, zeros) VALUES(?, ?, ?, ?, ?)
+            ON CONFLICT(month, sender, kind) DO UPDATE SET
+                documents = documents + excluded.documents, zeros = zeros + excluded.zeros
+            """)
+        // Each key is written once, so the order of the keys has no effect.
+        for key in keys {
+            try upsert.run(Int64(key.month), key.sender, key.kind, documents[key] ?? 0, zeros[key] ?? 0)
+        }
+    }
+
+    /// Returns the number of months since year 0.
+    static func month(of day: Day) -> Int {
+        let civil = day.civil
+        return Int(civil.year) * 12 + Int(civil.month) - 1
+    }
+
+    static func months(of period: ReportPeriod) -> ClosedRange<Int> {
+        month(of: period.firstDay)...month(of: period.lastDay)
+    }
+}

@@ -1,0 +1,163 @@
+import Consensus
+import Law
+import Records
+import Roles
+import Uplink
+import Vault
+
+/// Applies acts about seats and bodies. `Registry` decides whether an act takes effect.
+struct RegistryActs: CentreDuty {
+    let apply: CentreApply
+
+    private var rows: RegistryRows { RegistryRows(connection) }
+
+    /// Leader's clock in the proposal that is applied, in milliseconds since 1970.
+    private var now: UInt64 { apply.leaderMilliseconds }
+
+    // MARK: Seats
+
+    /// Seats a new node by its token.
+    func seat(
+        _ name: String, role: String, territory: String, token hash: [UInt8], seed: UInt32, at: LogAddress
+    ) throws -> OwnOutcome {
+        let registry = try apply.registry()
+        let token = try rows.token(hash)
+        do throws(Registry.Refusal) {
+            try registry.checkJoin(role: role, territory: territory, token: token, now: now)
+        } catch {
+            return OwnOutcome(error)
+        }
+        let (number, seat) = try newAuthor(name, role: role, territory: territory, seed: seed)
+        try rows.useToken(hash, by: number)
+        if role == "territory" { try endTokens(of: territory) }
+        if !registry.isSeated(territory), apply.hasDownlink(territory) { try apply.decisions.sendAll(to: territory) }
+        return .seated(at: at, author: number, seat: seat)
+    }
+
+    /// Gives a territory's node a new author number. From here on the centre rejects batches of the former authors.
+    func reseat(
+        _ name: String, territory: String, former: AuthorNumber, cause: ReseatCause, secret hash: [UInt8],
+        seed: UInt32, at: LogAddress
+    ) throws -> OwnOutcome {
+        let token = try rows.token(hash)
+        let registry = try apply.registry()
+        let replaced: [AuthorNumber]
+        do throws(Registry.Refusal) {
+            switch try registry.reseat(territory, former: former, cause: cause, token: token, now: now) {
+            case .repeated(let author, let seat): return .seated(at: at, author: author, seat: seat)
+            case .new(let replacing): replaced = replacing
+            }
+        } catch {
+            return OwnOutcome(error)
+        }
+        let (number, seat) = try newAuthor(name, role: "territory", territory: territory, seed: seed)
+        for author in replaced { try succeed(author, by: number) }
+        try rows.insertUsedToken(hash, territory: territory, milliseconds: now, by: number)
+        if cause == .rebuilt { try endTokens(of: territory) }
+        try rows.insertReseat(number, former: former, cause: cause)
+        return .seated(at: at, author: number, seat: seat)
+    }
+
+    /// Ends the other tokens of a territory that a node has joined. Operators can issue several before the first node
+    /// joins, and an unused token would let another machine replace this node.
+    private func endTokens(of territory: String) throws {
+        try rows.endTokens(of: territory)
+    }
+
+    /// Creates an author with the next number and with the next seat of its territory.
+    private func newAuthor(
+        _ name: String, role: String, territory: String, seed: UInt32
+    ) throws -> (author: AuthorNumber, seat: UInt32) {
+        let number = AuthorNumber((apply.authors.keys.max() ?? .centre).number + 1)
+        let seat = try rows.seatCount(of: territory) + 1 + (role == "territory" ? skippedSeats() : 0)
+        let genesis = LogChain.genesis(cluster: store.cluster, author: number.number)
+        let author = CentreAuthor(number: number, territory: territory, last: 0, digest: genesis.digest, salt: nil)
+        try rows.insert(author, name: name, role: role, seat: seat, seed: seed)
+        apply.seated(author)
+        return (number, seat)
+    }
+
+    /// Number of seats that the centre leaves out after its recoveries. A lost seat has assigned provisional numbers,
+    /// and they contain the number of the seat. So a new seat must not have the same one.
+    private func skippedSeats() throws -> UInt32 {
+        // A provisional number has room for 2047 seats.
+        return min(try CentreStore.generation(connection), 128) * 8
+    }
+
+    private func succeed(_ author: AuthorNumber, by successor: AuthorNumber) throws {
+        guard var known = apply.authors[author] else { return }
+        known.successor = successor
+        apply.seated(known)
+        try rows.setSuccessor(of: author, to: successor)
+    }
+
+    func certify(_ author: AuthorNumber, key: String) throws {
+        guard let digest = Hex.decode(key), digest.count == Digest.byteCount, apply.authors[author] != nil else {
+            return
+        }
+        try rows.setKey(of: author, to: digest)
+        apply.changed(author)
+    }
+
+    // MARK: Bodies
+
+    func take(_ act: TerritoryAct, at: LogAddress, index: LogIndex) throws -> OwnOutcome {
+        let registry = try apply.registry()
+        do throws(Registry.Refusal) { try registry.check(act) } catch { return OwnOutcome(error) }
+        let territory = act.territory
+        let basis = "act \(act.act.number) of \(act.act.date.text)"
+        switch act.verb {
+        case .added:
+            try rows.save(
+                TerritoryBody(code: territory, name: act.name, closedBy: nil, successor: "", handed: nil))
+        case .retired:
+            let name = try CentreStore.bodies(connection).first { $0.code == territory }?.name ?? ""
+            try rows.save(
+                TerritoryBody(code: territory, name: name, closedBy: basis, successor: act.successor, handed: 0))
+            apply.retired.insert(territory)
+            try closeAuthors(
+                of: territory, because: .body(territory: territory, act: basis, successor: act.successor))
+        case .reseated:
+            try closeAuthors(of: territory, because: .node(territory: territory, act: basis))
+        case .handed:
+            return try apply.sharing.handOver(act, at: at, index: index)
+        case .capped:
+            let cap = LineCap(bytesPerSecond: act.rate, from: act.from, to: act.to)
+            guard registry.isKnown(territory), cap.isWellFormed else {
+                return .refused(code: "cap", reason: "\(territory) is not known, or the cap is out of range")
+            }
+            try rows.save(cap, of: territory)
+            for (number, author) in apply.authors where author.territory == territory { apply.changed(number) }
+        }
+        return .recorded(at: at, index: index)
+    }
+
+    /// Ends the sessions of a territory's nodes. The centre also rejects their batches that are not applied yet.
+    private func closeAuthors(of territory: String, because closure: SeatClosure) throws {
+        let reason = closure.sentence
+        for (number, author) in apply.authors.sorted(by: { $0.key < $1.key })
+        where author.territory == territory && author.closed == nil && number != .centre {
+            try rows.close(number, because: reason)
+            var closed = author
+            closed.closed = reason
+            apply.seated(closed)
+        }
+    }
+}
+
+extension CentreApply {
+    /// Returns authors and bodies as they are before this entry.
+    func registry() throws -> Registry {
+        let bodies = try CentreStore.bodies(connection).map {
+            ($0.code, Registry.Body(isClosed: $0.closedBy != nil, successor: $0.successor))
+        }
+        return Registry(
+            authors: authors.mapValues(\.registered), bodies: Dictionary(uniqueKeysWithValues: bodies))
+    }
+}
+
+extension OwnOutcome {
+    init(_ refusal: Registry.Refusal) {
+        self = .refused(code: refusal.code, reason: refusal.reason)
+    }
+}

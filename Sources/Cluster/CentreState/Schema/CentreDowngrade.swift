@@ -1,0 +1,35 @@
+import Consensus
+import Records
+package import Storage
+package import Wire
+
+/// Return of a centre's store to a program of an earlier level. Levels 4 and 5 have the same schema.
+package enum CentreDowngrade {
+    /// Throws if the group works above the level.
+    ///
+    /// - Parameter log: folder of the Raft log.
+    package static func check(path: String, log: String, owner: FileOwner, for level: Level) throws(StorageError) {
+        let file = try DatabaseFile(
+            path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes
+        ) { connection in
+            _ = try CentreStore.level(connection, highest: level)
+            try checkLog(log, owner, connection, level)
+        }
+        try file.closeWhole()
+    }
+
+    /// Throws if the Raft log raises the level. After a power loss the store can lack entries that the log holds. An
+    /// older program would skip those that it cannot read.
+    private static func checkLog(
+        _ log: String, _ owner: FileOwner, _ connection: Connection, _ level: Level
+    ) throws {
+        // A node that joined and never started has no log.
+        guard try !RaftSegment.numbers(in: log).isEmpty else { return }
+        let applied = try CentreStore.applied(connection)
+        let files = try RaftStore(folder: log, owner: owner, applied: applied, use: .readOnly)
+        if let damage = files.damage { throw StorageError.damagedLog(folder: log, what: "\(damage)") }
+        for case .levelRaised(let raise) in try files.controls(after: applied) where raise.level > level.number {
+            throw StorageError.heldBack(at: level.number, group: raise.level)
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package import Law
+import Storage
+
+/// Fact table of a card kind. The catalogue defines its columns.
+package struct FactTable: Sendable {
+    package let name: String
+    package let kind: String
+    /// Slots of the kind's persons and entities: `subject_1`, …
+    package let slots: [UInt16]
+    /// Columns of all editions, without duplicates, in the order of their first appearance.
+    package let columns: [FactColumn]
+    /// True at the place of each column with numbers of cases, acts or registrations.
+    let haveNumbers: [Bool]
+    /// Columns and parameters of the statement that inserts a record's row. Parameters: record, day, territory, sender,
+    /// name, is_late, subjects, facts.
+    let row: String
+    /// Columns with a day, apart from the accounting day.
+    let dayColumns: [FactColumn]
+    /// Those by which forms select cards.
+    private let datesOfForms: [FactColumn]
+    /// Query for the days of a record's row: the accounting day, then those of `dayColumns`.
+    let days: String
+
+    /// - Parameter dates: fields by whose days forms select cards of this kind.
+    init(kind: String, editions: [CardKind], dates: Set<FieldNumber> = []) {
+        self.kind = kind
+        name = "fact_" + kind.lowercased().map { $0.isLetter || $0.isNumber ? String($0) : "_" }.joined()
+        var slots: Set<UInt16> = []
+        var columns: [FactColumn] = []
+        for edition in editions {
+            for field in edition.fields {
+                if case .person(let slot) = field.placement { slots.insert(slot) }
+            }
+            for column in edition.factColumns where !columns.contains(where: { $0.isSame(as: column) }) {
+                columns.append(column)
+            }
+        }
+        self.slots = slots.sorted()
+        self.columns = columns
+        haveNumbers = columns.map(\.hasWrittenNumber)
+        // Every transaction needs this text, so it is built once.
+        let names =
+            ["record"] + Self.common.map(\.name) + self.slots.map { "subject_\($0)" }
+            + columns.map(\.quotedName)
+        let marks = names.map { _ in "?" }.joined(separator: ", ")
+        row = "(\(names.joined(separator: ", "))) VALUES(\(marks))"
+        dayColumns = columns.filter { $0.storage == .day }
+        datesOfForms = dayColumns.filter { $0.path.member == nil && dates.contains($0.path.field) }
+        let days = ["day"] + dayColumns.map(\.quotedName)
+        self.days = "SELECT \(days.joined(separator: ", ")) FROM \(name) WHERE record = ?"
+    }
+
+    static func all(of catalogue: Catalogue) -> [FactTable] {
+        var codes: [String] = []
+        for edition in catalogue.editions {
+            for kind in edition.kinds where !codes.contains(kind.code) { codes.append(kind.code) }
+        }
+        let dates = datesOfForms(in: catalogue)
+        return codes.map { code in
+            FactTable(
+                kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, dates: dates[code] ?? [])
+        }
+    }
+
+    /// Returns the fields by whose days forms select cards, by card kind.
+    private static func datesOfForms(in catalogue: Catalogue) -> [String: Set<FieldNumber>] {
+        var dates: [String: Set<FieldNumber>] = [:]
+        for source in catalogue.editions.flatMap(\.forms).flatMap(\.indicators).flatMap(\.sources) {
+            if let kind = source.kind, case .field(let number) = source.span { dates[kind, default: []].insert(number) }
+        }
+        return dates
+    }
+
+    /// Returns the position of a fact column among those of all editions; nil if the table does not have it.
+    ///
+    /// - Parameter place: the column's position in its own edition, which is nearly always the same.
+    func position(of column: FactColumn, near place: Int) -> Int? {
+        if place < columns.count, columns[place].name == column.name { return place }
+        return columns.firstIndex { $0.name == column.name }
+    }
+
+    /// Columns of all fact tables: the accounting day, the territory, the sender with its name, and whether the
+    /// document was late (V006).
+    private static let common: [(name: String, type: String)] = [
+        ("day", "INTEGER NOT NULL"), ("territory", "TEXT NOT NULL"), ("sender", "TEXT NOT NULL"),
+        ("name", "TEXT NOT NULL"), ("is_late", "INTEGER NOT NULL"),
+    ]
+
+    /// Columns with their SQL declarations.
+    private var wanted: [(name: String, declaration: String)] {
+        var wanted = [(name: "record", declaration: "record INTEGER PRIMARY KEY")]
+        for (name, type) in Self.common { wanted.append((name, name + " " + type)) }
+        for slot in slots { wanted.append(("subject_\(slot)", "subject_\(slot) INTEGER")) }
+        for column in columns {
+            wanted.append((column.columnName, column.quotedName + (column.isNumber ? " INTEGER" : " TEXT")))
+        }
+        return wanted
+    }
+
+    /// Greatest number of columns that SQLite allows.
+    private static let columnsMost = 2_000
+
+    /// True if SQLite can create this table. An edition with more columns is refused when it is applied.
+    var isPossible: Bool { wanted.count <= Self.columnsMost }
+
+    /// Creates the table, or adds the columns of a newer edition.
+    func make(in connection: Connection) throws {
+        var have: Set<String> = []
+        let info = try connection.statement("SELECT name FROM pragma_table_info('\(name)')")
+        while try info.next() { have.insert(info.text(0).asciiLowercased) }
+        if have.isEmpty {
+            let columns = wanted.map(\.declaration).joined(separator: ", ")
+            try connection.execute("CREATE TABLE \(name)(\(columns))")
+            try connection.execute("CREATE INDEX \(name)_day ON \(name)(day)")
+            try makeIndexes(in: connection)
+            return
+        }
+        for column in wanted where !have.contains(column.name.asciiLowercased) {
+            try connection.execute("ALTER TABLE \(name) ADD COLUMN \(column.declaration)")
+        }
+    }
+
+    /// Indexes beside that of the accounting days: name, and text after the name of the table.
+    private var indexes: [(name: String, text: String)] {
+        // With all that the list of late cards shows. A body with few of them would wait for a look at all cards.
+        let late = "(record, is_late, territory, sender, day) WHERE is_late = 1"
+        return [("\(name)_late", late)]
+            + datesOfForms.map { column in
+                // Without the path of the field, which may contain any character.
+                ("\(name)_\(column.path.field)", "(\(column.quotedName)) WHERE \(column.quotedName) IS NOT NULL")
+            }
+    }
+
+    /// Creates the indexes that the table lacks. An index keeps its name when its table takes the place of another one,
+    /// so names do not tell what a table has.
+    func makeIndexes(in connection: Connection) throws {
+        var have: Set<String> = []
+        let known = try connection.statement(
+            "SELECT substr(sql, instr(sql, '(')) FROM sqlite_schema WHERE type = 'index' AND tbl_name = ?")
+        known.bind(name)
+        while try known.next() { have.insert(known.text(0)) }
+        known.reset()
+        for index in indexes where !have.contains(index.text) {
+            try connection.execute("CREATE INDEX IF NOT EXISTS \(index.name) ON \(name)\(index.text)")
+        }
+    }
+}
+
+extension FactColumn {
+    fileprivate var columnName: String { "f_" + name }
+
+    /// Name of the column, quoted for SQL. A field's path may contain any character.
+    var quotedName: String { SQLText.name(columnName) }
+
+    /// SQLite ignores letter case in column names.
+    fileprivate func isSame(as other: FactColumn) -> Bool { name.asciiLowercased == other.name.asciiLowercased }
+
+    var isNumber: Bool {
+        switch storage {
+        case .integer, .decimal, .day: true
+        case .text, .textSet: false
+        }
+    }
+}
+
+extension String {
+    fileprivate var asciiLowercased: String {
+        String(decoding: utf8.map { (65...90).contains($0) ? $0 + 32 : $0 }, as: UTF8.self)
+    }
+}

@@ -1,0 +1,110 @@
+import Storage
+
+/// Set of the tables that hold what follows from the cards: account events, account entries and facts.
+///
+/// While the centre derives all of them again, the rows by new rules go into a second set, and the present one answers.
+enum TableSet: Int, CaseIterable {
+    case present, next
+
+    private static let prefix = "next_"
+
+    func name(_ table: String) -> String { self == .present ? table : Self.prefix + table }
+
+    /// Returns the sets that exist.
+    static func all(in connection: Connection) throws -> [TableSet] {
+        let select = try connection.statement("SELECT 1 FROM sqlite_schema WHERE name = ?")
+        select.bind(next.name("account"))
+        defer { select.reset() }
+        return try select.next() ? [.present, .next] : [.present]
+    }
+}
+
+/// Creates the second set of tables, and replaces the first one by it.
+struct NextTables {
+    let connection: Connection
+
+    /// Prefix of tables that were replaced. Their rows are deleted in small steps.
+    private static let replaced = "old_"
+
+    /// Creates an empty table for each of these, with the same columns and indexes. Tables that another derivation has
+    /// left are deleted, but not the next ones of `kept`.
+    func make(for tables: [String], keeping kept: [String] = []) throws {
+        connection.endReads()
+        let kept = kept.map(TableSet.next.name)
+        for left in try names(TableSet.next.name("")) + names(Self.replaced) where !kept.contains(left) {
+            try connection.execute("DROP TABLE \(left)")
+        }
+        for table in tables {
+            let select = try connection.statement(
+                """
+                SELECT type = 'index', name, substr(sql, instr(sql, '(')) FROM sqlite_schema
+                WHERE tbl_name = ? AND sql IS NOT NULL ORDER BY type DESC, name
+                """)
+            select.bind(table)
+            var parts: [(isIndex: Bool, name: String, text: String)] = []
+            while try select.next() { parts.append((select.integer(0) != 0, select.text(1), select.text(2))) }
+            let name = TableSet.next.name(table)
+            for part in parts {
+                try connection.execute(
+                    part.isIndex
+                        ? "CREATE INDEX \(Self.other(part.name)) ON \(name)\(part.text)"
+                        : "CREATE TABLE \(name)\(part.text)")
+            }
+        }
+    }
+
+    /// Returns a free name for the same index of the other set. An index keeps its name when its table is renamed.
+    private static func other(_ index: String) -> String {
+        let prefix = TableSet.next.name("")
+        return index.hasPrefix(prefix) ? String(index.dropFirst(prefix.count)) : prefix + index
+    }
+
+    /// Makes the second set the one that answers.
+    func replacePresent() throws {
+        for next in try names(TableSet.next.name("")) {
+            let present = String(next.dropFirst(TableSet.next.name("").count))
+            let isEmpty = try [present, next].allSatisfy(isEmpty)
+            connection.endReads()
+            if isEmpty {
+                // SQLite reads the whole schema for each new name, so a table without rows stays.
+                try connection.execute("DROP TABLE \(next)")
+                continue
+            }
+            try connection.execute("ALTER TABLE \(present) RENAME TO \(Self.replaced)\(present)")
+            try connection.execute("ALTER TABLE \(next) RENAME TO \(present)")
+        }
+    }
+
+    private func isEmpty(_ table: String) throws -> Bool {
+        let select = try connection.statement("SELECT 1 FROM \(table) LIMIT 1")
+        return try !select.next()
+    }
+
+    /// Deletes some rows of the replaced tables, and the tables without rows. Returns true if any are left.
+    func deleteReplaced(rows limit: Int) throws -> Bool {
+        var left = limit
+        for table in try names(Self.replaced) {
+            var columns: [String] = []
+            let info = try connection.statement(
+                "SELECT name FROM pragma_table_info('\(table)') WHERE pk > 0 ORDER BY pk")
+            while try info.next() { columns.append(info.text(0)) }
+            let key = columns.joined(separator: ", ")
+            try connection.execute(
+                "DELETE FROM \(table) WHERE (\(key)) IN (SELECT \(key) FROM \(table) ORDER BY \(key) LIMIT \(left))")
+            left -= connection.changes
+            if left == 0 { return true }
+            connection.endReads()
+            try connection.execute("DROP TABLE \(table)")
+        }
+        return false
+    }
+
+    private func names(_ prefix: String) throws -> [String] {
+        let select = try connection.statement(
+            "SELECT name FROM sqlite_schema WHERE type = 'table' AND substr(name, 1, ?) = ? ORDER BY name")
+        select.bind(prefix.count, prefix)
+        var names: [String] = []
+        while try select.next() { names.append(select.text(0)) }
+        return names
+    }
+}

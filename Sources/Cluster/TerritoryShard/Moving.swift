@@ -1,0 +1,178 @@
+package import Law
+package import Records
+package import Roles
+package import Storage
+package import Vault
+package import Wire
+
+/// Prepares entries that were set aside for the new log. Opens their blocks with the keys of the old log, rewrites
+/// their references, and seals them under the new author. Each call handles a limited number.
+package final class Moving: Sendable {
+    /// Returns the content of every block of an entry. The arguments are the entry, its old address and its salt.
+    package typealias Opening = @Sendable (Entry, LogAddress, UInt64) -> [(slot: UInt16, plain: BlockPlain)]
+    /// Seals a block again for an entry of this node's own log. The last argument is nil if the block belongs to no
+    /// document.
+    package typealias Sealing = @Sendable (BlockPlain, UInt16, DocumentEntry?) throws(StorageError) -> SealedBlock
+
+    private let store: TerritoryStore
+    private let blind: BlindIndexKey
+    private let catalogue: @Sendable () -> Catalogue
+    private let level: @Sendable () -> Level
+    private let open: Opening
+    private let seal: Sealing
+    private let numbers: MovedNumbers
+
+    /// Number of entries in one turn. Opening and sealing them takes tens of milliseconds.
+    private static let entriesPerTurn = 256
+
+    package init(
+        store: TerritoryStore, blind: BlindIndexKey, catalogue: @escaping @Sendable () -> Catalogue,
+        level: @escaping @Sendable () -> Level, open: @escaping Opening, seal: @escaping Sealing
+    ) {
+        self.store = store
+        self.blind = blind
+        self.catalogue = catalogue
+        self.level = level
+        self.open = open
+        self.seal = seal
+        numbers = MovedNumbers(store: store)
+    }
+
+    /// Returns the next entries, to be appended after `last`. Nil if none waits.
+    package func next(after last: EntryIndex) throws(StorageError) -> TerritoryInput? {
+        let waiting = try store.aside.next(limit: Self.entriesPerTurn + 1)
+        guard !waiting.isEmpty else { return nil }
+        var group: [Origin: LogAddress] = [:]
+        var index = last
+        var moved: [MovedEntry] = []
+        for row in waiting.prefix(Self.entriesPerTurn) {
+            let entry: Entry
+            do throws(WireError) {
+                entry = try EntryCodec.decode(row.bytes)
+            } catch {
+                throw .damaged(file: "store.sqlite", what: "entry \(row.at.index) that was set aside: \(error)")
+            }
+            let root = RootEntry(entry, at: row.at, digest: row.digest, bytes: row.bytes)
+            if let current = try place(of: root, group) {
+                moved.append(MovedEntry(row: row.row, origin: root.origin, entry: entry, stands: current))
+                continue
+            }
+            guard let renamed = try numbers(namedIn: entry, row, group) else { continue }
+            moved.append(try move(entry, row, root, Rebase(places: places(namedIn: entry, row, group)), renamed))
+            if case .control = entry.body { continue }
+            index += 1
+            group[root.origin] = LogAddress(author: store.seat.author, index: index)
+        }
+        if moved.count == waiting.count { numbers.forget() }
+        return .moved(first: last + 1, moved)
+    }
+
+    /// Returns the present numbers of the documents that a look names, by their old numbers. Nil if one of them moves
+    /// in the same group: it gets its number when the group is appended, so the look waits for the next group.
+    private func numbers(
+        namedIn entry: Entry, _ row: AsideEntry, _ group: [Origin: LogAddress]
+    ) throws(StorageError) -> [Substring: String]? {
+        guard case .access(let access) = entry.body, LookCounts.recordActions.contains(where: access.action.hasPrefix)
+        else { return [:] }
+        var numbers: [Substring: String] = [:]
+        for write in open(entry, row.at, row.salt).flatMap(\.plain.writes) where write.field == LookCounts.termsField {
+            guard case .text(let text)? = write.value else { continue }
+            for old in text.split(separator: " ") {
+                let number = try self.numbers.present(String(old), namedBy: row) { group[$0] != nil }
+                guard let number else { return nil }
+                numbers[old] = number
+            }
+        }
+        return numbers
+    }
+
+    /// Returns the current addresses of the entries that this entry refers to, by their old addresses.
+    private func places(
+        namedIn entry: Entry, _ row: AsideEntry, _ group: [Origin: LogAddress]
+    ) throws(StorageError) -> [LogAddress: LogAddress] {
+        let plains = open(entry, row.at, row.salt).map(\.plain)
+        let named = Set((entry.clear + plains.flatMap(\.writes)).flatMap(\.replaces).map(\.at))
+        var places: [LogAddress: LogAddress] = [:]
+        for place in named.sorted() {
+            guard let root = try store.aside.entry(named: place, by: row) else { continue }
+            places[place] = try self.place(of: root, group)
+        }
+        return places
+    }
+
+    /// Returns the places of a document up to now, so that the centre finds it by the numbers that it had there.
+    /// Centres below level 4 cannot read them.
+    private func formerPlaces(
+        of document: DocumentEntry, _ entry: Entry, _ row: AsideEntry, _ root: RootEntry
+    ) throws(StorageError) -> [FormerPlace] {
+        guard level() >= .fourth else { return [] }
+        var places = Set(try store.aside.waitingPlaces(of: root) + entry.formerPlaces + [row.place(of: document)])
+        // A program of an older level has moved the document here without naming its first place.
+        if entry.formerPlaces.isEmpty, let first = entry.origin, let place = try store.aside.place(at: first) {
+            places.insert(place)
+        }
+        // A later log has a greater author number.
+        return Array(places.sorted { $0.at < $1.at }.suffix(Limits.formerPlaces))
+    }
+
+    private func place(of root: RootEntry, _ group: [Origin: LogAddress]) throws(StorageError) -> LogAddress? {
+        if let place = group[root.origin] { return place }
+        return try store.aside.currentAddress(of: root)
+    }
+
+    private func move(
+        _ entry: Entry, _ row: AsideEntry, _ root: RootEntry, _ rebase: Rebase, _ renamed: [Substring: String]
+    ) throws(StorageError) -> MovedEntry {
+        let plains = open(entry, row.at, row.salt)
+        var document: DocumentEntry?
+        if case .document(let held) = entry.body { document = held }
+        let bound = document
+        var blocks: [SealedBlock] = []
+        for (slot, plain) in plains {
+            var plain = plain
+            plain.writes = rebase.moved(plain.writes)
+            if !renamed.isEmpty { plain.writes = plain.writes.map { $0.naming(renamed) } }
+            blocks.append(try seal(plain, slot, bound))
+        }
+        var entry = entry
+        switch entry.body {
+        case .control: break
+        case .access(var access):
+            access.block = blocks.first { $0.slot == 0 }
+            access.terms = blocks.first { $0.slot == AccessEntry.termsSlot }
+            entry.body = .access(access)
+        case .document(var moved):
+            moved.writes = rebase.moved(moved.writes)
+            moved.blocks = blocks
+            document = moved
+            entry.body = .document(moved)
+            entry.formerPlaces = try formerPlaces(of: moved, entry, row, root)
+        }
+        let content = plains.first { $0.slot == 0 }?.plain.content
+        let opened = plains.flatMap(\.plain.writes)
+        return MovedEntry(
+            row: row.row, origin: root.origin, entry: entry,
+            identity: document?.identity,
+            content: content.map { blind.token("content", bytes: $0.bytes) },
+            tokens: document.map {
+                TerritoryIndexing.tokens(of: $0, opened, blind: blind, catalogue: catalogue())
+            } ?? [], keepsNumber: false)
+    }
+}
+
+extension Entry {
+    /// Values that are stored outside the blocks.
+    fileprivate var clear: [Write] {
+        if case .document(let document) = body { document.writes } else { [] }
+    }
+}
+
+extension Write {
+    /// Returns the write with other numbers of records, if it contains such numbers.
+    fileprivate func naming(_ numbers: [Substring: String]) -> Write {
+        guard field == LookCounts.termsField, case .text(let text)? = value else { return self }
+        var write = self
+        write.value = .text(text.split(separator: " ").map { numbers[$0] ?? String($0) }.joined(separator: " "))
+        return write
+    }
+}

@@ -1,0 +1,248 @@
+package import Law
+package import Records
+package import Roles
+package import Storage
+import Synchronization
+package import Vault
+import Wire
+
+/// Completes the index after a start: reads, opens and indexes the entries after the last indexed one.
+package struct TerritoryIndexing: Sendable {
+    private let store: TerritoryStore
+    /// Authors of this territory, current and former.
+    private let own: Set<AuthorNumber>
+    private let index: NodeIndex
+    private let opener: any BlockDecryptor
+    private let blind: BlindIndexKey
+    private let catalogue: Catalogue
+
+    /// Number of entries read at a time. The limit bounds the memory.
+    private static let group = 2_000
+
+    package init(
+        store: TerritoryStore, index: NodeIndex, opener: any BlockDecryptor, blind: BlindIndexKey, catalogue: Catalogue
+    ) {
+        self.store = store
+        own = Set(store.recovered.formers.map(\.author) + [store.seat.author])
+        self.index = index
+        self.opener = opener
+        self.blind = blind
+        self.catalogue = catalogue
+    }
+
+    /// Opens the shard's index at a start. Deletes the index first if it contains entries that the log lacks, because
+    /// it then belongs to another copy of the store. Also deletes it if the node has restored former logs, whose blocks
+    /// it may now be able to open.
+    package static func open(
+        path: String, owner: FileOwner, for store: TerritoryStore, limits: IndexLimits = IndexLimits()
+    ) throws(StorageError) -> NodeIndex {
+        if store.recovered.mustRebuildIndex { try NodeIndex.remove(path: path) }
+        let index = try NodeIndex(path: path, owner: owner, limits: limits)
+        if index.indexedUpTo(store.seat.author) > store.recovered.last { try index.clear() }
+        let file = store.file
+        index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try makeDurable(file) } }
+        return index
+    }
+
+    /// Syncs everything that was committed so far. Turns that only receive are not synced by themselves.
+    private static func makeDurable(_ file: DatabaseFile) throws(StorageError) {
+        try file.turn { connection in
+            // SQLite syncs only a transaction that has changed a page.
+            try connection.execute("UPDATE state SET stamp = stamp + 1")
+            try connection.execute("UPDATE state SET stamp = stamp - 1")
+        }
+    }
+
+    /// Completes the index at a start if that takes less than a second. Otherwise only notes how many rows are missing,
+    /// and the caller runs `complete` beside the node.
+    package func begin() throws(StorageError) {
+        let missing = missingRows
+        if missing <= index.limits.rowsAtStart { try complete() } else { index.lacks = missing }
+    }
+
+    /// Entries that are not in the index, at most. The number of those of other authors is unknown, but each came at a
+    /// position of the downlink.
+    private var missingRows: EntryIndex {
+        let state = store.recovered
+        var missing = hasDownlink ? 0 : EntryIndex(state.downlink)
+        for (author, last) in [(store.seat.author, state.last)] + state.formers.map({ ($0.author, $0.local) }) {
+            missing += last - min(last, index.indexedUpTo(author))
+        }
+        return missing
+    }
+
+    /// True if the index has everything that came over the downlink. While former logs return, entries also arrive
+    /// beside the downlink.
+    private var hasDownlink: Bool {
+        let state = store.recovered
+        return state.downlink > 0 && !state.awaitsDownlink && index.downlink == state.downlink
+    }
+
+    /// Returns the number of entries that were decoded. After an orderly stop it is 0, however long the logs are.
+    ///
+    /// - Parameters:
+    ///   - note: receives the number of rows that the index still lacks, if they are many.
+    ///   - goesOn: called several times a second. An error that it throws ends the work, and the next call continues.
+    @discardableResult
+    package func complete(
+        _ note: @escaping IndexingReport.Note = { _ in }, goesOn: () throws(StorageError) -> Void = {}
+    ) throws(StorageError) -> Int {
+        let author = store.seat.author
+        let last = store.recovered.last
+        var report = IndexingReport(of: missingRows, in: index, note)
+        var count = 0
+        var next = index.indexedUpTo(author) + 1
+        while next <= last {
+            try goesOn()
+            let entries = try store.readLog(from: next, maximumBytes: 4 << 20, maximumEntries: Self.group)
+            guard !entries.isEmpty else {
+                throw .damaged(file: "store.sqlite", what: "the log ends before entry \(next)")
+            }
+            let placed = entries.enumerated().map { offset, bytes in
+                (LogAddress(author: author, index: next + UInt64(offset)), bytes)
+            }
+            let read = try placed.map { at, bytes throws(StorageError) in try self.read(bytes, at: at) }
+            var known = try index.knownSoFar(read.compactMap(\.identity))
+            try index.insert(try appended(read, after: &known))
+            next += UInt64(entries.count)
+            count += entries.count
+            try report.add(EntryIndex(entries.count))
+        }
+        count += try completeForeign(&report, goesOn)
+        report.end()
+        return count
+    }
+
+    /// Indexes entries of other authors. They arrive in the order of the downlink: the history of a transferred record
+    /// can come after newer entries of the same author. The last indexed entry of an author therefore does not prove
+    /// that earlier ones are indexed, so each entry is looked up, unless the index has the whole downlink.
+    private func completeForeign(
+        _ report: inout IndexingReport, _ goesOn: () throws(StorageError) -> Void
+    ) throws(StorageError) -> Int {
+        if hasDownlink { return 0 }
+        let state = store.recovered
+        // The logs of earlier seats are complete then, and were indexed in their order.
+        let whole = state.awaitsDownlink ? [] : state.formers.filter { index.indexedUpTo($0.author) >= $0.local }
+        var count = 0
+        var after: LogAddress?
+        while true {
+            try goesOn()
+            let entries = try store.foreignEntries(after: after, limit: Self.group)
+            guard let last = entries.last else {
+                try index.cover(downlink: state.downlink)
+                return count
+            }
+            if let log = whole.first(where: { $0.author == entries[0].at.author }) {
+                after = LogAddress(author: log.author, index: 1 << 40 - 1)
+                continue
+            }
+            count += entries.count
+            let read = try entries.map { at, bytes throws(StorageError) in try self.read(bytes, at: at) }
+                .filter { $0.identity != nil }
+            var known = try index.knownSoFar(read.compactMap(\.identity))
+            var missing = read.filter { one in
+                one.at.index > index.indexedUpTo(one.at.author) || one.identity.map { known[$0] == nil } ?? false
+            }[...]
+            // Entries are inserted author by author, because each call stores the last indexed entry of an author.
+            while let author = missing.first?.at.author {
+                let ofAuthor = missing.prefix { $0.at.author == author }
+                try index.insert(try appended(Array(ofAuthor), after: &known))
+                missing = missing.dropFirst(ofAuthor.count)
+            }
+            after = last.at
+            try report.add(EntryIndex(entries.count))
+        }
+    }
+
+    /// Stored entry after decoding.
+    private struct ReadEntry {
+        let at: LogAddress
+        let bytes: [UInt8]
+        let entry: Entry
+        /// Identity of the document. Nil for other entries.
+        let identity: RecordID?
+    }
+
+    private func read(_ bytes: [UInt8], at: LogAddress) throws(StorageError) -> ReadEntry {
+        do throws(WireError) {
+            let entry = try EntryCodec.decode(bytes)
+            guard case .document(let document) = entry.body else {
+                return ReadEntry(at: at, bytes: bytes, entry: entry, identity: nil)
+            }
+            return ReadEntry(at: at, bytes: bytes, entry: entry, identity: document.identity)
+        } catch {
+            throw .damaged(file: "store.sqlite", what: "entry \(at.index) of author \(at.author.number): \(error)")
+        }
+    }
+
+    /// - Parameter known: documents that the index contains already. The new ones are added.
+    private func appended(
+        _ entries: [ReadEntry], after known: inout [RecordID: KnownDocument]
+    ) throws(StorageError) -> [AppendedEntry] {
+        let sealings = try store.sealings(of: entries.map(\.at))
+        return zip(entries, sealings).map { one, sealing in
+            var indexed: AppendedEntry.Indexed?
+            if case .document(let document) = one.entry.body, let identity = one.identity {
+                let found = self.indexed(
+                    document, of: identity, at: one.at, salt: sealing.salt ?? 0, opening: sealing.opening,
+                    known: known[identity])
+                known[identity] = found.document
+                indexed = found
+            }
+            return AppendedEntry(at: one.at, entry: one.entry, bytes: one.bytes, indexed: indexed)
+        }
+    }
+
+    /// - Parameter known: the same document, if the index contains it.
+    private func indexed(
+        _ document: DocumentEntry, of identity: RecordID, at: LogAddress, salt: UInt64, opening: LogAddress,
+        known: KnownDocument?
+    ) -> AppendedEntry.Indexed {
+        if document.act.opens, let known,
+            isOwn(at) ? opening != at && isOwn(known.at) : opening != at || isOwn(known.at)
+        {
+            // The document arrived twice, for example through two territories. The index keeps the entry that it knows,
+            // because a clerk may have received its number. The new entry only becomes part of the record.
+            return AppendedEntry.Indexed(identity: identity, document: known, tokens: [])
+        }
+        let opened = opener.open(document, at: at, salt: salt)
+        let content = opened.first { $0.slot == 0 }?.content
+        return AppendedEntry.Indexed(
+            identity: identity,
+            document: KnownDocument(
+                at: at, content: content.map { blind.token("content", bytes: $0.bytes) },
+                record: document.record, opening: opening, number: document.number, kind: document.kind),
+            tokens: Self.tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue))
+    }
+
+    /// True if this territory wrote the entry.
+    private func isOwn(_ at: LogAddress) -> Bool { own.contains(at.author) }
+
+    /// Adds the search terms of a document that the downlink brought. `Roles` cannot open its blocks.
+    ///
+    /// - Parameter salt: random part of the nonces of its blocks.
+    package static func withTerms(
+        _ entry: AppendedEntry, salt: UInt64, opener: any BlockDecryptor, blind: BlindIndexKey, catalogue: Catalogue
+    ) -> AppendedEntry {
+        guard case .document(let document) = entry.entry.body, entry.indexed?.document.at == entry.at else {
+            return entry
+        }
+        var entry = entry
+        let opened = opener.open(document, at: entry.at, salt: salt).flatMap(\.writes)
+        entry.indexed?.tokens = tokens(of: document, opened, blind: blind, catalogue: catalogue)
+        return entry
+    }
+
+    /// Returns the search tokens of a document.
+    package static func tokens(
+        of document: DocumentEntry, _ opened: [Write], blind: BlindIndexKey, catalogue: Catalogue
+    ) -> [Token] {
+        let values = Values(
+            (document.writes + opened).compactMap { write in
+                write.value.map { FieldValue(field: write.field, value: $0) }
+            })
+        let edition = catalogue.edition(on: document.edition)
+        let terms = edition.kind(document.kind).map { edition.searchTerms(of: values, kind: $0) }
+        return (terms ?? []).map { blind.token($0.domain, $0.text) }
+    }
+}

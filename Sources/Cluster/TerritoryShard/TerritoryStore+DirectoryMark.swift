@@ -1,0 +1,23 @@
+package import Storage
+
+extension TerritoryStore: DirectoryMarkKeeping {
+    package func place() throws(StorageError) -> FileIdentity? {
+        try file.read { connection in
+            return try connection.row("SELECT inode, born, written FROM place WHERE id = 1") { select in
+                return FileIdentity(
+                    inode: UInt64(bitPattern: select.integer(0)), born: UInt64(bitPattern: select.integer(1)),
+                    written: UInt64(bitPattern: select.integer(2)))
+            }
+        }
+    }
+
+    package func keep(_ place: FileIdentity?) throws(StorageError) {
+        try file.turn { connection in
+            guard let place else { return try connection.execute("DELETE FROM place") }
+            let save = try connection.statement(
+                "INSERT OR REPLACE INTO place(id, inode, born, written) VALUES(1, ?, ?, ?)")
+            try save.run(
+                Int64(bitPattern: place.inode), Int64(bitPattern: place.born), Int64(bitPattern: place.written))
+        }
+    }
+}
