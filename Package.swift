@@ -93,10 +93,10 @@ let package = Package(
         module("Cluster/Contract", ["JSON", "Law", "Sheets", "Vault"]),
         module("Cluster/TerritoryShard", rules + ["Storage"]),
         module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
+        module("Cluster/NodeBase", stores + ["CFiles", "Transport", "Contract", logging, metrics]),
 
         // Services: the operations of officers. `Node` joins them with the cluster.
-        module(
-            "Services/Node", stores + ["Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
+        module("Services/Node", stores + ["NodeBase", "Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
 
         // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
         module("Front/Terminal", ["Contract"]),

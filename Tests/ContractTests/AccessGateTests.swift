@@ -1,6 +1,7 @@
 import Contract
 import Node
 @testable import Portal
+import NodeBase
 import Testing
 
 /// Tests of the judgement of every operation for every role, before and after officers are required.

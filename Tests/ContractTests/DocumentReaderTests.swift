@@ -178,7 +178,7 @@ import Testing
         func run(_ documents: [String]) throws -> String? {
             var file = RejectFile(path)
             try file.start()
-            for document in documents { try file.append(at: FileIdentity(line: 1), [problem], Array(document.utf8)) }
+            for document in documents { try file.append(at: FilePosition(line: 1), [problem], Array(document.utf8)) }
             file.finish(isComplete: true)
             return file.kept
         }
@@ -212,7 +212,7 @@ import Testing
         #expect(try TestFile.bytes(target) == Array("kept".utf8))
         var named = RejectFile(link, followsLinks: true)
         try named.start()
-        try named.append(at: FileIdentity(line: 1), [], Array("{}".utf8))
+        try named.append(at: FilePosition(line: 1), [], Array("{}".utf8))
         #expect(try TestFile.bytes(target) != Array("kept".utf8))
     }
 

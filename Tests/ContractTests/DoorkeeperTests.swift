@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Glibc
 import Node
+import NodeBase
 import Portal
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import Contract
 import Law
 @testable import Node
+@testable import NodeBase
 import Synchronization
 
 /// Node in memory. It refuses a document that contains `bad`, and accepts one that contains `odd` with a warning. A

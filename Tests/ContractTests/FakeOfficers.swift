@@ -1,5 +1,6 @@
 import Contract
 @testable import Node
+@testable import NodeBase
 import Synchronization
 
 /// Officers in memory: one of each role, with the role as login, and a program of the sender `S-1`.

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 @testable import Portal
 
 struct FormKeyTests {

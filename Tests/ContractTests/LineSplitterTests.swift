@@ -1,4 +1,5 @@
 import Node
+import NodeBase
 import Portal
 import Testing
 

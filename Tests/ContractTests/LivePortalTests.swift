@@ -6,6 +6,7 @@ import Foundation
 import NIOCore
 import NIOHTTP1
 import Node
+import NodeBase
 import Portal
 import Terminal
 import TestSupport

@@ -1,5 +1,6 @@
 import Contract
 import Node
+import NodeBase
 import Portal
 import Testing
 

@@ -1,6 +1,7 @@
 import Contract
 import Law
 import Node
+import NodeBase
 import Pages
 import Testing
 

@@ -1,6 +1,7 @@
 import Contract
 import Law
 import Node
+import NodeBase
 import Portal
 import Testing
 

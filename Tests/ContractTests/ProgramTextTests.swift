@@ -310,7 +310,7 @@ import esep
         for first in [1, 3] {
             var chunk = DocumentBatch.Chunk()
             for line in first..<(first + 2) {
-                chunk.add(Array("doc \(line)".utf8)[...], source: FileIdentity(line: line * 10))
+                chunk.add(Array("doc \(line)".utf8)[...], source: FilePosition(line: line * 10))
             }
             sent.add(chunk)
         }
@@ -323,7 +323,7 @@ import esep
     @Test func linesThatAreOnlyCountedAreNotKept() {
         let sent = SentLines(areKept: false)
         var chunk = DocumentBatch.Chunk()
-        chunk.add(Array("doc 1".utf8)[...], source: FileIdentity(line: 1))
+        chunk.add(Array("doc 1".utf8)[...], source: FilePosition(line: 1))
         sent.add(chunk)
         #expect(sent.line(1) == nil)
     }

@@ -1,5 +1,6 @@
 import Logging
 import Node
+import NodeBase
 import Pages
 import Portal
 import ServiceLifecycle

@@ -3,6 +3,7 @@ import Contract
 import Foundation
 import Logging
 import Node
+import NodeBase
 import ServiceLifecycle
 import Synchronization
 import Terminal

@@ -2,6 +2,7 @@ import ClientCommands
 import Contract
 import Logging
 import Node
+import NodeBase
 import Terminal
 import Testing
 import esep

@@ -6,6 +6,7 @@ import NIOCore
 import NIOHTTP1
 @testable import Node
 import Pages
+@testable import NodeBase
 @testable import Portal
 import Synchronization
 import TestSupport

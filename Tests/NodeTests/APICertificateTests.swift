@@ -9,6 +9,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// Tests the certificate that a node of the centre signs for its network API, and the one that it signs for others.
 @Suite(.serialized, .timeLimit(.minutes(5)))

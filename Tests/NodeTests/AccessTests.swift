@@ -2,6 +2,7 @@ import CentreState
 import Contract
 import Foundation
 @testable import Node
+@testable import NodeBase
 import ServiceLifecycle
 import Storage
 import TerritoryShard

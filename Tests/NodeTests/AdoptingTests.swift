@@ -10,6 +10,7 @@ import Uplink
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Refusals of `esep node adopt`, by the configurations of the two directories.
 struct AdoptingTests {

@@ -3,6 +3,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests of what a person reads in the answer sheet.
 struct AnswerSheetTests {

@@ -2,6 +2,7 @@ import Law
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Tests of whether a known person can be the one whom a question names.
 struct AskedPersonTests {

@@ -1,5 +1,6 @@
 import Contract
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Answers of the last known voters to a node that somebody wants to recover.

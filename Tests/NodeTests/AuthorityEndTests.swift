@@ -8,6 +8,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// Warnings before the end of the authority's certificate, which only officers replace.
 struct AuthorityEndTests {

@@ -5,6 +5,7 @@ import Transport
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Nodes that a replacement of the authority leaves behind.
 @Suite(.serialized, .timeLimit(.minutes(5)))

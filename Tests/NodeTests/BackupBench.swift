@@ -1,6 +1,7 @@
 import CentreState
 import Foundation
 @testable import Node
+@testable import NodeBase
 import Storage
 import TerritoryShard
 import TestSupport

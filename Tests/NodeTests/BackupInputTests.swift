@@ -1,6 +1,7 @@
 import CentreState
 import Foundation
 import Node
+import NodeBase
 import Records
 import Roles
 import Storage

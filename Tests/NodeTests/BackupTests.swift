@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Node
+import NodeBase
 import TestSupport
 import Testing
 

@@ -4,6 +4,7 @@ import Contract
 import Foundation
 import Logging
 @testable import Node
+@testable import NodeBase
 import Records
 import ServiceLifecycle
 import Storage

@@ -5,6 +5,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Staged bundles and reply keys at the centre.
 struct BundleStoreTests {

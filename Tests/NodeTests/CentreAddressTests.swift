@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Addresses of the centre's nodes.
 struct CentreAddressTests {

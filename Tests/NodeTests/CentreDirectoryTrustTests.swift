@@ -7,6 +7,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Recognition of copied files of a centre's node that marks its directory again while it runs.
 struct CentreDirectoryTrustTests {

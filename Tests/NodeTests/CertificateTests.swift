@@ -4,6 +4,7 @@ import Foundation
 import Law
 import Logging
 @testable import Node
+@testable import NodeBase
 import Roles
 import ServiceLifecycle
 import TestSupport

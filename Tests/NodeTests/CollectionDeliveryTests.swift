@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Copies of electronic collections that leave the centre, and their receipts.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -8,6 +8,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Certificates of convictions. A wrong one costs somebody a job, or gives it to somebody who must not have it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

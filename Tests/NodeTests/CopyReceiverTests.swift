@@ -9,6 +9,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Files of a copy of the leader's store at a follower, and the space that they need.
 struct CopyReceiverTests {

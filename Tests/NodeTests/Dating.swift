@@ -1,5 +1,6 @@
 import Foundation
 import Node
+import NodeBase
 import TestSupport
 import Testing
 import Transport

@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Notices of searches. A wanted person must not learn of them yet.
 @Suite(.serialized, .timeLimit(.minutes(5)))

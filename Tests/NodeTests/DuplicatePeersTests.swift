@@ -1,4 +1,5 @@
 @testable import Node
+@testable import NodeBase
 import TestSupport
 import Testing
 

@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Cards of an earlier register, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -12,6 +12,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Deletion of keys after a destruction, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

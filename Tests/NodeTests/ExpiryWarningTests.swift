@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// The list of what ends soon.
 struct ExpiryWarningTests {

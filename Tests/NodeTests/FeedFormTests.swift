@@ -1,5 +1,6 @@
 import Law
 @testable import Node
+@testable import NodeBase
 import Testing
 import Vault
 

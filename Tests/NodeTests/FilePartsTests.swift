@@ -3,6 +3,7 @@ import Testing
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Operations on files that are too large for memory.
 struct FilePartsTests {

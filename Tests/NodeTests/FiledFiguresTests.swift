@@ -4,6 +4,7 @@ import Records
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Checks what an act knows about the breakdowns of a placed form.
 struct FiledFiguresTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Questions that a territory forwards to the centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

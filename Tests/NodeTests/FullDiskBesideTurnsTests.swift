@@ -9,6 +9,7 @@ import Testing
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Nodes that find the disk full between two turns, for example while the centre applies entries. Inputs that the first
 /// turn has left for the second must not be lost.

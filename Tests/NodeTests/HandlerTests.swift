@@ -1,5 +1,6 @@
 import Contract
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Tests that every declared operation has an answer.

@@ -6,6 +6,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Centre and territory as real nodes in this process. Both work at the newest level.
 struct JoinedNodes {

@@ -5,6 +5,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// Reasons why a node has no line to another one.
 @Suite(.serialized, .timeLimit(.minutes(5)))

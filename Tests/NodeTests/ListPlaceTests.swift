@@ -9,6 +9,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Acts and sheets about one of three persons in a list, at real nodes in this process. A place in the list is not an
 /// identity.

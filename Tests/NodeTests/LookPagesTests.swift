@@ -1,5 +1,6 @@
 import Accounts
 @testable import Node
+@testable import NodeBase
 import Records
 import Testing
 import Wire

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Storage of proofs of amendments, and journal of reads, at a territory and at the centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

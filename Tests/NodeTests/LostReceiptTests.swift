@@ -9,6 +9,7 @@ import Uplink
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Receipts that a centre wrote before it lost data, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

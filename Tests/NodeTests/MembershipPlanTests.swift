@@ -4,6 +4,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// Plans for changes of the centre's group, and advice about restarts of its members.
 struct MembershipPlanTests {

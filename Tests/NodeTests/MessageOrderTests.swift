@@ -3,6 +3,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// Order of the messages on a line between nodes of the centre.
 struct MessageOrderTests {

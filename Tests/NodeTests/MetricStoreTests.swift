@@ -1,6 +1,7 @@
 import Contract
 import Metrics
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Tests of the metrics that the node and its libraries record through swift-metrics.

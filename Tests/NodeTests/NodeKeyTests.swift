@@ -6,6 +6,7 @@ import Testing
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Key numbers of blocks, and keys for bundles, in the keyring of a node.
 struct NodeKeyTests {

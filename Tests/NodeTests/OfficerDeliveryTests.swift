@@ -14,6 +14,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Passwords of officers on their way to other nodes. The tests run a real centre and a real territory.
 @Suite(.serialized, .timeLimit(.minutes(5)))

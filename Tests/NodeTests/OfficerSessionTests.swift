@@ -7,6 +7,7 @@ import Transport
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Sessions, tokens, certificates and passes of officers.
 struct OfficerSessionTests {

@@ -8,6 +8,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Tests of a territory's list of open proceedings, with cards that count how often they are read.
 struct OpenProceedingsTests {

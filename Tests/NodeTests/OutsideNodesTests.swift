@@ -2,6 +2,7 @@ import Consensus
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 struct OutsideNodesTests {
     private let recovered = ReplicaID(68)

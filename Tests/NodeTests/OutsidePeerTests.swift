@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Foundation
 @testable import Node
+@testable import NodeBase
 import TestSupport
 import Testing
 import Transport

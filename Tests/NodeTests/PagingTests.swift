@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Law
 @testable import Node
+@testable import NodeBase
 import Records
 import TestSupport
 import Testing

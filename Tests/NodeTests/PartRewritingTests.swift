@@ -7,6 +7,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Corrections that write sealed parts of a record as a whole.
 struct PartRewritingTests {

@@ -6,6 +6,7 @@ import Testing
 
 @testable import CentreState
 @testable import Node
+@testable import NodeBase
 @testable import Storage
 @testable import TerritoryShard
 

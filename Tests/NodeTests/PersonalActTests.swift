@@ -10,6 +10,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Blocks and destructions at real nodes in this process: of whom, where, and what follows for later cards.
 @Suite(.serialized, .timeLimit(.minutes(5)))

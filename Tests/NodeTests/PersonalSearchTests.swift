@@ -10,6 +10,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Search for a person in the texts of records about others, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

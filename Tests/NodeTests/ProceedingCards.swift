@@ -8,6 +8,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Cards of proceedings in memory, as a node reads them from its files.
 struct ProceedingCards: ProceedingStore {

@@ -3,6 +3,7 @@ import Records
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 struct ProceedingCursorTests {
     @Test func aPlaceIsReadAsItWasWritten() throws {

@@ -5,6 +5,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Proceedings of the program's own edition from the opening card to the end, as intake and the desk judge their cards.
 struct ProceedingStoryTests {

@@ -12,6 +12,7 @@ import Transport
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Proofs for auditors: their files, the checks of a territory, and the sample program.
 @Suite(.serialized, .timeLimit(.minutes(5)))

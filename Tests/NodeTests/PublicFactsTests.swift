@@ -5,6 +5,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests of what everybody may read about a proceeding under its number.
 struct PublicFactsTests {

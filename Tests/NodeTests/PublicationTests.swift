@@ -6,6 +6,7 @@ import Testing
 @testable import Accounts
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests of who may be in the public list, and what the list shows.
 struct PublicationTests {

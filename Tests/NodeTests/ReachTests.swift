@@ -1,6 +1,7 @@
 import Contract
 import Law
 @testable import Node
+@testable import NodeBase
 import TestSupport
 import Testing
 

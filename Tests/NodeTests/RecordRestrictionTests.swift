@@ -7,6 +7,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests which persons of a list a node hides when it has no keys of the documents before a correction.
 struct RecordRestrictionTests {

@@ -1,6 +1,7 @@
 import Contract
 import Law
 import Node
+import NodeBase
 import Records
 import Testing
 import Vault

@@ -1,6 +1,7 @@
 import Foundation
 import Logging
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Plan for the recovery of a centre that has lost its quorum.

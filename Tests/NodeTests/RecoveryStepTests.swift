@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Refusals of the steps that recover a centre, by the files in the directory of a stopped node.
 struct RecoveryStepTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Limits of the log of refused messages.
 struct RefusalPausesTests {

@@ -8,6 +8,7 @@ import Testing
 import Vault
 
 @testable import Node
+@testable import NodeBase
 
 /// Requests for a second officer at a real centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

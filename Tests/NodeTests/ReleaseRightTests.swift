@@ -5,6 +5,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests of the reasons for which the release gate keeps an answer back.
 struct ReleaseRightTests {

@@ -1,4 +1,5 @@
 import Node
+import NodeBase
 import Testing
 import Wire
 

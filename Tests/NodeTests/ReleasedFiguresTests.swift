@@ -3,6 +3,7 @@ import Law
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Tests of the figures in a released letter.
 struct ReleasedFiguresTests {

@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Checks what a record says after two corrections of one field that did not know of each other.
 struct ReplacedValueTests {

@@ -2,6 +2,7 @@ import Contract
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Instructions for the replacement of a node of the centre.
 struct ReplacementTests {

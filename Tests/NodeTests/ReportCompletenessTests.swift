@@ -1,6 +1,7 @@
 import CentreState
 import Law
 import Node
+import NodeBase
 import Records
 import Reports
 @testable import Roles

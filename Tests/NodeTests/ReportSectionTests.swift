@@ -8,6 +8,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Asks a centre for section 1 of form 1-M, and files it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,5 +1,6 @@
 import Consensus
 @testable import Node
+@testable import NodeBase
 import TestSupport
 import Testing
 

@@ -9,6 +9,7 @@ import Testing
 import Transport
 
 @testable import Node
+@testable import NodeBase
 
 /// The private key of a node: a secret of its keyring, which earlier releases stored in clear.
 struct SealedKeyTests {

@@ -10,6 +10,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Numbers of cases and court acts in new entries. Courts publish their acts under these numbers.
 struct SealedNumberTests {

@@ -5,6 +5,7 @@ import Synchronization
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Answers to the programs of bodies that hand in cards.
 @Suite(.serialized, .timeLimit(.minutes(5)))

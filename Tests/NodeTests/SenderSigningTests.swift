@@ -5,6 +5,7 @@ import Vault
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 struct SenderSigningTests {
     private static let day = Day(year: 2027, month: 3, day: 1)

@@ -12,6 +12,7 @@ import Testing
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Number of cards. `ops/test --full processes` takes 3,000.
 private let cardCount = ProcessInfo.processInfo.environment["SHEET_CARDS"].flatMap { Int($0) } ?? 300

@@ -6,6 +6,7 @@ import TerritoryShard
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Answers about a ban that begins after prison.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -14,6 +14,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Sign-ins and sessions at one node, without files and connections.
 struct SignInsTests {

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 
 /// Tests of the document that an officer's step becomes.
 struct StepDocumentTests {

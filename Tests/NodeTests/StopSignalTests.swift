@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Failures of a node that was already asked to stop.
 @Suite(.serialized, .timeLimit(.minutes(5)))

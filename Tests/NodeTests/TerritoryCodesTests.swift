@@ -1,5 +1,6 @@
 import Contract
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Codes of territories in requests for join tokens.

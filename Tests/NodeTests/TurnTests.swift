@@ -11,6 +11,7 @@ import Uplink
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Turns of a node and calls from outside, which share one actor.
 struct TurnTests {

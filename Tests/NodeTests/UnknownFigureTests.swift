@@ -4,6 +4,7 @@ import Reports
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 /// Figures that nobody knows are never zero, and no act makes them official in silence.
 @Suite(.serialized, .timeLimit(.minutes(5)))

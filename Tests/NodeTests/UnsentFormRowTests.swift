@@ -1,5 +1,6 @@
 import Contract
 @testable import Node
+@testable import NodeBase
 import Testing
 
 /// Tests that a node keeps the forms that officers have begun.

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Node
+@testable import NodeBase
 
 struct UsedSeedTests {
     @Test func seedsOfEarlierSeatsAreDeletedAndThatOfTheNextSeatStays() async throws {

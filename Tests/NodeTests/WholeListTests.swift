@@ -4,6 +4,7 @@ import Testing
 
 @testable import Law
 @testable import Node
+@testable import NodeBase
 @testable import Records
 
 /// Corrections in which a sender states a whole list, or names the record by its number.

@@ -68,7 +68,7 @@ struct ClerkDesk {
 
     func file(_ documents: [JSONValue]) -> ImportFile {
         let rows = documents.enumerated().map { place, document in
-            ImportFile.Row(place: place, source: FileIdentity(line: place + 2), document: document.bytes())
+            ImportFile.Row(place: place, source: FilePosition(line: place + 2), document: document.bytes())
         }
         return ImportFile(name: "cards.csv", rows: rows)
     }

@@ -119,7 +119,7 @@ struct ImportTests {
             try desk.document("s-\(isMixed)-\(place)", changing: ["event_date": .string(day)])
         }
         var file = desk.file(rows)
-        if isMixed { file.remarks.note(.mixedDays("02/03/2026", path: "event_date"), at: FileIdentity(line: 2)) }
+        if isMixed { file.remarks.note(.mixedDays("02/03/2026", path: "event_date"), at: FilePosition(line: 2)) }
         let run = await desk.run(file)
         #expect(run.present.refused.count == 3)
         let page = try CardDesk.content(try await part(run, desk))

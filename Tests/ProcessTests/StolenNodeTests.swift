@@ -7,6 +7,7 @@ import Transport
 import Wire
 
 @testable import Node
+@testable import NodeBase
 
 /// Theft of a node of the centre together with its secret. The thief then has the key of the cluster's authority.
 extension ProcessTests {

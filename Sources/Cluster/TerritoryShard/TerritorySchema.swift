@@ -68,7 +68,7 @@ package enum TerritorySchema {
             CREATE INDEX held_confirmed ON held(confirmed);
             """,
             """
-            -- The file beside the store that was made when its author last began to write here (see FileIdentity): a copy
+            -- The file beside the store that was made when its author last began to write here (see InodeMark): a copy
             -- of both has another. No row: whichever is found is believed.
             CREATE TABLE place(
                 id INTEGER PRIMARY KEY CHECK(id = 1), inode INTEGER NOT NULL, born INTEGER NOT NULL,

@@ -1,17 +1,17 @@
 package import Storage
 
 extension TerritoryStore: DirectoryMarkKeeping {
-    package func place() throws(StorageError) -> FileIdentity? {
+    package func place() throws(StorageError) -> InodeMark? {
         try file.read { connection in
             return try connection.row("SELECT inode, born, written FROM place WHERE id = 1") { select in
-                return FileIdentity(
+                return InodeMark(
                     inode: UInt64(bitPattern: select.integer(0)), born: UInt64(bitPattern: select.integer(1)),
                     written: UInt64(bitPattern: select.integer(2)))
             }
         }
     }
 
-    package func keep(_ place: FileIdentity?) throws(StorageError) {
+    package func keep(_ place: InodeMark?) throws(StorageError) {
         try file.turn { connection in
             guard let place else { return try connection.execute("DELETE FROM place") }
             let save = try connection.statement(

@@ -1,5 +1,5 @@
 package import Contract
-package import Node
+package import NodeBase
 
 /// Judgement whether a caller may use an operation. It depends only on `AccessTable` and on the values here.
 package struct AccessGate: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import Contract
-import Node
+import NodeBase
 
 /// Rights of callers. Every request passes `judge` before anything is done for it.
 extension Answering {

@@ -1,5 +1,5 @@
 import Contract
-package import Node
+package import NodeBase
 
 /// Answers requests from HTTP, from web pages or from another node. `Upload` answers streams of documents.
 package struct Answering: Sendable {

@@ -4,6 +4,7 @@ import Hummingbird
 import NIOCore
 import NIOSSL
 import Node
+import NodeBase
 
 /// Identification of callers: sessions, agencies' tokens, client certificates and system accounts.
 ///

@@ -1,7 +1,7 @@
 import Contract
 import HTTPTypes
 import Hummingbird
-import Node
+import NodeBase
 
 /// Check that refuses requests on the network before their body is read.
 struct Doorkeeper {

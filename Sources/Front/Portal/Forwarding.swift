@@ -1,5 +1,5 @@
 import Contract
-package import Node
+package import NodeBase
 
 /// Encoding of requests and answers that one node forwards to another: a line of JSON, then the unchanged body.
 ///

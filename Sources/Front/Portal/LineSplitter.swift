@@ -1,5 +1,5 @@
 import Law
-package import Node
+package import NodeBase
 
 /// Splitter of an upload, which arrives in pieces of any size, into lines with documents.
 ///

@@ -1,7 +1,7 @@
 import Contract
 import Glibc
 import NIOCore
-import Node
+import NodeBase
 
 extension NodeError {
     /// Error of a server that cannot listen at its address. Nil for any other error.

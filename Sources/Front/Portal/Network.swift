@@ -1,6 +1,6 @@
 import Contract
 import Glibc
-package import Node
+package import NodeBase
 
 /// Rules of the network API: the open routes, and the callers that may use them.
 package struct NetworkAccess: Hashable, Sendable {

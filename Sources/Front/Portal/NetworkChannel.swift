@@ -2,7 +2,6 @@ import Contract
 import HummingbirdCore
 import Logging
 import NIOCore
-import Node
 
 /// Set-up of each connection to the network API: a place for its address, TLS, deadlines, and then HTTP.
 struct NetworkChannel: ServerChildChannel {

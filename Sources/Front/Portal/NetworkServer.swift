@@ -1,5 +1,5 @@
 import Logging
-import Node
+import NodeBase
 import ServiceLifecycle
 
 /// Server of the network API. While callers would be unknown, it leaves an address closed that other machines can

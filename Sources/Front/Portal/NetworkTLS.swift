@@ -3,7 +3,7 @@ import Foundation
 import Logging
 import NIOCore
 import NIOSSL
-import Node
+import NodeBase
 import Synchronization
 
 /// Certificate of the network API and the rule for certificates of clients. New connections use a changed file without

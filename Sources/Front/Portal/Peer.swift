@@ -1,7 +1,7 @@
 import Glibc
 import Hummingbird
 import NIOCore
-import Node
+import NodeBase
 
 /// Identity of a caller, as far as the operating system knows it.
 enum Peer {

@@ -4,7 +4,7 @@ import Hummingbird
 import HummingbirdCore
 package import Logging
 import NIOCore
-package import Node
+package import NodeBase
 package import Pages
 import ServiceLifecycle
 import Synchronization

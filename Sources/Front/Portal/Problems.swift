@@ -1,6 +1,6 @@
 package import Contract
 package import Law
-package import Node
+import NodeBase
 
 extension NodeError {
     /// RFC 9457 problem for this error.

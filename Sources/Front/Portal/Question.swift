@@ -1,5 +1,5 @@
 import Contract
-package import Node
+package import NodeBase
 
 /// Call of an operation, with what its connection proves about the caller.
 package struct Question: Sendable {

@@ -1,6 +1,6 @@
 import Contract
 import Foundation
-import Node
+import NodeBase
 
 /// Separate threads for queries. A query reads the store and can take seconds.
 package final class QuestionThreads: Sendable {

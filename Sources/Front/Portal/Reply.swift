@@ -1,6 +1,6 @@
 package import Contract
 import Law
-import Node
+import NodeBase
 
 /// Answer without the details of HTTP. Web pages read its JSON; programs and other nodes get its bytes.
 package struct Reply: Hashable, Sendable {

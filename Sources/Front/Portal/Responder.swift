@@ -2,7 +2,7 @@ import Contract
 import HTTPTypes
 import Hummingbird
 import NIOCore
-import Node
+import NodeBase
 
 /// Connection of a request, for the identity of its caller.
 struct PortalContext: InitializableFromSource {

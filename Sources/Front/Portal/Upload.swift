@@ -3,6 +3,7 @@ import Hummingbird
 import Law
 import NIOCore
 import Node
+import NodeBase
 import ServiceLifecycle
 import Synchronization
 

@@ -1,7 +1,7 @@
 import Contract
 import Hummingbird
 import NIOCore
-import Node
+import NodeBase
 
 /// Addresses for monitoring systems, beside `/v1`.
 ///

@@ -16,7 +16,7 @@ enum CellFault: Error, Hashable, Sendable {
     /// The row with this number has a second value, and may belong to the card.
     case secondValue(String, line: Int)
     /// Another row has the same document id, and other values.
-    case repeatedID(FileIdentity)
+    case repeatedID(FilePosition)
 }
 
 /// A refused cell, in words for the clerk.

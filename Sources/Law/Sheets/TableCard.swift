@@ -33,7 +33,7 @@ package struct TableCard: Sendable {
     var isExample: Bool { identity?.id.hasPrefix(TableReader.exampleMark) ?? false }
 
     /// Refuses the card, because another row has its document id and other values.
-    package mutating func refuseID(sharedWith other: FileIdentity) {
+    package mutating func refuseID(sharedWith other: FilePosition) {
         if let column = columns.idColumn { faults[column] = .repeatedID(other) }
     }
 

@@ -3,6 +3,7 @@ import Contract
 import Foundation
 import Law
 import Node
+import NodeBase
 import Records
 import Terminal
 

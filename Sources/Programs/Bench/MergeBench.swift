@@ -1,5 +1,6 @@
 import Foundation
 import Node
+import NodeBase
 import Terminal
 
 /// Measures how fast a territory merges corrections by other authors: in memory, and into a full shard.

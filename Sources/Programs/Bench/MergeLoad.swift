@@ -1,6 +1,7 @@
 import Foundation
 import Law
 import Node
+import NodeBase
 import Records
 import Roles
 import Terminal

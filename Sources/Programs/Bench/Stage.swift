@@ -4,6 +4,7 @@ import Dispatch
 import Foundation
 import Logging
 import Node
+import NodeBase
 import ServiceLifecycle
 import Synchronization
 import Terminal

@@ -1,7 +1,7 @@
 import Contract
 import Foundation
 import Generator
-import Node
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -1,6 +1,6 @@
 package import ArgumentParser
 import ClientCommands
-import Node
+import NodeBase
 import Terminal
 
 /// The program `esep`. It runs a node, and it is the command-line client of all nodes.

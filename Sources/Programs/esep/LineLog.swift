@@ -1,7 +1,7 @@
 import Foundation
 import Law
 package import Logging
-import Node
+import NodeBase
 import Terminal
 
 /// Log of a node on stderr, with one line for each message.

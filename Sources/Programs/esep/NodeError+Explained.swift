@@ -1,5 +1,5 @@
 import ClientCommands
-package import Node
+import NodeBase
 
 /// Lets `Command` print errors of a node's files like all other errors.
 extension NodeError: ExplainedError {}

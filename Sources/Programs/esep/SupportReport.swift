@@ -1,6 +1,6 @@
 package import Contract
 import Foundation
-package import Node
+package import NodeBase
 
 /// Text for people who help an operator. It never contains personal data, keys or tokens.
 package struct SupportReport {

@@ -56,7 +56,7 @@ final class CentreHost {
     /// True after a byte of its Raft log changed while the node was stopped.
     var isDamaged = false
     /// Identity of the mark file beside the Raft log. A copy of the directory has another one.
-    private var placeFile: FileIdentity?
+    private var placeFile: InodeMark?
     private var backup: DiskImage?
     /// The highest level that its program supports.
     var newest: Level
@@ -145,7 +145,7 @@ final class CentreHost {
         // The process can end after it applied a seat and before it stored the key tree.
         for seat in try store.seats() { try keys.plant(seat.author) }
         run += 1
-        let place = FileIdentity(inode: id.number << 32 | UInt64(run), born: 0, written: 0)
+        let place = InodeMark(inode: id.number << 32 | UInt64(run), born: 0, written: 0)
         try RaftDirectoryMark(log: disk.file(Self.logFolder)).keep(place)
         placeFile = place
         var limits = ReplicaLimits()

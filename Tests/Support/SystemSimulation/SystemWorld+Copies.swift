@@ -126,7 +126,7 @@ extension SystemWorld {
         try crash(host, restartAfter: chance.next(in: 10_000...2_000_000), losesPower: true)
     }
 
-    private func unknownFile() -> FileIdentity { FileIdentity(inode: chance.next(), born: 1, written: 1) }
+    private func unknownFile() -> InodeMark { InodeMark(inode: chance.next(), born: 1, written: 1) }
 
     func loseDisk(_ host: TerritoryHost) throws {
         say("\(host.label) loses its disk")

@@ -54,7 +54,7 @@ final class TerritoryHost {
     /// File with the node's identity. If it names another seat than the shard, the next start begins a new log.
     var identity: NodeIdentityFile
     /// Identity of the mark file beside the store. A copy of the directory has another one.
-    var placeFile: FileIdentity?
+    var placeFile: InodeMark?
     /// Number of mark files that this machine has created.
     private var places: UInt64 = 0
     /// Seeds of key trees for the next seats, as the keyring holds them.
@@ -89,7 +89,7 @@ final class TerritoryHost {
     static let file = "store.sqlite"
     private static let indexFile = "index.sqlite"
     /// Mark file that a join creates.
-    private static let joined = FileIdentity(inode: 0, born: 0, written: 0)
+    private static let joined = InodeMark(inode: 0, born: 0, written: 0)
 
     /// Creates a machine with a copy of another directory, or with a new directory.
     ///
@@ -192,7 +192,7 @@ final class TerritoryHost {
 
     private func makePlace(_ store: TerritoryStore) throws {
         places += 1
-        let next = FileIdentity(inode: UInt64(number) << 32 | places, born: 0, written: 0)
+        let next = InodeMark(inode: UInt64(number) << 32 | places, born: 0, written: 0)
         try store.keep(next)
         placeFile = next
     }
@@ -325,7 +325,7 @@ struct Backup {
     let shard: Shard
     let identity: NodeIdentityFile
     let seeds: [SeedName: Secret]
-    let placeFile: FileIdentity?
+    let placeFile: InodeMark?
     /// Number of answers that the oracle had noted at that moment.
     let answers: UInt64
 }
@@ -335,5 +335,5 @@ struct SeedName: Hashable {
     /// Author of the present seat.
     var author: UInt32
     /// Identity of the mark file if the files were copied, else nil.
-    var place: FileIdentity?
+    var place: InodeMark?
 }

@@ -13,12 +13,12 @@ package struct ColumnDays: Sendable {
         /// Orders of the dates that can have only one.
         var orders: Set<Spelling.Order> = []
         /// The first date that can have both orders.
-        var doubtful: (text: String, place: FileIdentity)?
+        var doubtful: (text: String, place: FilePosition)?
     }
 
     private var columns: [Name: Column] = [:]
 
-    package mutating func note(_ text: String, of path: String, at place: FileIdentity) {
+    package mutating func note(_ text: String, of path: String, at place: FilePosition) {
         let name = Name(sheet: place.sheet, path: path)
         if let order = Spelling.order(in: text) {
             columns[name, default: Column()].orders.insert(order)

@@ -6,9 +6,9 @@ package struct DocumentBatch: Sendable {
     package struct Chunk: Sendable {
         package var bytes: [UInt8] = []
         /// Range of each document in `bytes`, and its place in the file.
-        package var lines: [(range: Range<Int>, source: FileIdentity)] = []
+        package var lines: [(range: Range<Int>, source: FilePosition)] = []
 
-        package mutating func add(_ line: ArraySlice<UInt8>, source: FileIdentity) {
+        package mutating func add(_ line: ArraySlice<UInt8>, source: FilePosition) {
             let start = bytes.count
             bytes.append(contentsOf: line)
             lines.append((start..<bytes.count, source))
@@ -18,7 +18,7 @@ package struct DocumentBatch: Sendable {
 
     /// Document that is refused without sending.
     package struct Reject: Sendable {
-        package var source: FileIdentity
+        package var source: FilePosition
         package var problems: [DocumentProblemAnswer]
         package var document: [UInt8]
     }
@@ -28,5 +28,5 @@ package struct DocumentBatch: Sendable {
     package var remarks = TableRemarks()
     package var days = ColumnDays()
     /// Each card of a table that has a document id: hashes of that id and of the whole document.
-    var cards: [(id: Int, content: Int, source: FileIdentity)] = []
+    var cards: [(id: Int, content: Int, source: FilePosition)] = []
 }

@@ -9,7 +9,7 @@ package struct FileCheck {
         /// Order of day and month in columns with doubtful dates, by sheet and path.
         var dayOrders: [String?: [String: Spelling.Order]] = [:]
         /// Two rows with different values for each document id that has such rows, by the hash of the id.
-        var sharedIDs: [Int: [FileIdentity]] = [:]
+        var sharedIDs: [Int: [FilePosition]] = [:]
 
         package var isEmpty: Bool { dayOrders.isEmpty && sharedIDs.isEmpty }
     }
@@ -22,8 +22,8 @@ package struct FileCheck {
     private var found = TableRemarks()
     private var days = ColumnDays()
     /// The first card of each document id.
-    private var cards: [Int: (content: Int, source: FileIdentity)] = [:]
-    private var sharedIDs: [Int: [FileIdentity]] = [:]
+    private var cards: [Int: (content: Int, source: FilePosition)] = [:]
+    private var sharedIDs: [Int: [FilePosition]] = [:]
     private var beyondASCII = 0
     private var noText: [Int] = []
 

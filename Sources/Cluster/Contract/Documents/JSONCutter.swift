@@ -78,7 +78,7 @@ struct JSONCutter {
     }
 
     private mutating func end(_ batch: inout DocumentBatch) {
-        let source = FileIdentity(line: documentLine)
+        let source = FilePosition(line: documentLine)
         if isTooLarge {
             batch.rejects.append(.tooLarge(at: source, in: language))
         } else {

@@ -46,7 +46,7 @@ struct LineCutter {
     /// Adds a line to the batch. An overlong line is refused here and sent empty, so that the node's line numbers match
     /// the file.
     private mutating func endLine(_ bytes: ArraySlice<UInt8>, _ batch: inout DocumentBatch) {
-        let source = FileIdentity(line: line)
+        let source = FilePosition(line: line)
         if isTooLong {
             isTooLong = false
             batch.rejects.append(.tooLarge(at: source, in: language))
@@ -69,7 +69,7 @@ struct LineCutter {
 
 extension DocumentBatch.Reject {
     /// Returns the refusal of a document that is too large to be kept.
-    static func tooLarge(at source: FileIdentity, in language: Language) -> Self {
+    static func tooLarge(at source: FilePosition, in language: Language) -> Self {
         let size = LineCutter.lineBytesMost >> 20
         let message = Labels(
             en: "The document has more than \(size) MiB.", kk: "Құжат \(size) МиБ-тан үлкен.",

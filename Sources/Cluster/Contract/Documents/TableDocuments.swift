@@ -6,7 +6,7 @@ package struct TableDocuments: Sendable {
     /// Name of the sheet; nil for a text.
     let sheet: String?
     private let dayOrders: [String: Spelling.Order]
-    private let sharedIDs: [Int: [FileIdentity]]
+    private let sharedIDs: [Int: [FilePosition]]
     private let language: Language
     private var reader: TableReader
     /// Headings of columns that the spreadsheet does not show. Their cells are not in the rows.
@@ -117,7 +117,7 @@ package struct TableDocuments: Sendable {
         batch.chunk.add(document.bytes[...], source: source)
     }
 
-    private func place(_ line: Int) -> FileIdentity { FileIdentity(sheet: sheet, line: line) }
+    private func place(_ line: Int) -> FilePosition { FilePosition(sheet: sheet, line: line) }
 }
 
 extension TableCard {

@@ -59,7 +59,7 @@ package struct TableRemarks: Sendable {
         order.contains { if case .mixedDays(_, let column) = $0.matter { column == path } else { false } }
     }
 
-    package mutating func note(_ matter: Matter, at place: FileIdentity) {
+    package mutating func note(_ matter: Matter, at place: FilePosition) {
         var remark = Remark(matter: matter, sheet: place.sheet)
         if case .number = matter { remark.sheet = nil }
         add(remark, Lines(first: [place.line], count: 1))

@@ -11,15 +11,15 @@ package struct RaftDirectoryMark: DirectoryMarkKeeping {
         path = log + "/place"
     }
 
-    package func place() throws(StorageError) -> FileIdentity? {
+    package func place() throws(StorageError) -> InodeMark? {
         guard let bytes = try SmallFile.read(path, limit: Self.limit) else { return nil }
-        guard let place = FileIdentity(text: String(decoding: bytes, as: UTF8.self).prefix { $0 != "\n" }) else {
+        guard let place = InodeMark(text: String(decoding: bytes, as: UTF8.self).prefix { $0 != "\n" }) else {
             throw .damaged(file: path, what: "it does not name a file")
         }
         return place
     }
 
-    package func keep(_ place: FileIdentity?) throws(StorageError) {
+    package func keep(_ place: InodeMark?) throws(StorageError) {
         guard let place else {
             try SmallFile.remove([path])
             return try SmallFile.syncFolder(of: path)

@@ -1,7 +1,7 @@
 import Crypto
 import Foundation
 import Glibc
-import Node
+import NodeBase
 
 /// Key by which a node recognises its own forms. It follows from the private key of the node, which only the keyring
 /// holds. So a form that was typed before a restart can still be sent.

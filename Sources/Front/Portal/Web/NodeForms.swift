@@ -1,4 +1,4 @@
-import Node
+import NodeBase
 import Pages
 
 /// Begun forms on the disk of this node.

@@ -1,6 +1,6 @@
 import Contract
 import Law
-import Node
+import NodeBase
 import Pages
 
 /// The API as pages call it, in the name of one officer. Each question is judged like a request to `/v1`.

@@ -2,7 +2,7 @@ import Contract
 import HTTPTypes
 import Hummingbird
 import Law
-import Node
+import NodeBase
 import Pages
 
 /// Signing in and out, and the forms of sessions that have ended.

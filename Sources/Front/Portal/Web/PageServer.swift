@@ -3,7 +3,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import Law
-import Node
+import NodeBase
 import Pages
 
 /// Serves the web pages: turns HTTP into visits, and replies of pages into HTTP.

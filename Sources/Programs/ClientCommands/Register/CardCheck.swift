@@ -55,7 +55,7 @@ struct CardCheck {
         }
     }
 
-    private mutating func reject(_ source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+    private mutating func reject(_ source: FilePosition, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
         throws
     {
         rejected += 1

@@ -91,7 +91,7 @@ struct RegisterRun {
             case .refused(let position, let problems):
                 answered = position
                 let origin = sent.line(position)
-                try reject(at: origin?.source ?? FileIdentity(line: position), problems, origin?.document ?? [])
+                try reject(at: origin?.source ?? FilePosition(line: position), problems, origin?.document ?? [])
             case .sound(let position, _):
                 answered = position
             case .totals(let counted):
@@ -114,12 +114,12 @@ struct RegisterRun {
     }
 
     /// Line of the file from which the last answered document came.
-    private var lastLine: String { (sent.source(of: answered) ?? FileIdentity(line: answered)).words.en }
+    private var lastLine: String { (sent.source(of: answered) ?? FilePosition(line: answered)).words.en }
 
     /// Returns the answer of the node as a line of the receipts. There `line` counts the sent documents. In a table the
     /// header is not sent, so the members `row` and `sheet` name the row, by the same count as the file of rejects.
     private func receipt(_ answer: ArraySlice<UInt8>, _ position: Int) -> [UInt8] {
-        guard let source = sent.source(of: position), source != FileIdentity(line: position),
+        guard let source = sent.source(of: position), source != FilePosition(line: position),
             answer.last == UInt8(ascii: "}")
         else { return answer + [UInt8(ascii: "\n")] }
         let sheet = source.sheet.map { ",\"sheet\":" + JSONValue.string($0).line } ?? ""
@@ -130,7 +130,7 @@ struct RegisterRun {
         for reject in sent.takeRejects() { try self.reject(at: reject.source, reject.problems, reject.document) }
     }
 
-    private mutating func reject(at source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+    private mutating func reject(at source: FilePosition, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
         throws
     {
         rejected += 1

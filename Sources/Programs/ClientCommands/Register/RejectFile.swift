@@ -49,7 +49,7 @@ package struct RejectFile {
         kept = place
     }
 
-    package mutating func append(at source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+    package mutating func append(at source: FilePosition, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
         throws
     {
         hasRejects = true
@@ -66,7 +66,7 @@ package struct RejectFile {
 
     /// Returns the line of a reject. The member `check` is a checksum of the rest of the line, by which a later run
     /// detects edits.
-    private static func line(_ source: FileIdentity, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
+    private static func line(_ source: FilePosition, _ problems: [DocumentProblemAnswer], _ document: [UInt8])
         -> [UInt8]
     {
         let main = problems.first

@@ -66,7 +66,7 @@ package final class SentLines: Sendable {
     }
 
     /// Returns the sent line with this number, and removes earlier chunks.
-    package func line(_ line: Int) -> (source: FileIdentity, document: [UInt8])? {
+    package func line(_ line: Int) -> (source: FilePosition, document: [UInt8])? {
         state.withLock { state in
             guard let head = state.chunk(of: line) else { return nil }
             let (range, source) = head.chunk.lines[line - head.first]
@@ -75,7 +75,7 @@ package final class SentLines: Sendable {
     }
 
     /// Returns the place in the file from which the sent line with this number came, and removes earlier chunks.
-    package func source(of line: Int) -> FileIdentity? {
+    package func source(of line: Int) -> FilePosition? {
         state.withLock { state in
             state.chunk(of: line).map { head in head.chunk.lines[line - head.first].source }
         }

@@ -5,6 +5,7 @@ import Contract
 import Dispatch
 import Foundation
 import Node
+import NodeBase
 import Terminal
 
 struct BackupRehearse: Command {

@@ -4,6 +4,7 @@ import ClientCommands
 import Contract
 import Foundation
 import Node
+import NodeBase
 import Terminal
 
 struct BundleCommands: AsyncParsableCommand {

@@ -3,7 +3,7 @@ import Contract
 import Foundation
 import Generator
 import Law
-import Node
+import NodeBase
 import Terminal
 
 /// Folder of `generate --beside`, with what a line of NDJSON cannot contain: the senders' keys, the control totals, and

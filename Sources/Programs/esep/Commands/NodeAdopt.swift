@@ -3,6 +3,7 @@ import ClientCommands
 import Contract
 import Foundation
 import Node
+import NodeBase
 import Terminal
 
 struct NodeAdopt: Command {

@@ -3,6 +3,7 @@ import Client
 import ClientCommands
 import Contract
 import Node
+import NodeBase
 import Synchronization
 import Terminal
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClientCommands
 import Node
+import NodeBase
 import Terminal
 
 struct NodeMoved: Command {

@@ -5,6 +5,7 @@ import Contract
 import Foundation
 import Law
 import Node
+import NodeBase
 import Terminal
 
 struct NodeReport: Command {

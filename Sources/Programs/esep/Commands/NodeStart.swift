@@ -4,6 +4,7 @@ import ClientCommands
 import Foundation
 import Logging
 import Node
+import NodeBase
 import Portal
 import Terminal
 

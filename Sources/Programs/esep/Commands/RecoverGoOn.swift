@@ -2,7 +2,6 @@ import ArgumentParser
 import Client
 import ClientCommands
 import Contract
-import Node
 import Terminal
 
 struct RecoverGoOn: Command {

@@ -1,6 +1,6 @@
 import Contract
 import Foundation
-import Node
+import NodeBase
 import Terminal
 
 /// Sign-in of the operators who agree to a recovery. The centre does not run then, so `esep sign-in` cannot be used.

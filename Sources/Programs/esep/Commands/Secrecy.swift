@@ -1,5 +1,5 @@
 import Foundation
-import Node
+import NodeBase
 
 /// Protection of keys and personal data from other users of the machine.
 enum Secrecy {

@@ -4,7 +4,7 @@ import ClientCommands
 import Contract
 import Foundation
 import Law
-import Node
+import NodeBase
 import Terminal
 
 struct SenderCommands: AsyncParsableCommand {

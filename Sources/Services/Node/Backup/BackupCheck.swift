@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+package import NodeBase
 import Storage
 import Vault
 

@@ -1,5 +1,6 @@
 import Contract
 import Glibc
+import NodeBase
 
 /// File of a backup, written in order and read at any place. Errors name the file.
 final class BackupFile {

@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+package import NodeBase
 import Storage
 
 /// Folder with the backups of one node, as this tree of files:

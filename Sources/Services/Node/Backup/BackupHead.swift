@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Foundation
 import Law
+package import NodeBase
 import Vault
 import Wire
 

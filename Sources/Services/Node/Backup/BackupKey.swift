@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+package import NodeBase
 package import Vault
 
 /// Half of the key pair of backups, as a line of text. Nodes hold only the public half. The private half, which opens

@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+import NodeBase
 import Storage
 import Vault
 

@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Contract
 import Foundation
+package import NodeBase
 import Roles
 import Storage
 import TerritoryShard

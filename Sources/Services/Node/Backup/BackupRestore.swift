@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Foundation
 import Law
+package import NodeBase
 import Records
 import Storage
 import TerritoryShard
@@ -279,7 +280,7 @@ package struct BackupRestore {
     }
 
     /// Identity of a file that never exists. A store that remembers it was copied.
-    private static let nowhere = FileIdentity(inode: 1, born: 1, written: 1)
+    private static let nowhere = InodeMark(inode: 1, born: 1, written: 1)
 
     private func markCopied(_ directory: NodeDirectory, _ configuration: NodeConfiguration) throws(StorageError) {
         guard configuration.role == .centre else {

@@ -1,6 +1,7 @@
 import Consensus
 import Contract
 import Foundation
+package import NodeBase
 import Storage
 import Vault
 import Wire

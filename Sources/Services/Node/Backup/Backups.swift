@@ -5,6 +5,7 @@ import Dispatch
 import Foundation
 import Law
 import Logging
+import NodeBase
 import Storage
 import Synchronization
 import TerritoryShard

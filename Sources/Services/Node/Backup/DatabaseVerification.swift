@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+import NodeBase
 import Storage
 
 /// SQLite's own check of the databases of a stopped node, and the way to mend their indexes.

@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+package import NodeBase
 import Storage
 import Vault
 

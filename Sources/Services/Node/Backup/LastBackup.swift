@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+import NodeBase
 import Storage
 
 /// Last verified backup of a node, last backup of its keys, and damage that prevents further ones, in the file

@@ -1,5 +1,6 @@
 import Foundation
 import Law
+import NodeBase
 import Storage
 import Vault
 

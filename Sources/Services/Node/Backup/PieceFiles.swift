@@ -1,3 +1,4 @@
+import NodeBase
 import Vault
 
 /// Reads the pieces of backups in one folder.

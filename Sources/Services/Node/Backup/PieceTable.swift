@@ -1,3 +1,4 @@
+import NodeBase
 import Records
 import Vault
 

@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Glibc
 import Law
+import NodeBase
 import Storage
 
 /// Result of the last rehearsal of a node's backups (`BackupRehearsal`), in the file `rehearsal.json` beside the

@@ -4,6 +4,7 @@ import Consensus
 import Contract
 import Law
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Reports
 import Roles
 import Storage

@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Law
+import NodeBase
 import Records
 import Reports
 import Roles

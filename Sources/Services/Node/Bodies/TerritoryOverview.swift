@@ -1,5 +1,6 @@
 import CentreState
 import Contract
+import NodeBase
 import Records
 import Roles
 import Uplink

@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+package import NodeBase
 import Wire
 
 /// Reader of a bundle file. Only one frame is in memory at a time.

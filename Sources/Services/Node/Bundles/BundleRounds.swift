@@ -1,6 +1,7 @@
 import CentreState
 import Consensus
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

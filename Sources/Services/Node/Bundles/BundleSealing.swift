@@ -1,4 +1,5 @@
 import Contract
+import NodeBase
 import Transport
 import Vault
 import Wire

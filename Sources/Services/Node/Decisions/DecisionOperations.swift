@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Contract
 package import Law
+package import NodeBase
 import Records
 import Reports
 import Roles

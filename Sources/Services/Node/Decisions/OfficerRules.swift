@@ -1,5 +1,6 @@
 package import Contract
 package import Law
+package import NodeBase
 package import Records
 
 /// Rules for changes of officers. They only use the law in force, so that they can be tested without a node.

@@ -1,5 +1,6 @@
 import Contract
 import Logging
+import NodeBase
 import Records
 import TerritoryShard
 import Transport

@@ -1,4 +1,5 @@
 package import Contract
+package import NodeBase
 import Vault
 
 /// Request that waits for a second officer. The keyrings of the centre hold it as a line of JSON, followed by the

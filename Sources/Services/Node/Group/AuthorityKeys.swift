@@ -1,4 +1,5 @@
 import Foundation
+import NodeBase
 import Storage
 import Transport
 import Vault

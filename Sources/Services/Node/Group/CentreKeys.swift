@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Foundation
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -3,6 +3,7 @@ import Consensus
 import Contract
 import Foundation
 import Logging
+import NodeBase
 import Roles
 import Storage
 import Transport

@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Foundation
 import Logging
+import NodeBase
 import Roles
 import Storage
 import Synchronization

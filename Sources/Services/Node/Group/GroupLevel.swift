@@ -1,5 +1,6 @@
 import CentreState
 import Consensus
+import NodeBase
 import Records
 import Roles
 import Storage

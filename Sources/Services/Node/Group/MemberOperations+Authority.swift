@@ -1,6 +1,7 @@
 import CentreState
 import Consensus
 import Contract
+import NodeBase
 import Records
 import Roles
 import TerritoryShard

@@ -1,5 +1,6 @@
 import Consensus
 import Contract
+import NodeBase
 
 /// Plan for a change of the centre's group: the steps, the group before and after, and a warning. It is computed before
 /// anything is proposed, and depends only on `Knowledge`.

@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+package import NodeBase
 
 /// Change of a node's addresses. Nil leaves an address unchanged.
 package struct AddressChange: Hashable, Sendable {

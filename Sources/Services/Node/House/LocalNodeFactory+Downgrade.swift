@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Logging
+package import NodeBase
 import Storage
 import Wire
 

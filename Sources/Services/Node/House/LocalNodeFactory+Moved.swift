@@ -1,5 +1,6 @@
 import Contract
 import Foundation
+package import NodeBase
 import Records
 import Roles
 import Storage

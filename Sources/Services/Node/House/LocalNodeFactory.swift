@@ -3,6 +3,7 @@ import Contract
 import Foundation
 import Law
 package import Logging
+package import NodeBase
 import Records
 import Roles
 import Storage

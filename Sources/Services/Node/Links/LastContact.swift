@@ -1,4 +1,5 @@
 import Foundation
+import NodeBase
 import Synchronization
 
 /// Time of a territory's last contact with the centre. A file keeps the time for the next start, so that a node without

@@ -1,6 +1,7 @@
 import Contract
 import Law
 import Logging
+import NodeBase
 import Synchronization
 import Transport
 

@@ -1,4 +1,5 @@
 import Consensus
+import NodeBase
 import Roles
 import Synchronization
 import Transport

@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Dispatch
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

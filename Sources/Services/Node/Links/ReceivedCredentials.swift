@@ -1,4 +1,5 @@
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -1,5 +1,6 @@
 import Consensus
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -4,6 +4,7 @@ import Contract
 import Foundation
 import Law
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

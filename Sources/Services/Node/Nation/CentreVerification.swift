@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Contract
 import Law
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -1,3 +1,5 @@
+package import NodeBase
+
 /// Node of the centre that lets code in the same process write to the journal.
 package protocol JournalWriting: Sendable {
     /// Seals `terms` into an access entry. Returns when a quorum holds the entry and this node has applied it.

@@ -2,6 +2,7 @@ import Accounts
 import CentreState
 import Contract
 import Law
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -1,5 +1,6 @@
 package import Contract
 package import Law
+package import NodeBase
 
 /// Search term for persons and organisations.
 package enum PersonQuery: Hashable, Sendable {

@@ -1,5 +1,6 @@
 import Accounts
 import CentreState
+import NodeBase
 import Storage
 
 /// Searches for persons in the centre's journal. They decide which records and accounts an officer with the reach

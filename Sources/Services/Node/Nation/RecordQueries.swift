@@ -3,6 +3,7 @@ import CentreState
 import Consensus
 import Contract
 import Law
+import NodeBase
 import Records
 import Roles
 import Storage
@@ -158,7 +159,7 @@ struct RecordQueries {
         guard filter.reach != .found else { return RecordListAnswer(records: [], next: nil) }
         var filter = filter
         var lines: [RecordListAnswer.Line] = []
-        if let earlier = EarlierCards(filter, law.current.senders) {
+        if let earlier = SoughtCards(filter, law.current.senders) {
             if filter.after == nil { lines = try self.lines(of: earlier, filter) }
             if earlier.areAll, !lines.isEmpty { return RecordListAnswer(records: lines, next: nil) }
             filter.found = earlier
@@ -186,7 +187,7 @@ struct RecordQueries {
     }
 
     private func lines(
-        of cards: EarlierCards, _ filter: RecordFilter
+        of cards: SoughtCards, _ filter: RecordFilter
     ) throws(NodeError) -> [RecordListAnswer.Line] {
         try NodeError.translating { () throws(StorageError) in
             try store.records.list(

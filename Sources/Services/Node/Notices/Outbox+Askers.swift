@@ -1,5 +1,6 @@
 import CentreState
 import Law
+import NodeBase
 import Records
 import TerritoryShard
 

@@ -1,5 +1,6 @@
 import CentreState
 import Law
+import NodeBase
 import Records
 
 /// Lists of the questions about persons, by which each body checks what its employees have asked.

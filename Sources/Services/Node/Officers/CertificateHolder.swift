@@ -1,4 +1,5 @@
 import Law
+package import NodeBase
 import Transport
 import Vault
 

@@ -1,4 +1,5 @@
 import Contract
+import NodeBase
 import Vault
 
 /// One-time code with which an officer has signed in.

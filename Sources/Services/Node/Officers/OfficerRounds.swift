@@ -1,5 +1,6 @@
 import Consensus
 import Logging
+import NodeBase
 import Roles
 import Storage
 import TerritoryShard

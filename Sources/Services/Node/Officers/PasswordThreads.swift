@@ -1,4 +1,5 @@
 import Contract
+import NodeBase
 
 /// Separate threads for password hashes. A hash takes a tenth of a second of one core and 32 MiB.
 final class PasswordThreads: Sendable {

@@ -1,5 +1,6 @@
 import Contract
 import Logging
+import NodeBase
 
 /// Journal lines about requests that signed-in officers had no right to make.
 struct RefusedRequests {

@@ -1,5 +1,6 @@
 import Consensus
 import Logging
+import NodeBase
 import Roles
 
 /// Journal of a node, for lines about sign-ins. They concern no person of a record.

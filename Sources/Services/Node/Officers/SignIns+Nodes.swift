@@ -1,6 +1,7 @@
 import Consensus
 import Contract
 import Logging
+import NodeBase
 import Roles
 import Storage
 import Synchronization

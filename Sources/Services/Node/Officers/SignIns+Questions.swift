@@ -1,4 +1,5 @@
 import Contract
+import NodeBase
 import Records
 import Roles
 import Synchronization

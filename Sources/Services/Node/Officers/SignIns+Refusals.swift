@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 
 extension NodeError {
     /// Error for all wrong credentials. The text is always the same, so that it does not reveal which logins exist.

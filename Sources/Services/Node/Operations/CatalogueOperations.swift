@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 
 /// Operations that show the catalogue, and the description of `/v1` with its cards.
 struct CatalogueOperations {

@@ -2,6 +2,7 @@ import Consensus
 package import Contract
 import Foundation
 package import Law
+package import NodeBase
 import Records
 import Roles
 import Synchronization

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 
 /// Operations about one node: its state, journal, log messages, clock and end.
 struct NodeOperations {

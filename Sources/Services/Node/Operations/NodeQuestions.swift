@@ -1,5 +1,6 @@
 import Consensus
 import Contract
+import NodeBase
 import Roles
 import Transport
 import Uplink

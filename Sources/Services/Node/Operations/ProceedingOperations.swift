@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 
 /// Operations about proceedings, which every node answers from its own files.
 struct ProceedingOperations {

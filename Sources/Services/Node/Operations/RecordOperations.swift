@@ -1,5 +1,6 @@
 package import Contract
 import Law
+package import NodeBase
 
 /// Operations about documents, records and discrepancies. A stream of documents does not come here, but to an `Intake`.
 struct RecordOperations {

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 package import ServiceLifecycle
 import Synchronization
 

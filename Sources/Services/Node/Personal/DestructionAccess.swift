@@ -1,4 +1,5 @@
 package import Contract
+package import NodeBase
 
 /// Node of the centre that lets code in the same process destroy personal data without a second officer. Everything
 /// after the consent is the work of an ordinary request.

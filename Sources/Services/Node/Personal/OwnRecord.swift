@@ -1,4 +1,5 @@
 import Law
+import NodeBase
 import Records
 
 /// Record as the person may see it whom it describes: own data, without those of others.

@@ -1,6 +1,7 @@
 import Accounts
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Decision of officers to publish a person, as the steps of the proceeding say.

@@ -1,6 +1,7 @@
 import Accounts
 import Contract
 import Law
+import NodeBase
 import Records
 import TerritoryShard
 

@@ -1,6 +1,7 @@
 import Accounts
 import CentreState
 import Law
+import NodeBase
 import Records
 import Storage
 import Wire

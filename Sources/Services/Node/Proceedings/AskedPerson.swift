@@ -1,5 +1,6 @@
 import Accounts
 import Law
+import NodeBase
 
 /// Person whom a question names. Accounts are released only if exactly one known person can be meant.
 struct AskedPerson: Hashable {

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Steps that officers take in proceedings at the centre, some with the consent of a second officer.

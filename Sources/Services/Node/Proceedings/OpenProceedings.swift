@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 import Roles
 import Synchronization

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Place in the list of a territory's open proceedings. The most urgent ones come first.

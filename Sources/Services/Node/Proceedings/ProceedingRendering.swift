@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Answers of the API about proceedings, in the language of the request.

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Facts that everybody may read under the exact number of a proceeding. The catalogue names the fields, and none of

@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 
 /// Test of whether the answer of a proceeding may leave now, and to this caller. It reads the cards and the register of

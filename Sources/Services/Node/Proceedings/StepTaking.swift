@@ -1,6 +1,7 @@
 import Contract
 import JSON
 import Law
+import NodeBase
 import Records
 import Roles
 

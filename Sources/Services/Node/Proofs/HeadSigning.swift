@@ -1,4 +1,5 @@
 import Logging
+import NodeBase
 import Roles
 import Wire
 

@@ -1,4 +1,5 @@
 import CentreState
+import NodeBase
 import Records
 import Storage
 import Vault

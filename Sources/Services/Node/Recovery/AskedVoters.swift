@@ -1,5 +1,6 @@
 import Contract
 import Law
+package import NodeBase
 
 /// Answers of the running nodes of the centre to a stopped one, before a recovery.
 package struct AskedVoters: Codable, Sendable, Equatable {

@@ -1,3 +1,4 @@
+import NodeBase
 import Transport
 import Wire
 

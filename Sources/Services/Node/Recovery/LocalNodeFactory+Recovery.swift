@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 package import Contract
 import Foundation
+package import NodeBase
 import Records
 import Storage
 import Transport

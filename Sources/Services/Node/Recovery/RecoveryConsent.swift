@@ -1,6 +1,7 @@
 import CentreState
 package import Contract
 package import Law
+package import NodeBase
 package import Records
 import Storage
 package import Vault

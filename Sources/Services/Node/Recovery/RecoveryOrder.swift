@@ -1,3 +1,5 @@
+package import NodeBase
+
 /// Input for the plan of a recovery.
 package struct RecoveryOptions: Sendable {
     /// Directories on this machine, of stopped nodes of the centre and of territories.

@@ -1,4 +1,5 @@
 import Contract
+package import NodeBase
 
 /// Plan for a centre that has lost its quorum: from which node it continues, which entries are lost, and which entries
 /// territories send again. The same summaries always give the same plan.

@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Law
+import NodeBase
 import Storage
 import TerritoryShard
 import Vault

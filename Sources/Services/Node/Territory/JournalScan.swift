@@ -1,4 +1,5 @@
 import Law
+import NodeBase
 import Records
 
 /// Search through a territory's journal, from the newest entry back.

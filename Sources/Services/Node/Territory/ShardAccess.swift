@@ -1,3 +1,4 @@
+package import NodeBase
 package import Records
 package import Roles
 import Storage

@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Foundation
 import Law
+import NodeBase
 import Records
 import Roles
 import Synchronization

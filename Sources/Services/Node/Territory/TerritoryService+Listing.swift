@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 import Roles
 import Storage
@@ -19,7 +20,7 @@ extension TerritoryService {
         let logs = node.formers.map(\.author) + [node.seat.author]
         var filter = filter
         var lines: [RecordListAnswer.Line] = []
-        if let earlier = EarlierCards(filter, law.current.senders) {
+        if let earlier = SoughtCards(filter, law.current.senders) {
             if filter.after == nil { lines = try self.lines(of: earlier, in: logs, filter) }
             if earlier.areAll, !lines.isEmpty { return RecordListAnswer(records: lines, next: nil) }
             filter.found = earlier
@@ -29,7 +30,7 @@ extension TerritoryService {
     }
 
     private func lines(
-        of cards: EarlierCards, in logs: [AuthorNumber], _ filter: RecordFilter
+        of cards: SoughtCards, in logs: [AuthorNumber], _ filter: RecordFilter
     ) throws(NodeError) -> [RecordListAnswer.Line] {
         let ids = cards.senders.map { Drafter.identity(sender: $0, document: cards.document) }
         let openings = Set(try NodeError.translated(node.index.known(ids)).values.map(\.opening))

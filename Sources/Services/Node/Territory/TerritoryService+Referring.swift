@@ -1,4 +1,5 @@
 import Law
+import NodeBase
 import Records
 import Roles
 import Storage

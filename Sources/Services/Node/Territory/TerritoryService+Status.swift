@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+import NodeBase
 import Roles
 import Storage
 import TerritoryShard

@@ -3,6 +3,7 @@ import Consensus
 import Dispatch
 import Foundation
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

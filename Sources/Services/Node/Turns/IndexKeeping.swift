@@ -1,5 +1,6 @@
 import Dispatch
 import Logging
+import NodeBase
 import Records
 import Storage
 

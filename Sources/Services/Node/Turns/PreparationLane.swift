@@ -1,6 +1,7 @@
 import CentreState
 import Consensus
 import Dispatch
+import NodeBase
 import Synchronization
 
 /// Prepares proposals on a separate thread while earlier ones are applied: decodes, chains, opens and merges entries.

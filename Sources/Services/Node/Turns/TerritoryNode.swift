@@ -2,6 +2,7 @@ import Dispatch
 import Glibc
 import Law
 import Logging
+import NodeBase
 import Records
 import Roles
 import Storage

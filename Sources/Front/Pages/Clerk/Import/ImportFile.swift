@@ -8,7 +8,7 @@ struct ImportFile: Sendable {
     struct Row: Hashable, Sendable {
         /// Position among the rows of the file, from 0.
         var place: Int
-        var source: FileIdentity
+        var source: FilePosition
         /// JSON of the document; any text if the file is damaged there.
         var document: [UInt8]
         /// False for text that the reader of the file could not turn into a document.

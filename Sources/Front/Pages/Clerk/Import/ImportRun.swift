@@ -26,7 +26,7 @@ final class ImportRun: Sendable {
         /// Refused rows by their place in the file.
         fileprivate(set) var refused: [Int: ImportFile.Row] = [:]
         /// Number of each registered row, with its places and its document id.
-        fileprivate(set) var numbers: [(place: Int, source: FileIdentity, id: String, number: String)] = []
+        fileprivate(set) var numbers: [(place: Int, source: FilePosition, id: String, number: String)] = []
 
         var answered: Int { registered + repeated + sound + refused.count }
         var refusedInOrder: [ImportFile.Row] { refused.values.sorted { $0.place < $1.place } }

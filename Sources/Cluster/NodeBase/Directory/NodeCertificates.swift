@@ -1,0 +1,115 @@
+import Contract
+import Foundation
+package import Storage
+package import Transport
+package import Vault
+
+/// Certificates of the node, stored as PEM files under `tls/`, and their private key, a secret of the keyring. The node
+/// has this key for as long as its directory exists.
+package enum NodeCertificates {
+    /// Name of the private key in the keyring. The key is in PEM.
+    static let keyName = "tls key"
+    private static let keyLimit = 1 << 16
+
+    /// Stores the key and the certificates of a new node.
+    package static func save(
+        _ directory: NodeDirectory, _ keyring: Keyring, keyPEM: String, certificates: [[UInt8]], authority: [UInt8]
+    ) throws {
+        try keyring.store(Array(keyPEM.utf8), name: keyName)
+        try save(directory, chain: certificates)
+        try directory.write(Array(pem(authority).utf8), to: directory.authority)
+    }
+
+    /// - Parameter certificates: the certificate of the node first, that of the authority last.
+    package static func save(_ directory: NodeDirectory, chain certificates: [[UInt8]]) throws {
+        try directory.write(text(of: certificates), to: directory.certificate)
+    }
+
+    /// Returns certificates in PEM form, one after another.
+    package static func text(of certificates: [[UInt8]]) -> [UInt8] { Array(certificates.map(pem).joined().utf8) }
+
+    package static func identity(_ files: OpenedFiles) throws(NodeError) -> Identity {
+        let directory = files.directory
+        do {
+            guard let key = try clearKey(directory) ?? files.keyring.secret(keyName) else {
+                throw StorageError.damaged(file: directory.keyring, what: "the private key of the node is missing")
+            }
+            let chain = certificates(String(decoding: try directory.read(directory.certificate), as: UTF8.self))
+            let anchors = certificates(String(decoding: try directory.read(directory.authority), as: UTF8.self))
+            return try Identity(
+                cluster: files.configuration.clusterBytes, certificates: chain,
+                keyPEM: String(decoding: key, as: UTF8.self), authorities: anchors)
+        } catch {
+            throw NodeError(
+                .damaged, "The node's certificate under \(directory.root.path)/tls cannot be used: \(error)",
+                remedy: "Restore the files that `esep node init` or `esep node join` wrote.")
+        }
+    }
+
+    /// Returns the identity of a stopped node, and changes nothing in its directory.
+    package static func identity(ofStopped directory: String, secretFile: String?) throws(NodeError) -> Identity {
+        let files = try OpenedFiles.open(OpenOptions(directory: directory, secretFile: secretFile), isReadOnly: true)
+        defer { try? files.keyring.close() }
+        return try identity(files)
+    }
+
+    /// Moves the private key that an earlier release has left in clear into the keyring. The clear file is deleted only
+    /// when the keyring has the key on its disk.
+    package static func sealKey(_ files: OpenedFiles) throws(StorageError) {
+        // Earlier releases stored a key of its own with this certificate. The node signs another one for its own key.
+        let api = try SmallFile.read(files.directory.apiCertificate, limit: keyLimit) ?? []
+        if String(decoding: api, as: UTF8.self).contains("PRIVATE KEY") {
+            try SmallFile.erase(files.directory.apiCertificate)
+        }
+        guard SmallFile.exists(files.directory.clearKey) else { return }
+        if let key = try clearKey(files.directory) { try files.keyring.store(key, name: keyName) }
+        try SmallFile.erase(files.directory.clearKey)
+    }
+
+    /// Returns the private key that is in clear; nil if there is none. It is the newer one if the keyring has a key,
+    /// too, because an earlier release can have replaced it.
+    private static func clearKey(_ directory: NodeDirectory) throws(StorageError) -> [UInt8]? {
+        let key = try SmallFile.read(directory.clearKey, limit: keyLimit) ?? []
+        // An interrupted deletion leaves zeros.
+        return key.allSatisfy { $0 == 0 } ? nil : key
+    }
+
+    /// Returns the public keys of the authorities that this node trusts. They sign heads, and receipts on files.
+    ///
+    /// - Parameter successions: certificates by which these authorities have named later ones, whose keys count, too.
+    package static func authorityKeys(
+        of identity: Identity, after successions: [[UInt8]] = []
+    ) throws(NodeError) -> [SenderKey] {
+        try read { () throws(TransportError) in try identity.authorityKeys(after: successions) }
+    }
+
+    /// Returns the public keys that signed the centre's first decisions. Each replacement of the authority is a
+    /// decision, too.
+    package static func firstAuthorityKeys(of identity: Identity) throws(NodeError) -> [SenderKey] {
+        try read { () throws(TransportError) in try identity.firstAuthorityKeys }
+    }
+
+    private static func read(_ keys: () throws(TransportError) -> [SenderKey]) throws(NodeError) -> [SenderKey] {
+        do throws(TransportError) {
+            return try keys()
+        } catch {
+            throw NodeError(.damaged, "The cluster's authority cannot be read: \(error).")
+        }
+    }
+
+    private static let head = "-----BEGIN CERTIFICATE-----"
+    private static let tail = "-----END CERTIFICATE-----"
+
+    private static func pem(_ der: [UInt8]) -> String {
+        let base64 = Data(der).base64EncodedString(options: [.lineLength64Characters, .endLineWithLineFeed])
+        return "\(head)\n\(base64)\n\(tail)\n"
+    }
+
+    /// Returns the DER form of each certificate in a PEM text.
+    package static func certificates(_ pem: String) -> [[UInt8]] {
+        pem.components(separatedBy: head).dropFirst().compactMap { part in
+            let base64 = part.components(separatedBy: tail)[0].split(whereSeparator: \.isWhitespace).joined()
+            return Data(base64Encoded: base64).map { [UInt8]($0) }
+        }
+    }
+}

@@ -1,0 +1,379 @@
+package import Law
+package import Records
+package import Roles
+package import Storage
+package import TerritoryShard
+package import Vault
+import Wire
+
+/// Maker of drafts from documents (design §3.1–3.2). It checks a document against the catalogue, splits it into clear
+/// and sealed values, and seals those. This happens before the turn of the node, on any free core.
+///
+/// Only one task can use a drafter at a time, because checker and key tree reuse their memory.
+package struct Drafter {
+    private var checker: Checker
+    private var sealer: BlockSealer
+    private let blind: BlindIndexKey
+    /// Territory of this node. Nil at the centre, which accepts documents of every region.
+    private let territory: String?
+    private let senders: SenderChecking
+    /// Context of the next check. Only region and time differ between documents.
+    private var context: CheckContext
+    private let level: LevelInForce
+    /// Generation of the law that this drafter applies.
+    let generation: Int
+
+    /// Starts or stops counting checked documents for control totals.
+    mutating func count(_ isCounting: Bool) {
+        checker.totals = isCounting ? BatchTotals() : nil
+    }
+
+    /// Returns the totals since the last call, and starts again from zero.
+    mutating func takeTotals() -> BatchTotals {
+        defer { if checker.totals != nil { checker.totals = BatchTotals() } }
+        return checker.totals ?? BatchTotals()
+    }
+
+    /// Next step for a checked document.
+    package enum Reading {
+        case drafted(Drafted)
+        /// Document that takes part in a proceeding. The caller must judge it by the steps before it.
+        case partOfProceeding(CheckedDocument)
+        /// Correction or cancellation. The caller must find the record, and then call `correct` or `cancel`.
+        case amendment(CheckedDocument)
+    }
+
+    /// Result of drafting one document.
+    package enum Drafted {
+        /// Draft for the next turn. The document is present only if it refers to other records, so that the caller can
+        /// compare it with them.
+        case draft(Draft, CheckedDocument?, warnings: [Problem])
+        case refused([Problem])
+        /// The keyring could not reserve a key number for a block. Nothing was stored.
+        case failed(StorageError)
+
+        /// True for a draft whose document refers to other records.
+        var isReferring: Bool { if case .draft(_, .some, _) = self { true } else { false } }
+    }
+
+    /// - Parameter level: level that all nodes of the centre support.
+    package init(law: NationLaw, sealer: BlockSealer, blind: BlindIndexKey, territory: String?, level: LevelInForce) {
+        checker = Checker(catalogue: law.catalogue)
+        let senders = SenderChecking(senders: law.senders, own: territory ?? AuthorName.centre.place)
+        self.senders = senders
+        // A territory also accepts documents of the closed bodies whose regions belong to it now.
+        context = CheckContext(
+            territory: territory, succeeded: territory.map(law.successions.regions) ?? [], receivedMilliseconds: 0,
+            standing: senders.standing, verify: senders.verdict, owes: senders.owes,
+            isOfEarlierRegister: senders.isOfEarlierRegister)
+        generation = law.generation
+        self.sealer = sealer
+        self.blind = blind
+        self.territory = territory
+        self.level = level
+    }
+
+    /// Checks and drafts one document.
+    ///
+    /// - Parameters:
+    ///   - kind: card kind that every document of the upload must have, or nil for any kind.
+    ///   - sender: the only sender whose documents the caller may submit, or nil for any sender.
+    package mutating func draft(
+        _ line: UnsafeBufferPointer<UInt8>, kind: String?, sender: String? = nil, receivedMilliseconds: UInt64
+    ) -> Reading {
+        switch check(line, kind: kind, sender: sender, receivedMilliseconds: receivedMilliseconds) {
+        case .success(let document): return draft(document)
+        case .failure(let refusal): return .drafted(.refused(refusal.problems))
+        }
+    }
+
+    /// Refusal of a document with all its problems.
+    package struct Refusal: Error {
+        package var problems: [Problem]
+    }
+
+    /// Checks a document without drafting it.
+    ///
+    /// - Parameter region: region of the record that an officer corrects; nil for any other document.
+    package mutating func check(
+        _ line: UnsafeBufferPointer<UInt8>, kind: String?, sender: String? = nil, region: String? = nil,
+        receivedMilliseconds: UInt64
+    ) -> Result<CheckedDocument, Refusal> {
+        context.region = region
+        context.receivedMilliseconds = receivedMilliseconds
+        switch checker.check(line, in: context) {
+        case .refused(let problems):
+            let errors = problems.filter { $0.severity == .error }
+            return .failure(Refusal(problems: errors))
+        case .accepted(let document):
+            if let sender, sender != document.sender {
+                return .failure(Refusal(problems: [.otherSender(document.sender, than: sender)]))
+            }
+            if let kind, kind != document.kind.code {
+                let own = document.kind.code
+                let problem = Problem(
+                    code: "V001", path: "form_code",
+                    message: Labels(
+                        en: "the document is a \(own), but it was submitted as \(kind)",
+                        kk: "құжат – \(own), ал бұлар \(kind) ретінде тапсырылған",
+                        ru: "это документ \(own), а переданы они как \(kind)"),
+                    remedy: Labels(
+                        en: "submit it as \(own), or let each document name its kind (auto)",
+                        kk: "\(own) ретінде тапсырыңыз не түрін әр құжатқа қалдырыңыз (auto)",
+                        ru: "передайте его как \(own) или пусть вид называет каждый документ (auto)"))
+                return .failure(Refusal(problems: [problem]))
+            }
+            return .success(document)
+        }
+    }
+
+    private mutating func draft(_ document: CheckedDocument) -> Reading {
+        if document.takesPartInProceeding { return .partOfProceeding(document) }
+        switch document.act {
+        case .new, .zero:
+            return .drafted(draft(document, act: DocumentAct(document.act), values: document.valuesByField))
+        case .correction, .cancellation: return .amendment(document)
+        }
+    }
+
+    /// Drafts a correction.
+    ///
+    /// - Parameters:
+    ///   - target: identity of the document that the correction supersedes.
+    ///   - shown: record as the author of the correction saw it.
+    ///   - earlier: elements that each person of a list has replaced, if their data will be destroyed.
+    ///   - opening: entry that opened the record, if an officer has chosen the record by its number.
+    ///   - onlyNames: true if texts lose or regain a person, and nothing else changes. The texts of cancelled records
+    ///     can name a person, too.
+    package mutating func correct(
+        _ document: CheckedDocument, target: RecordID, shown: Records.RecordView, earlier: [Dot: [Dot]] = [:],
+        opening: LogAddress? = nil, onlyNames: Bool = false
+    ) -> Drafted {
+        if shown.isCancelled, !onlyNames {
+            return .refused([
+                Problem(
+                    code: "V011", path: "supersedes",
+                    message: Labels(en: "the record is cancelled", kk: "жазба жойылған", ru: "запись аннулирована"),
+                    remedy: Labels(
+                        en: "submit the document again with a new id",
+                        kk: "құжатты жаңа нөмірмен қайта тапсырыңыз",
+                        ru: "передайте документ заново под новым номером"))
+            ])
+        }
+        let values = shown.shownValues
+        let document = document.resolvingLists(in: shown).completed(correcting: values)
+        if let field = document.movedReference(from: values) { return .refused([.stepMoved(field.path)]) }
+        let broken = document.problems(correcting: values)
+        if !broken.isEmpty { return .refused(broken) }
+        let changes =
+            document.changes.map(Change.init) + notes(of: document).map { Change.add($0.field, $0.value) }
+        do {
+            let writes = document.kind.namingOrigins(try shown.correction(changes), in: shown, earlier: earlier)
+            return draft(
+                document, act: .correct, target: target, writes: writes + choice(of: opening, after: writes),
+                values: writes.values)
+        } catch {
+            return .refused([Problem(error, of: document.kind)])
+        }
+    }
+
+    /// Drafts a step of a proceeding.
+    ///
+    /// - Parameters:
+    ///   - seen: name of the card that was the last step until now.
+    ///   - isInTerm: true if the last day for this step has not passed.
+    package mutating func step(_ document: CheckedDocument, seen: String, isInTerm: Bool) -> Drafted {
+        var values = document.values
+        if let field = document.kind.field(role: .seenStep) {
+            values.append(FieldValue(field: field.number, value: .text(seen)))
+        }
+        if let field = document.kind.field(role: .inTerm) {
+            values.append(FieldValue(field: field.number, value: .flag(isInTerm)))
+        }
+        return draft(document, act: .register, values: Values(values))
+    }
+
+    /// - Parameter opening: entry that opened the record, if an officer has chosen the record by its number.
+    package mutating func cancel(_ document: CheckedDocument, target: RecordID, opening: LogAddress? = nil) -> Drafted {
+        let writes = Array(Self.numbered(notes(of: document)))
+        return draft(
+            document, act: .cancel, target: target, writes: writes + choice(of: opening, after: writes),
+            values: writes.values)
+    }
+
+    /// Returns a write that says which record an officer of the centre has chosen. Several records can have the id that
+    /// the entry names. The write replaces a value that the opening never had, so it changes nothing.
+    private func choice(of opening: LogAddress?, after writes: [Write]) -> [Write] {
+        guard let opening, territory == nil else { return [] }
+        let place = (writes.map(\.place).max() ?? 0) + 1
+        return [
+            Write(
+                field: RecordField.cancelled, place: place, value: nil, replaces: [Dot(at: opening, place: .max)])
+        ]
+    }
+
+    /// Drafts a document that opens a record with these values.
+    private mutating func draft(_ document: CheckedDocument, act: DocumentAct, values: Values) -> Drafted {
+        draft(document, act: act, target: nil, writes: Self.numbered(values.all), values: values)
+    }
+
+    /// - Parameters:
+    ///   - target: identity of the superseded document, or nil if this document opens a record.
+    ///   - values: the written values, without removals.
+    private mutating func draft(
+        _ document: CheckedDocument, act: DocumentAct, target: RecordID?, writes: some Collection<Write>,
+        values: Values
+    ) -> Drafted {
+        let identity = Self.identity(sender: document.sender, document: document.document)
+        let content = Digest.of(document.canonical)
+        // Blocks are bound to the identity of their document, because the record of a correction becomes known only in
+        // the turn.
+        let clear: [Write]
+        let blocks: [SealedBlock]
+        do throws(StorageError) {
+            (clear, blocks) = try sealer.seal(
+                writes, of: document.kind, edition: document.edition.from, record: identity, content: content,
+                signature: isSigned(document) ? [1] : [], hidesNumbers: level.current >= .fourth)
+        } catch {
+            return .failed(error)
+        }
+        let terms = document.edition.searchTerms(of: values, kind: document.kind)
+        let tokens = terms.map { blind.token($0.domain, $0.text) }
+        let draft = Draft(
+            act: act, record: target ?? identity, identity: identity,
+            content: blind.token("content", bytes: content.bytes), kind: document.kind.code,
+            edition: document.edition.from, sender: document.sender, document: document.document, writes: clear,
+            blocks: blocks, tokens: tokens)
+        let isReferring = act == .register && territory != nil && document.isReferring
+        return .draft(draft, isReferring ? document : nil, warnings: document.warnings)
+    }
+
+    /// Returns true if the signature of the sender was verified. A document without a valid one is refused if the
+    /// sender has a certificate.
+    private func isSigned(_ document: CheckedDocument) -> Bool {
+        level.current >= .fourth && senders.standing(document.sender) == .certified
+    }
+
+    /// Seals the notes of an access entry.
+    package mutating func seal(_ notes: [Write]) throws(StorageError) -> SealedBlock {
+        try sealer.seal(notes)
+    }
+
+    /// Seals the notes of an access entry. Search terms that can name a person get a key of their own. Nodes of an
+    /// older level can read only one block.
+    package mutating func seal(
+        _ notes: [Write], of action: String
+    ) throws(StorageError) -> (notes: SealedBlock, terms: SealedBlock?) {
+        let terms = notes.filter { $0.field == AccessNote.terms }
+        guard level.current >= .third, AccessEntry.searches.contains(action), !terms.isEmpty else {
+            return (try seal(notes), nil)
+        }
+        return (
+            try seal(notes.filter { $0.field != AccessNote.terms }),
+            try sealer.seal(terms, slot: AccessEntry.termsSlot)
+        )
+    }
+
+    /// Returns the values that an amending document states about itself. A centre of release 0.1.0 reads reason and
+    /// official only.
+    private func notes(of document: CheckedDocument) -> [FieldValue] {
+        let keepsProofs = level.current > .first
+        return document.values.filter { value in
+            guard let field = document.kind.field(value.field) else { return false }
+            return Self.isReason(field) || keepsProofs && field.provesAmendment
+        }
+    }
+
+    /// True for the reason of an amendment and for the official who answers for it.
+    static func isReason(_ field: Field) -> Bool { field.role == .correctionReason || field.role == .official }
+
+    /// Returns the writes of a document that opens a record. Each is made when the sealer reads it, so that they need
+    /// no list of their own.
+    private static func numbered(_ values: [FieldValue]) -> some Collection<Write> {
+        values.indices.lazy.map { place in
+            Write(field: values[place].field, place: UInt16(place), value: values[place].value)
+        }
+    }
+
+    package static func identity(sender: String, document: String) -> RecordID {
+        let name = RecordName.id(sender: sender, document: document)
+        return RecordID(high: name.high, low: name.low)
+    }
+
+    /// Returns nil if the text is no name of a document, `SENDER/DOCUMENT`.
+    package static func identity(named name: String) -> RecordID? {
+        guard let slash = name.lastIndex(of: "/") else { return nil }
+        return identity(sender: String(name[..<slash]), document: String(name[slash...].dropFirst()))
+    }
+}
+
+extension CheckedDocument {
+    /// True for steps of proceedings, and for corrections and cancellations of their cards.
+    fileprivate var takesPartInProceeding: Bool {
+        guard !edition.proceedings.isEmpty, act != .zero else { return false }
+        return edition.isStep(kind.code) || (act != .new && edition.opensProceeding(kind.code))
+    }
+}
+
+extension DocumentAct {
+    package init(_ act: DocumentKind) {
+        switch act {
+        case .new: self = .register
+        case .correction: self = .correct
+        case .cancellation: self = .cancel
+        case .zero: self = .zero
+        }
+    }
+}
+
+extension Change {
+    init(_ change: FieldChange) {
+        switch change {
+        case .set(let field, let value): self = .set(field, value)
+        case .clear(let field): self = .set(field, nil)
+        case .add(let field, let value): self = .add(field, value)
+        case .remove(let field, let value): self = .remove(field, value)
+        }
+    }
+}
+
+extension Problem {
+    fileprivate init(_ problem: CorrectionProblem, of kind: CardKind) {
+        switch problem {
+        case .noSuchElement(let field):
+            self.init(
+                code: "V011", path: kind.field(field)?.path ?? "",
+                message: Labels(
+                    en: "the record does not contain the element to remove", kk: "алынатын элемент жазбада жоқ",
+                    ru: "в записи нет элемента, который нужно убрать"),
+                remedy: Labels(
+                    en: "open the record and name an element exactly as it is written there",
+                    kk: "жазбаны қарап, элементті ондағыдай атаңыз",
+                    ru: "посмотрите запись и назовите элемент так, как он там записан"))
+        case .notCancelled:
+            self.init(
+                code: "V011", path: "supersedes",
+                message: Labels(
+                    en: "the record is not cancelled", kk: "жазба жойылмаған", ru: "запись не аннулирована"),
+                remedy: Labels(
+                    en: "nothing needs to be done", kk: "ештеңе істеу қажет емес", ru: "ничего делать не нужно"))
+        case .tooManyWrites:
+            self.init(
+                code: "V008", path: "",
+                message: Labels(
+                    en: "the document changes more fields than one entry can contain",
+                    kk: "құжат бір жазбаға сыймайтын көп өрісті өзгертеді",
+                    ru: "документ меняет больше полей, чем вмещает одна запись"),
+                remedy: Labels(
+                    en: "submit it as several corrections", kk: "бірнеше түзету етіп тапсырыңыз",
+                    ru: "передайте его несколькими исправлениями"))
+        }
+    }
+}
+
+extension [Write] {
+    /// Written values, without removals.
+    package var values: Values {
+        Values(compactMap { write in write.value.map { FieldValue(field: write.field, value: $0) } })
+    }
+}

@@ -1,0 +1,120 @@
+package import Law
+package import Records
+package import Roles
+
+/// Consecutive documents on their way to the next turn of the node. A single card is a batch of one.
+package struct IntakeBatch {
+    enum Line {
+        /// The outcome is known without a turn of the node.
+        case decided(SubmissionOutcome)
+        /// The turn of the node decides about the draft.
+        case submitted(kind: String, warnings: [Problem])
+    }
+
+    /// Document that refers to other records.
+    private struct Referring {
+        /// Index of its line.
+        var line: Int
+        /// Index of its draft.
+        var draft: Int
+        var document: CheckedDocument
+    }
+
+    private(set) var lines: [Line] = []
+    private var drafts: [Draft] = []
+    private var referring: [Referring] = []
+    /// Identities of the drafts, and the records that they correct.
+    private var changed: [RecordID] = []
+    /// True if a draft cancels a record, whose id the batch does not know.
+    private var cancels = false
+    /// True if a draft corrects a record.
+    private(set) var corrects = false
+
+    package init() {}
+
+    /// Documents that refer to other records. The caller compares them with the records before it takes the drafts.
+    var references: [CheckedDocument] { referring.map(\.document) }
+
+    mutating func add(_ outcome: SubmissionOutcome) { lines.append(.decided(outcome)) }
+
+    /// Returns true if a draft can change this record, or is this document.
+    func mayChange(_ record: RecordID) -> Bool { cancels || changed.contains(record) }
+
+    /// - Parameters:
+    ///   - document: correction that `drafted` was made from; nil for any other document.
+    ///   - record: the corrected record.
+    package mutating func add(
+        _ drafted: Drafter.Drafted, correcting document: CheckedDocument? = nil, changing record: RecordID? = nil,
+        at store: any DraftStore
+    ) throws(NodeError) {
+        switch drafted {
+        case .draft(let draft, let reference, let warnings):
+            changed.append(draft.identity)
+            if let record { changed.append(record) }
+            corrects = corrects || draft.act == .correct
+            cancels = cancels || draft.act == .cancel
+            if let reference {
+                referring.append(Referring(line: lines.count, draft: drafts.count, document: reference))
+            }
+            lines.append(.submitted(kind: draft.kind, warnings: warnings))
+            drafts.append(draft)
+        case .refused(let problems):
+            if let document { add(try store.outcome(ofRefused: document, problems)) } else { add(.refused(problems)) }
+        case .failed(let error): throw NodeError(error)
+        }
+    }
+
+    /// Refuses new documents that contradict records on this node, and removes their drafts.
+    ///
+    /// - Parameter problems: problems of each document in `references`.
+    mutating func refute(_ problems: [[Problem]], at store: any DraftStore) throws(NodeError) {
+        for place in problems.indices.reversed() where !problems[place].isEmpty {
+            let refuted = referring[place]
+            lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.document, problems[place]))
+            drafts.remove(at: refuted.draft)
+        }
+        referring = []
+    }
+
+    /// Returns the drafts for the next turn. The batch does not keep them, because they contain whole documents.
+    mutating func takeDrafts() -> [Draft] {
+        defer { drafts = [] }
+        return drafts
+    }
+
+    /// Returns the outcomes of all lines in their order.
+    ///
+    /// - Parameters:
+    ///   - submitted: outcomes of the drafts.
+    ///   - numberIfRepeated: returns the number of an earlier document with the same id as this line if both have the
+    ///     same content, otherwise nil.
+    package func outcomes(
+        of submitted: [SubmitOutcome], at store: any DraftStore,
+        numberIfRepeated: (Int) throws(NodeError) -> String?
+    ) throws(NodeError) -> [SubmissionOutcome] {
+        var stored = submitted.makeIterator()
+        var outcomes: [SubmissionOutcome] = []
+        outcomes.reserveCapacity(lines.count)
+        for (place, line) in lines.enumerated() {
+            switch line {
+            case .decided(let outcome): outcomes.append(outcome)
+            case .submitted(let kind, let warnings):
+                guard let outcome = stored.next() else { throw .stopping }
+                switch outcome {
+                case .registered(let at, let number):
+                    let number = store.provisional(kind: kind, number: number, by: at.author)
+                    outcomes.append(.registered(number: number, warnings: warnings))
+                case .repeated(let at, let number):
+                    outcomes.append(.repeated(number: store.provisional(kind: kind, number: number, by: at.author)))
+                case .otherContent:
+                    let number = try numberIfRepeated(place)
+                    outcomes.append(number.map { .repeated(number: $0) } ?? .refused([.otherContent]))
+                case .refused(let code, let field):
+                    outcomes.append(.refused([Problem(refusal: code, field: field)]))
+                case .unavailable(let why): throw NodeError(why)
+                }
+            }
+        }
+        return outcomes
+    }
+}

@@ -1,0 +1,42 @@
+package import Law
+package import Records
+
+/// Whole lists in corrections. An entry stores only the elements that come and go. So a correction that leaves an
+/// element as it is does not undo a concurrent removal, and a person of a list keeps the block.
+extension CheckedDocument {
+    /// Sets of which this correction states all elements.
+    package var wholeLists: [FieldNumber] {
+        changes.compactMap { change in
+            guard case .clear(let field) = change, kind.field(field)?.isSet == true else { return nil }
+            return field
+        }
+    }
+
+    /// Returns the elements that this correction states for a set, without duplicates.
+    func elements(of list: FieldNumber) -> [Value] {
+        var elements: [Value] = []
+        for case .add(list, let value) in changes where !elements.contains(value) { elements.append(value) }
+        return elements
+    }
+
+    /// Returns the correction with the difference between each whole list and the record in place of the list.
+    package func resolvingLists(in shown: Records.RecordView) -> CheckedDocument {
+        var resolved = self
+        for list in wholeLists {
+            let (held, wanted) = (shown.elements(of: list), elements(of: list))
+            resolved.changes.removeAll { $0.field == list }
+            resolved.changes += held.filter { !wanted.contains($0) }.map { FieldChange.remove(list, $0) }
+            resolved.changes += wanted.filter { !held.contains($0) }.map { FieldChange.add(list, $0) }
+        }
+        return resolved
+    }
+}
+
+extension ReadRecord {
+    /// Returns the values of the record without the amendments that are later than one of its documents.
+    package func values(after document: ReadDocument) -> [FieldValue] {
+        var earlier = self
+        earlier.documents.removeAll { !$0.entry.act.opens && $0.stamp > document.stamp }
+        return earlier.merged.shownValues
+    }
+}

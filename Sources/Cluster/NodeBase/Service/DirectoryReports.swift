@@ -1,0 +1,53 @@
+/// Entries that only another copy of a territory's directory has.
+package struct AdoptReport: Hashable, Sendable {
+    /// Author of the log, and the last entry in that copy.
+    package var author: UInt32
+    package var last: UInt64
+    /// Number of entries that only that copy has.
+    package var entries: UInt64
+
+    package init(author: UInt32, last: UInt64, entries: UInt64) {
+        self.author = author
+        self.last = last
+        self.entries = entries
+    }
+}
+
+/// Result of checking the files of a stopped node.
+package struct VerifyReport: Hashable, Sendable {
+    package struct Check: Hashable, Sendable {
+        package enum Verdict: String, Hashable, Sendable {
+            case good
+            case damaged = "DAMAGED"
+            case notCompared = "not compared"
+        }
+
+        package var name: String
+        package var verdict: Verdict
+        /// Extent of the comparison, or the fault and its place.
+        package var finding: String
+        package var passed: Bool { verdict == .good }
+
+        /// Finding of a check that cannot begin yet, on a running node and on a stopped one.
+        package static let deriving = """
+            After an upgrade the centre derives its accounts again, while it runs. Let the node run, and verify the \
+            accounts later
+            """
+
+        package init(name: String, verdict: Verdict, finding: String) {
+            self.name = name
+            self.verdict = verdict
+            self.finding = finding
+        }
+
+        package init(name: String, passed: Bool, finding: String) {
+            self.init(name: name, verdict: passed ? .good : .damaged, finding: finding)
+        }
+    }
+
+    package var checks: [Check]
+
+    package init(checks: [Check]) {
+        self.checks = checks
+    }
+}

@@ -1,0 +1,46 @@
+package import Contract
+package import Law
+
+/// Operations that a node answers itself, each with its handler. Each group of operations adds its own.
+///
+/// A handler is called only after the caller's right was checked, and after a second officer has agreed if one must. It
+/// writes the journal entry before it returns an answer that names persons.
+package struct Handlers: Sendable {
+    package typealias Handler = @Sendable (ServiceCall) async throws(NodeError) -> Answer
+
+    private var all: [Contract.Operation: Handler] = [:]
+
+    package init() {}
+
+    /// Operations with a handler. A test compares them with the declared operations, for each role of a node.
+    package var operations: Set<Contract.Operation> { Set(all.keys) }
+
+    package subscript(operation: Contract.Operation) -> Handler? {
+        get { all[operation] }
+        set { all[operation] = newValue }
+    }
+
+    /// Answers a call. A node of the centre has a handler for every operation. A territory lacks those of the centre.
+    package func answer(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        guard let handler = all[call.operation] else { throw .centreOnly }
+        return try await handler(call)
+    }
+}
+
+/// Answer of a handler, without the details of HTTP.
+package enum Answer: Sendable {
+    case value(any ContractValue)
+    case json(JSONValue)
+    /// Outcome of a document that the call made or submitted, and the language for the reasons of a refusal.
+    case document(SubmissionOutcome, Language)
+    /// Text that is sent as it is, with its media type.
+    case text([UInt8], type: String)
+
+    package static func list(_ values: [some ContractValue]) -> Answer { .json(.values(values)) }
+}
+
+extension NodeError {
+    package static let centreOnly = NodeError(
+        .wrongRole, "Only a node of the centre can do this. Nothing was changed.",
+        remedy: "Give --data or --address of a node of the centre.")
+}

@@ -1,0 +1,125 @@
+package import Contract
+import Law
+package import Records
+
+/// Fields of a record with several different values.
+extension ReadRecord {
+    /// Act that blocks a person of the record; nil if there is none.
+    private var block: RestrictionAnswer? {
+        restrictionsOfPersons.first { $0.state == PersonalRegister.State.blocked.rawValue }
+    }
+
+    /// Fields with several different values. During a block there are none, because the values could tell who the
+    /// person is.
+    package var shownDiscrepancies: [FieldState] { block == nil ? merged.discrepancies : [] }
+
+    package func discrepancies(_ rendering: Rendering) -> [DiscrepancyAnswer] {
+        shownDiscrepancies.map { discrepancy($0, rendering) }
+    }
+
+    private func discrepancy(_ field: FieldState, _ rendering: Rendering) -> DiscrepancyAnswer {
+        let named = rendering.field(field.field, of: kind.code)
+        var discrepancy = DiscrepancyAnswer(
+            number: confirmed.map { ConfirmedNumber($0).text }, provisional: provisional(of: documents[0]),
+            kind: kind.code, territory: place(of: documents[0].at.author), field: named.path,
+            values: field.versions.enumerated().map { position, version in
+                candidate(
+                    rendering.value(version.value, of: named.field), by: version.dot, version.stamp,
+                    isSuspect: version.suspect, isShown: position == 0)
+            })
+        discrepancy.former = formerValues(of: field).compactMap { written in
+            documents.first { $0.at == written.dot.at }.map { document in
+                candidate(
+                    rendering.value(written.value, of: named.field), by: written.dot, document.stamp,
+                    isSuspect: document.isSuspect, isShown: false)
+            }
+        }
+        return discrepancy
+    }
+
+    /// Returns a value with its writer.
+    private func candidate(
+        _ value: JSONValue, by dot: Dot, _ stamp: Stamp, isSuspect: Bool, isShown: Bool
+    ) -> DiscrepancyAnswer.Candidate {
+        let document = documents.first { $0.at == dot.at }
+        var candidate = DiscrepancyAnswer.Candidate(
+            value: value, isShown: isShown, author: place(of: dot.at.author), sender: document?.entry.sender ?? "",
+            document: document.map(provisional) ?? "", at: Moments.text(milliseconds: stamp.milliseconds),
+            isClockSuspect: isSuspect)
+        candidate.official = document.map(official) ?? ""
+        return candidate
+    }
+
+    /// Returns the officer who answers for a document; empty if the document names none, or if the text is hidden.
+    private func official(of document: ReadDocument) -> String {
+        let writes = document.entry.writes + document.openedWrites
+        return writes.first { kind.field($0.field)?.role == .official }?.value?.plainText ?? ""
+    }
+
+    /// Returns the different values that documents have replaced, without the present ones.
+    private func formerValues(of field: FieldState) -> [RecordState.Written] {
+        let writes = documents.flatMap { $0.entry.writes + $0.openedWrites }.filter { $0.field == field.field }
+        let gone = Set(writes.flatMap(\.replaces))
+        var former: [RecordState.Written] = []
+        for written in state.written where written.field == field.field && gone.contains(written.dot) {
+            let isKnown =
+                former.contains { $0.value == written.value } || field.versions.contains { $0.value == written.value }
+            if !isKnown { former.append(written) }
+        }
+        return former
+    }
+
+    /// Returns the discrepancy of the field with this dotted path.
+    package func discrepancy(path: String, _ rendering: Rendering) throws(NodeError) -> DiscrepancyAnswer {
+        if let block {
+            throw .blocked(by: block.act, confirmed.map { ConfirmedNumber($0).text } ?? provisional(of: documents[0]))
+        }
+        return discrepancy(try disputed(path), rendering)
+    }
+
+    private func disputed(_ path: String) throws(NodeError) -> FieldState {
+        guard let field = kind.field(path: path) else {
+            throw NodeError(
+                .invalid, "A \(kind.code) has no field \(path).",
+                remedy: "See `esep catalogue show \(kind.code)`.", field: "field")
+        }
+        guard let state = merged.discrepancies.first(where: { $0.field == field.number }) else {
+            throw NodeError(
+                .notFound, "Field \(path) of this record has no discrepancy.",
+                remedy: "See `esep discrepancy list`; a value is changed by `esep record correct`.", field: "field",
+                words: .noDiscrepancy)
+        }
+        return state
+    }
+
+    /// Returns the changes of a correction that resolves a discrepancy: one value for the field, as JSON.
+    package func changes(resolving resolution: Resolution) throws(NodeError) -> [UInt8] {
+        let field = try disputed(resolution.field)
+        let json: [UInt8]
+        switch resolution.choice {
+        case .value(let value): json = value
+        case .candidate(let number):
+            guard (1...field.versions.count).contains(number) else {
+                throw NodeError(
+                    .invalid, "There is no candidate \(number).",
+                    remedy: "Give a number from 1 to \(field.versions.count), as `esep discrepancy show` lists them.",
+                    field: "candidate")
+            }
+            json = Array(field.versions[number - 1].value.json.utf8)
+        }
+        var bytes: [UInt8] = []
+        let names = resolution.field.split(separator: ".")
+        for name in names { bytes += Array("{\"\(name)\":".utf8) }
+        bytes += json
+        bytes += [UInt8](repeating: UInt8(ascii: "}"), count: names.count)
+        return bytes
+    }
+}
+
+extension NodeError {
+    package static func blocked(by act: String, _ number: String) -> NodeError {
+        NodeError(
+            .refused, "Act \(act) blocks a person of record \(number). Nothing was shown.",
+            remedy: "Wait until the block is lifted.", field: "number")
+    }
+}

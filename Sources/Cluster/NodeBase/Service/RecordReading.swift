@@ -1,0 +1,332 @@
+import Accounts
+package import Contract
+import JSON
+package import Law
+package import Records
+package import TerritoryShard
+
+/// Document of a record, decoded and with opened blocks. Views and histories are made of these.
+package struct ReadDocument: OpenedDocument {
+    package var at: LogAddress
+    package var stamp: Stamp
+    package var isSuspect: Bool
+    package var entry: DocumentEntry
+    package var opened: [OpenedBlock]
+
+    package init(at: LogAddress, stamp: Stamp, isSuspect: Bool, entry: DocumentEntry, opened: [OpenedBlock]) {
+        self.at = at
+        self.stamp = stamp
+        self.isSuspect = isSuspect
+        self.entry = entry
+        self.opened = opened
+    }
+
+    package var openedWrites: [Write] { opened.flatMap(\.writes) }
+}
+
+/// Values of one field. A set field has several. Any other field has one, even during a discrepancy.
+package struct ShownField {
+    package var field: FieldNumber
+    package var values: [Value]
+
+    package init(field: FieldNumber, values: [Value]) {
+        self.field = field
+        self.values = values
+    }
+}
+
+/// State of a record in answers.
+package enum ShownState: String {
+    /// Stored at the territory. This node does not know a confirmed number yet.
+    case registered
+    case accounted
+    case cancelled
+}
+
+/// Name of an author: place and seat.
+package struct AuthorName: Sendable {
+    /// Code of the territory, or `centre`.
+    package var place: String
+    package var seat: UInt32
+
+    package init(place: String, seat: UInt32) {
+        self.place = place
+        self.seat = seat
+    }
+
+    package static let centreNumber: UInt32 = AuthorNumber.centre.number
+    package static let centre = AuthorName(place: "centre", seat: 1)
+}
+
+/// Record that was read from its entries. Merges them and describes the record for answers.
+package struct ReadRecord {
+    package var documents: [ReadDocument]
+    package var confirmed: Serial?
+    package var findings: [Problem]
+    var names: [AuthorNumber: AuthorName]
+    package var kind: CardKind
+    /// Sender that opened the record, if no act has registered this sender; otherwise nil.
+    let unregisteredSender: String?
+    package let edition: Edition
+    /// Day on which the centre accounted the record; nil at a territory.
+    package var accounted: Day?
+    /// Acts that hide personal data of the record.
+    private(set) var restrictions: [RestrictionAnswer]
+    /// Those of them that hide a person, and not only values before a correction.
+    package let restrictionsOfPersons: [RestrictionAnswer]
+    /// The documents with the hidden data; nil if nothing is hidden.
+    private var whole: [ReadDocument]?
+
+    /// Returns nil if no entry opens a record, or if no edition known here has its kind.
+    ///
+    /// - Parameter isApart: true if an earlier record of the centre has the same id.
+    package init?(
+        documents: [ReadDocument], confirmed: Serial?, findings: [Problem],
+        names: [AuthorNumber: AuthorName], law: NationLaw, isApart: Bool = false
+    ) {
+        guard let first = documents.first else { return nil }
+        let edition = law.catalogue.edition(on: first.entry.edition)
+        guard let kind = edition.kind(first.entry.kind) else { return nil }
+        self.edition = edition
+        // An act can name single entries, because other records have the same id.
+        let closures = law.personal.closures(of: first.entry.record, isApart: isApart).filter { closure in
+            closure.parts.contains { part in
+                part.record == first.entry.record
+                    && documents.contains { part.scope.includes($0.at, opens: $0.entry.act.opens) }
+            }
+        }
+        restrictions = closures.map(RestrictionAnswer.init)
+        restrictionsOfPersons = closures.filter { closure in
+            closure.parts.contains { $0.record == first.entry.record && $0.hidesPerson(of: kind) }
+        }.map(RestrictionAnswer.init)
+        whole = closures.isEmpty ? nil : documents
+        self.documents = Self.open(documents, closures, kind)
+        self.confirmed = confirmed
+        self.findings = findings
+        self.names = names
+        self.kind = kind
+        let sender = first.entry.sender
+        let isKnown = law.senders.sender(sender) != nil || names.values.contains { $0.place == sender }
+        unregisteredSender = isKnown ? nil : sender
+    }
+
+    /// The record without the content of its blocks, except for numbers of cases and acts.
+    package var inClear: ReadRecord {
+        var record = self
+        for place in record.documents.indices {
+            record.documents[place].opened.removeAll { $0.slot != SealedBlock.numbersSlot }
+        }
+        record.whole = nil
+        return record
+    }
+
+    /// The record with blocked data, which no answer shows. A correction of other fields must not lose them.
+    package var unrestricted: ReadRecord {
+        var record = self
+        if let whole { record.documents = whole }
+        return record
+    }
+
+    var state: RecordState {
+        documents.reduce(into: RecordState()) { state, document in
+            state.apply(
+                document.entry, at: document.at, stamp: document.stamp, suspect: document.isSuspect,
+                opened: document.openedWrites)
+        }
+    }
+
+    /// Merged record with current and shown values. Corrections refer to these.
+    package var merged: Records.RecordView {
+        state.view(isSet: kind.accumulates)
+    }
+
+    package func provisional(of document: ReadDocument) -> String {
+        let author = names[document.at.author] ?? AuthorName(place: "author \(document.at.author.number)", seat: 1)
+        return ProvisionalNumber(
+            territory: author.place, kind: document.entry.kind, number: document.entry.number, seat: author.seat
+        ).text
+    }
+
+    func place(of author: AuthorNumber) -> String {
+        names[author]?.place ?? "author \(author.number)"
+    }
+
+    // MARK: Answers
+
+    package func answer(_ rendering: Rendering, after step: ReadRecord? = nil) -> RecordAnswer {
+        let merged = merged
+        let state: ShownState = merged.isCancelled ? .cancelled : confirmed == nil ? .registered : .accounted
+        let fields = fields(after: step)
+        var answer = RecordAnswer(
+            number: confirmed.map { ConfirmedNumber($0).text }, provisional: provisional(of: documents[0]),
+            kind: kind.code, territory: place(of: documents[0].at.author), state: state.rawValue,
+            fields: rendering.fields(withLastDays(fields), kind: kind.code), discrepancies: discrepancies(rendering),
+            findings: (findings + (merged.isCancelled ? [] : doubts(about: fields))).map { $0.answer(in: .en) },
+            unregisteredSender: unregisteredSender, restrictions: restrictions)
+        answer.accountedOn = accounted?.text
+        return answer
+    }
+
+    /// Gives a term the last day that the accounts show, such as that of a ban that begins after prison.
+    private func withLastDays(_ fields: [ShownField]) -> [ShownField] {
+        let received = Day(milliseconds: documents[0].stamp.milliseconds)
+        let days = edition.lastDays(of: kind.code, Self.values(of: fields), received: accounted ?? received)
+        return fields.compactMap { shown -> ShownField? in
+            guard let last = days[shown.field] else { return shown }
+            return last.map { ShownField(field: shown.field, values: [.day($0)]) }
+        }
+    }
+
+    /// Returns the fields in the order of the catalogue.
+    ///
+    /// - Parameter step: last step of the proceeding that the record opened; nil if there is none. It gives values to
+    ///   the opening card, as it does for reports.
+    func fields(after step: ReadRecord?) -> [ShownField] {
+        guard step != nil else { return shownFields(merged) }
+        return Self.grouped(computedValues(after: step).all.map { ($0.field, $0.value) })
+    }
+
+    /// The record after each of its documents.
+    package var versions: some Collection<ReadRecord> {
+        documents.indices.lazy.map { last in
+            var version = self
+            version.documents = Array(documents[...last])
+            return version
+        }
+    }
+
+    /// Present values, with derived fields computed again after corrections.
+    package var computedValues: Values { Self.values(of: shownFields(merged)) }
+
+    /// Returns `computedValues` with those that the last step of the proceeding gives to the opening card.
+    package func computedValues(after step: ReadRecord?) -> Values {
+        let given = step.map { kind.values(from: $0.computedValues, of: $0.kind) } ?? []
+        return computedValues.replacing(by: given)
+    }
+
+    /// Returns true if these values fulfil a condition on this day.
+    package func fulfils(_ condition: Condition, after step: ReadRecord? = nil, on today: Day) -> Bool {
+        condition.holds(over: computedValues(after: step), in: ConditionContext(edition: edition, received: today))
+    }
+
+    private func shownFields(_ merged: Records.RecordView) -> [ShownField] {
+        computedAnew(
+            merged.fields.map { field in
+                ShownField(field: field.field, values: field.isSet ? field.distinctValues : [field.shown])
+            })
+    }
+
+    private static func values(of fields: [ShownField]) -> Values {
+        Values(fields.flatMap { one in one.values.map { FieldValue(field: one.field, value: $0) } })
+    }
+
+    /// Returns doubtful values that no finding names.
+    private func doubts(about fields: [ShownField]) -> [Problem] {
+        let values = Self.values(of: fields)
+        let day = Day(milliseconds: documents[0].stamp.milliseconds)
+        return edition.doubts(about: values, kind: kind, accounted: day)
+            .filter { doubt in !findings.contains { $0.code == doubt.code && $0.path == doubt.path } }
+    }
+
+    /// Computes derived fields again if a later document changed one of their sources.
+    private func computedAnew(_ fields: [ShownField]) -> [ShownField] {
+        guard documents.count > 1 else { return fields }
+        var changed: Set<FieldNumber> = []
+        for document in documents.dropFirst() {
+            for write in document.entry.writes + document.openedWrites { changed.insert(write.field) }
+        }
+        let values = Self.values(of: fields)
+        return Self.grouped(kind.recomputed(values, changed: changed, in: edition).all.map { ($0.field, $0.value) })
+    }
+
+    package func history(_ rendering: Rendering) -> [HistoryAnswer] {
+        documents.map { document in
+            let writes = document.entry.writes + document.openedWrites
+            let reason = writes.first { kind.field($0.field)?.role == .correctionReason }?.value
+            var line = HistoryAnswer(
+                act: document.entry.act.word, number: provisional(of: document), author: place(of: document.at.author),
+                sender: document.entry.sender, document: document.entry.document,
+                at: Moments.text(milliseconds: document.stamp.milliseconds), isClockSuspect: document.isSuspect,
+                reason: reason?.plainText ?? "",
+                written: rendering.fields(Self.written(writes), kind: document.entry.kind),
+                removed: rendering.fields(removed(by: writes), kind: document.entry.kind))
+            line.replaced = replaced(by: writes, rendering)
+            return line
+        }
+    }
+
+    /// Returns the values that the writes replaced by others; null if there are none. Sets have no replaced values.
+    private func replaced(by writes: [Write], _ rendering: Rendering) -> JSONValue {
+        let gone = Set(writes.filter { $0.value != nil }.flatMap(\.replaces))
+        guard !gone.isEmpty else { return .null }
+        let values = state.written.filter { gone.contains($0.dot) && kind.field($0.field)?.accumulates == false }
+        let fields = Self.grouped(values.map { ($0.field, $0.value) }).map { shown -> JSONValue.Member in
+            let (field, path) = rendering.field(shown.field, of: kind.code)
+            let values = shown.values.map { rendering.value($0, of: field) }
+            return .init(path, values.count == 1 ? values[0] : .array(values))
+        }
+        return fields.isEmpty ? .null : .object(fields)
+    }
+
+    private static func written(_ writes: [Write]) -> [ShownField] {
+        grouped(writes.compactMap { write in write.value.map { (write.field, $0) } })
+    }
+
+    /// Returns the values that the writes removed without a replacement.
+    private func removed(by writes: [Write]) -> [ShownField] {
+        let gone = Set(writes.filter { $0.value == nil }.flatMap(\.replaces))
+        let values = state.written.filter { gone.contains($0.dot) }
+        return Self.grouped(values.map { ($0.field, $0.value) })
+    }
+
+    private static func grouped(_ values: [(FieldNumber, Value)]) -> [ShownField] {
+        var fields: [ShownField] = []
+        for (field, value) in values.enumerated().sorted(by: { ($0.1.0, $0.0) < ($1.1.0, $1.0) }).map(\.1) {
+            if fields.last?.field == field {
+                fields[fields.count - 1].values.append(value)
+            } else {
+                fields.append(ShownField(field: field, values: [value]))
+            }
+        }
+        return fields
+    }
+}
+
+extension DocumentAct {
+    /// Name of the act in answers.
+    var word: String {
+        switch self {
+        case .register: "register"
+        case .correct: "correct"
+        case .cancel: "cancel"
+        case .zero: "zero"
+        }
+    }
+}
+
+extension Value {
+    /// Content of a text value; nil for any other value.
+    package var plainText: String? {
+        if case .text(let text) = self { text } else { nil }
+    }
+
+    /// JSON of the value, as in a document.
+    package var json: String {
+        switch self {
+        case .text(let text): JSONWriting.quoted(text)
+        case .integer(let integer): String(integer)
+        case .decimal(let unscaled, let scale): "\"" + Decimals.text(unscaled: unscaled, scale: scale) + "\""
+        case .day(let day): "\"\(day.text)\""
+        case .time(let milliseconds): "\"" + Moments.value(milliseconds: milliseconds) + "\""
+        case .flag(let flag): flag ? "true" : "false"
+        case .unknown: "\"unknown\""
+        // Only sets contain groups, and sets have no discrepancies.
+        case .group: preconditionFailure("a group is no register's value")
+        }
+    }
+}
+
+extension ReadRecord {
+    /// Present values of the record, as far as the node can open them.
+    package var values: Values { Values(merged.shownValues) }
+}

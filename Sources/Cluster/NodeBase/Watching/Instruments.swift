@@ -1,0 +1,84 @@
+package import Contract
+import Law
+import Metrics
+
+/// Measuring points of a node. Each costs far less than the work that it measures.
+package enum Instruments {
+    private static let turn = Timer(label: "esep_turn_duration_seconds", factory: MetricStore.shared)
+    private static let commit = Timer(label: "esep_commit_duration_seconds", factory: MetricStore.shared)
+    private static let registered = Counter(label: "esep_documents_registered_total", factory: MetricStore.shared)
+    private static let repeated = Counter(label: "esep_documents_repeated_total", factory: MetricStore.shared)
+    private static let differences = Counter(label: "esep_state_differences_total", factory: MetricStore.shared)
+
+    /// Explanation of each name. `OPERATION` is an id of `ops/api.md`.
+    package static let help = [
+        "esep_turn_duration_seconds": "Duration of turns that stored something.",
+        "esep_commit_duration_seconds": "Part of these turns that waited for the disk.",
+        "esep_documents_registered_total": "Documents that got a number.",
+        "esep_documents_repeated_total": "Documents that had a number already.",
+        "esep_documents_refused_total": "Refused documents by the first letter of the rule's code.",
+        "esep_state_differences_total": "Times that this node found other derived data at some voters of the centre.",
+        "esep_requests_total": "Answered requests by operation and HTTP status.",
+        "esep_request_duration_seconds": "Time until the end of an answer, by operation.",
+        "esep_log_messages_total": "Log messages by level.",
+    ]
+
+    /// Lets libraries that use swift-metrics record into the same store. Call it once, before the node starts.
+    package static func begin() { MetricsSystem.bootstrap(MetricStore.shared) }
+
+    /// Returns everything that was measured since the start of the process.
+    package static var families: [MetricFamily] {
+        // A counter must exist before its first event, or Prometheus does not notice that event.
+        for timer in [turn, commit] { _ = timer }
+        for counter in [registered, repeated, differences] { counter.increment(by: 0) }
+        for letter in ["D", "J", "P", "V"] { refused(letter).increment(by: 0) }
+        for level in ["warning", "error", "critical"] { logged(level).increment(by: 0) }
+        return MetricStore.shared.families(help: help)
+    }
+
+    /// Notes a turn that stored something, and the part of it in which the disk stored.
+    package static func note(turn whole: Duration, commit part: Duration) {
+        turn.recordNanoseconds(whole.nanoseconds)
+        commit.recordNanoseconds(part.nanoseconds)
+    }
+
+    /// Counts a difference between the derived tables of the centre's members.
+    package static func noteDifference() { differences.increment() }
+
+    /// Counts the outcomes of submitted documents.
+    package static func count(_ outcomes: [SubmissionOutcome]) {
+        var (new, old) = (0, 0)
+        for outcome in outcomes {
+            switch outcome {
+            case .registered: new += 1
+            case .repeated: old += 1
+            case .refused(let problems): refused(String(problems.first?.code.prefix(1) ?? "")).increment()
+            case .sound: break
+            }
+        }
+        if new > 0 { registered.increment(by: new) }
+        if old > 0 { repeated.increment(by: old) }
+    }
+
+    private static func refused(_ letter: String) -> Counter {
+        Counter(label: "esep_documents_refused_total", dimensions: [("class", letter)], factory: MetricStore.shared)
+    }
+
+    package static func note(request operation: String, status: Int, _ duration: Duration) {
+        let store = MetricStore.shared
+        let labels = [("operation", operation), ("status", "\(status)")]
+        Counter(label: "esep_requests_total", dimensions: labels, factory: store).increment()
+        Timer(label: "esep_request_duration_seconds", dimensions: [labels[0]], factory: store)
+            .recordNanoseconds(duration.nanoseconds)
+    }
+
+    package static func note(logMessage level: String) { logged(level).increment() }
+
+    private static func logged(_ level: String) -> Counter {
+        Counter(label: "esep_log_messages_total", dimensions: [("level", level)], factory: MetricStore.shared)
+    }
+}
+
+extension Duration {
+    fileprivate var nanoseconds: Int64 { components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000 }
+}

@@ -1,0 +1,60 @@
+package import CentreState
+package import Contract
+import Law
+import Records
+import Storage
+import Synchronization
+
+/// Counts the officers who looked at unusually many persons today, so that an alert can call somebody.
+///
+/// Counting can read the journal of a month. So the number is kept for some minutes.
+package final class LookWatch: Sendable {
+    private struct Count {
+        /// Beginning of a count that has not ended, or end of the last one.
+        var at: ContinuousClock.Instant
+        /// Nil before the end of the first count.
+        var officers: Int?
+    }
+
+    private let last = Mutex<Count?>(nil)
+
+    package init() {}
+    private static let age = Duration.seconds(600)
+
+    /// Returns nil if the journal cannot be read, and before the end of the first count.
+    package func officers(in journal: CentreJournal) -> Int? {
+        officers { () throws(StorageError) in try Self.count(journal, on: SystemClock.today) }
+    }
+
+    /// - Parameter count: can take long. Other callers get the last number meanwhile, and do not wait.
+    func officers(counting count: () throws(StorageError) -> Int) -> Int? {
+        let known = last.withLock { last -> Count? in
+            if let known = last, ContinuousClock.now - known.at < Self.age { return known }
+            last = Count(at: .now, officers: last?.officers)
+            return nil
+        }
+        if let known { return known.officers }
+        let officers = try? count()
+        let counted = officers.map { Count(at: .now, officers: $0) }
+        last.withLock { $0 = counted }
+        return officers
+    }
+
+    private static func count(_ journal: CentreJournal, on day: Day) throws(StorageError) -> Int {
+        let first = day.adding(days: -Int(LookCounts.comparedDays))
+        var unusual = 0
+        for officer in try journal.lookCounts(on: day...day).officers(exceedingUsualOn: day) {
+            let own = try journal.lookCounts(on: first...day, by: officer.officer)
+            if own.areUnusual(by: officer, on: day) { unusual += 1 }
+        }
+        return unusual
+    }
+}
+
+extension MetricFamily {
+    package static func unusualLookers(_ count: Int) -> MetricFamily {
+        MetricFamily(
+            "esep_unusual_lookers", .gauge, "Officers who looked at unusually many persons today.",
+            [.init([], Double(count))])
+    }
+}

@@ -1,0 +1,42 @@
+import Contract
+import Foundation
+import Roles
+
+/// Condition of a node for probes. A node knows it without waiting for a turn, so a probe gets an answer while the disk
+/// hangs.
+package struct NodeCondition: Hashable, Sendable {
+    /// Reason why a territory's node cannot register documents, or a node of the centre cannot answer. Nil if it can.
+    package var hindrance: String?
+    /// False if the node's turns stand still, so that only a restart can help.
+    package var isAlive: Bool = true
+
+    package init(hindrance: String? = nil, isAlive: Bool = true) {
+        self.hindrance = hindrance
+        self.isAlive = isAlive
+    }
+}
+
+extension Unavailability {
+    /// Reason as a sentence of the node's status.
+    package var sentence: String {
+        switch self {
+        case .diskFull: "The disk is full."
+        case .readOnly(let reason), .exhausted(let reason), .indefinite(let reason): reason
+        case .starting: "The node waits for the first answer of the centre, a few seconds at most."
+        case .indexing: "The node is making its search index. Until then it registers nothing."
+        }
+    }
+}
+
+extension HealthAnswer {
+    package init(_ condition: NodeCondition, _ directory: NodeDirectory) {
+        let descriptors = try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd").count
+        let logs = [directory.store, directory.index, directory.keyring].map { path in
+            let size = (try? FileManager.default.attributesOfItem(atPath: path + "-wal"))?[.size]
+            return (size as? NSNumber)?.uint64Value ?? 0
+        }
+        self.init(
+            hindrance: condition.hindrance, clockAheadMilliseconds: nil, openFiles: UInt64(descriptors ?? 0),
+            openFilesMost: UInt64(OpenFileLimit.current.total), logBytes: logs.reduce(0, +))
+    }
+}

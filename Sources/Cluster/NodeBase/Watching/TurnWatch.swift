@@ -1,0 +1,27 @@
+import Synchronization
+
+/// Time since a node's turns last moved. Ticks cause a turn at least every second, unless a disk hangs.
+package final class TurnWatch: Sendable {
+    /// Standstill after which the node counts as unable to do its work.
+    static let hanging = Duration.seconds(5)
+    /// Standstill after which only a restart can help.
+    static let dead = Duration.seconds(60)
+
+    private let last = Mutex(ContinuousClock.now)
+
+    package init() {}
+
+    /// Notes that a turn begins.
+    package func moved() { last.withLock { $0 = .now } }
+
+    var standstill: Duration { .now - last.withLock { $0 } }
+
+    package var isDead: Bool { standstill >= Self.dead }
+
+    /// Reason why the node cannot work now; nil while its turns move.
+    package var hindrance: String? {
+        let standstill = standstill
+        guard standstill >= Self.hanging else { return nil }
+        return "The node has waited for its disk for \(standstill.components.seconds) seconds."
+    }
+}
