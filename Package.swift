@@ -40,6 +40,7 @@ func tests(
 let engine: [Target.Dependency] = ["Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles"]
 let rules: [Target.Dependency] = engine + ["JSON", "Law", "Accounts", "Reports"]
 let stores: [Target.Dependency] = rules + ["Storage", "TerritoryShard", "CentreState"]
+let cluster: [Target.Dependency] = stores + ["Transport", "Contract", "NodeBase", "Replication"]
 
 let package = Package(
     name: "esep",
@@ -94,9 +95,10 @@ let package = Package(
         module("Cluster/TerritoryShard", rules + ["Storage"]),
         module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
         module("Cluster/NodeBase", stores + ["CFiles", "Transport", "Contract", logging, metrics]),
+        module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging, metrics]),
 
         // Services: the operations of officers. `Node` joins them with the cluster.
-        module("Services/Node", stores + ["NodeBase", "Transport", "Contract", "CFiles", lifecycle, logging, metrics]),
+        module("Services/Node", cluster + ["CFiles", lifecycle, logging, metrics]),
 
         // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
         module("Front/Terminal", ["Contract"]),

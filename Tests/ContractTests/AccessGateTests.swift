@@ -2,6 +2,7 @@ import Contract
 import Node
 @testable import Portal
 import NodeBase
+import Replication
 import Testing
 
 /// Tests of the judgement of every operation for every role, before and after officers are required.

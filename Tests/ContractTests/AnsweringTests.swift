@@ -3,6 +3,7 @@ import Foundation
 import Node
 import NodeBase
 import Portal
+import Replication
 import Synchronization
 import Testing
 

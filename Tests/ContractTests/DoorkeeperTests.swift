@@ -4,6 +4,7 @@ import Glibc
 import Node
 import NodeBase
 import Portal
+import Replication
 import TestSupport
 import Testing
 

@@ -2,6 +2,7 @@ import Contract
 import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Synchronization
 
 /// Node in memory. It refuses a document that contains `bad`, and accepts one that contains `odd` with a warning. A

@@ -1,6 +1,7 @@
 import Contract
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Synchronization
 
 /// Officers in memory: one of each role, with the role as login, and a program of the sender `S-1`.

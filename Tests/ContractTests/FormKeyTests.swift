@@ -5,6 +5,7 @@ import Testing
 @testable import Node
 @testable import NodeBase
 @testable import Portal
+@testable import Replication
 
 struct FormKeyTests {
     @Test func aFormIsKnownAfterARestartAndNoFileHasItsKey() throws {

@@ -1,6 +1,7 @@
 import Node
 import NodeBase
 import Portal
+import Replication
 import Testing
 
 @Suite struct LineSplitterTests {

@@ -8,6 +8,7 @@ import NIOHTTP1
 import Node
 import NodeBase
 import Portal
+import Replication
 import Terminal
 import TestSupport
 import Testing

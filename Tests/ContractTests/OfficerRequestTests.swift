@@ -2,6 +2,7 @@ import Contract
 import Node
 import NodeBase
 import Portal
+import Replication
 import Testing
 
 /// Tests of requests by officers who have signed in, at a node and forwarded to the centre.

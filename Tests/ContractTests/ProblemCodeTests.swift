@@ -3,6 +3,7 @@ import Law
 import Node
 import NodeBase
 import Pages
+import Replication
 import Testing
 
 /// Checks that a page explains each kind of refusal in its language, not only with the sentences of the node.

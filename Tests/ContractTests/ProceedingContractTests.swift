@@ -3,6 +3,7 @@ import Law
 import Node
 import NodeBase
 import Portal
+import Replication
 import Testing
 
 /// Checks the operations about proceedings: JSON, schemas, rights and routes.

@@ -2,6 +2,7 @@ import Contract
 import Node
 import NodeBase
 import Portal
+import Replication
 import Testing
 
 extension Question {

@@ -3,6 +3,7 @@ import Node
 import NodeBase
 import Pages
 import Portal
+import Replication
 import ServiceLifecycle
 import Testing
 

@@ -4,6 +4,7 @@ import Foundation
 import Logging
 import Node
 import NodeBase
+import Replication
 import ServiceLifecycle
 import Synchronization
 import Terminal

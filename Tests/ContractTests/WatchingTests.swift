@@ -3,6 +3,7 @@ import Contract
 import Logging
 import Node
 import NodeBase
+import Replication
 import Terminal
 import Testing
 import esep

@@ -8,6 +8,7 @@ import NIOHTTP1
 import Pages
 @testable import NodeBase
 @testable import Portal
+@testable import Replication
 import Synchronization
 import TestSupport
 import Testing

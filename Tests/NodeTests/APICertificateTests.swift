@@ -10,6 +10,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests the certificate that a node of the centre signs for its network API, and the one that it signs for others.
 @Suite(.serialized, .timeLimit(.minutes(5)))

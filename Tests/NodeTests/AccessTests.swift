@@ -3,6 +3,7 @@ import Contract
 import Foundation
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import ServiceLifecycle
 import Storage
 import TerritoryShard

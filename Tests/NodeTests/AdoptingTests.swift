@@ -11,6 +11,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Refusals of `esep node adopt`, by the configurations of the two directories.
 struct AdoptingTests {

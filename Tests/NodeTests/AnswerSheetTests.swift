@@ -4,6 +4,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of what a person reads in the answer sheet.
 struct AnswerSheetTests {

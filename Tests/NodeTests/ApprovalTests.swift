@@ -2,6 +2,7 @@ import Contract
 import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Records
 import Testing
 

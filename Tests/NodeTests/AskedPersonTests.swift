@@ -3,6 +3,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of whether a known person can be the one whom a question names.
 struct AskedPersonTests {

@@ -1,6 +1,7 @@
 import Contract
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 
 /// Answers of the last known voters to a node that somebody wants to recover.

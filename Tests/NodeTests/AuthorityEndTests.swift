@@ -9,6 +9,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Warnings before the end of the authority's certificate, which only officers replace.
 struct AuthorityEndTests {

@@ -6,6 +6,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Nodes that a replacement of the authority leaves behind.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -2,6 +2,7 @@ import CentreState
 import Foundation
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Storage
 import TerritoryShard
 import TestSupport

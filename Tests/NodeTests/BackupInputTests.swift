@@ -3,6 +3,7 @@ import Foundation
 import Node
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Node
 import NodeBase
+import Replication
 import TestSupport
 import Testing
 

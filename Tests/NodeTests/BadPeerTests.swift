@@ -5,6 +5,7 @@ import Foundation
 import Logging
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Records
 import ServiceLifecycle
 import Storage

@@ -6,6 +6,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Staged bundles and reply keys at the centre.
 struct BundleStoreTests {

@@ -5,6 +5,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Addresses of the centre's nodes.
 struct CentreAddressTests {

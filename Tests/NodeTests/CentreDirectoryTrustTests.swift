@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Recognition of copied files of a centre's node that marks its directory again while it runs.
 struct CentreDirectoryTrustTests {

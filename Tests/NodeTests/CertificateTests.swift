@@ -5,6 +5,7 @@ import Law
 import Logging
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Roles
 import ServiceLifecycle
 import TestSupport

@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Copies of electronic collections that leave the centre, and their receipts.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Certificates of convictions. A wrong one costs somebody a job, or gives it to somebody who must not have it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

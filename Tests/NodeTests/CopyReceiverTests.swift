@@ -10,6 +10,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Files of a copy of the leader's store at a follower, and the space that they need.
 struct CopyReceiverTests {

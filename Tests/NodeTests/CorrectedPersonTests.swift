@@ -4,6 +4,7 @@ import Law
 import Testing
 
 @testable import Node
+@testable import Replication
 
 /// Origins that a correction names for the persons of a list.
 struct CorrectedPersonTests {

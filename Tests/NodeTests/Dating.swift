@@ -1,6 +1,7 @@
 import Foundation
 import Node
 import NodeBase
+import Replication
 import TestSupport
 import Testing
 import Transport

@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Notices of searches. A wanted person must not learn of them yet.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,5 +1,6 @@
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import TestSupport
 import Testing
 

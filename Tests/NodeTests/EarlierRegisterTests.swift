@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Cards of an earlier register, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -13,6 +13,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Deletion of keys after a destruction, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// The list of what ends soon.
 struct ExpiryWarningTests {

@@ -1,6 +1,7 @@
 import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 import Vault
 

@@ -4,6 +4,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Operations on files that are too large for memory.
 struct FilePartsTests {

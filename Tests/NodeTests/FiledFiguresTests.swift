@@ -5,6 +5,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Checks what an act knows about the breakdowns of a placed form.
 struct FiledFiguresTests {

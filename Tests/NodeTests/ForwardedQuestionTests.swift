@@ -2,6 +2,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Questions that a territory forwards to the centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -10,6 +10,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Nodes that find the disk full between two turns, for example while the centre applies entries. Inputs that the first
 /// turn has left for the second must not be lost.

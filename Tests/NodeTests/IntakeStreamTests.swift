@@ -12,6 +12,7 @@ import Vault
 import Wire
 
 @testable import Node
+@testable import Replication
 
 /// Uploads to a store that the test controls.
 struct IntakeStreamTests {

@@ -7,6 +7,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Centre and territory as real nodes in this process. Both work at the newest level.
 struct JoinedNodes {

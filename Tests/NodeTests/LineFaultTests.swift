@@ -6,6 +6,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Reasons why a node has no line to another one.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -10,6 +10,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Acts and sheets about one of three persons in a list, at real nodes in this process. A place in the list is not an
 /// identity.

@@ -1,6 +1,7 @@
 import Accounts
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Records
 import Testing
 import Wire

@@ -5,6 +5,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Storage of proofs of amendments, and journal of reads, at a territory and at the centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -10,6 +10,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Receipts that a centre wrote before it lost data, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -5,6 +5,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Plans for changes of the centre's group, and advice about restarts of its members.
 struct MembershipPlanTests {

@@ -4,6 +4,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Order of the messages on a line between nodes of the centre.
 struct MessageOrderTests {

@@ -2,6 +2,7 @@ import Contract
 import Metrics
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 
 /// Tests of the metrics that the node and its libraries record through swift-metrics.

@@ -2,6 +2,7 @@ import Foundation
 import Logging
 import Node
 import NodeBase
+import Replication
 import TestSupport
 import Testing
 

@@ -7,6 +7,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Key numbers of blocks, and keys for bundles, in the keyring of a node.
 struct NodeKeyTests {

@@ -15,6 +15,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Passwords of officers on their way to other nodes. The tests run a real centre and a real territory.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -8,6 +8,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Sessions, tokens, certificates and passes of officers.
 struct OfficerSessionTests {

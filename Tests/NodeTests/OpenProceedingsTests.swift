@@ -9,6 +9,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of a territory's list of open proceedings, with cards that count how often they are read.
 struct OpenProceedingsTests {

@@ -3,6 +3,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 struct OutsideNodesTests {
     private let recovered = ReplicaID(68)

@@ -3,6 +3,7 @@ import Contract
 import Foundation
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import TestSupport
 import Testing
 import Transport

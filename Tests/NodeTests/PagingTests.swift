@@ -3,6 +3,7 @@ import Foundation
 import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Records
 import TestSupport
 import Testing

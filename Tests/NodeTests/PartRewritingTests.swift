@@ -8,6 +8,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Corrections that write sealed parts of a record as a whole.
 struct PartRewritingTests {

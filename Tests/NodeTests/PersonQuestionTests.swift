@@ -7,6 +7,7 @@ import Testing
 @testable import CentreState
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 @testable import Storage
 @testable import TerritoryShard
 

@@ -11,6 +11,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Blocks and destructions at real nodes in this process: of whom, where, and what follows for later cards.
 @Suite(.serialized, .timeLimit(.minutes(5)))

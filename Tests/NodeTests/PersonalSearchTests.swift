@@ -11,6 +11,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Search for a person in the texts of records about others, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

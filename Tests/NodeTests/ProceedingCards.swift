@@ -9,6 +9,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Cards of proceedings in memory, as a node reads them from its files.
 struct ProceedingCards: ProceedingStore {

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 struct ProceedingCursorTests {
     @Test func aPlaceIsReadAsItWasWritten() throws {

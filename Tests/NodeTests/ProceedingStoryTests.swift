@@ -6,6 +6,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Proceedings of the program's own edition from the opening card to the end, as intake and the desk judge their cards.
 struct ProceedingStoryTests {

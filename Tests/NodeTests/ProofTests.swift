@@ -13,6 +13,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Proofs for auditors: their files, the checks of a territory, and the sample program.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -6,6 +6,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of what everybody may read about a proceeding under its number.
 struct PublicFactsTests {

@@ -7,6 +7,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of who may be in the public list, and what the list shows.
 struct PublicationTests {

@@ -8,6 +8,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests which persons of a list a node hides when it has no keys of the documents before a correction.
 struct RecordRestrictionTests {

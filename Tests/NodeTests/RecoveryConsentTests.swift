@@ -3,6 +3,7 @@ import Law
 import Node
 import NodeBase
 import Records
+import Replication
 import Testing
 import Vault
 

@@ -2,6 +2,7 @@ import Foundation
 import Logging
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 
 /// Plan for the recovery of a centre that has lost its quorum.

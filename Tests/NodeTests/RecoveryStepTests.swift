@@ -9,6 +9,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Refusals of the steps that recover a centre, by the files in the directory of a stopped node.
 struct RecoveryStepTests {

@@ -2,6 +2,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Limits of the log of refused messages.
 struct RefusalPausesTests {

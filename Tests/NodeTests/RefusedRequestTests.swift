@@ -9,6 +9,7 @@ import Vault
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Requests for a second officer at a real centre.
 @Suite(.serialized, .timeLimit(.minutes(5)))

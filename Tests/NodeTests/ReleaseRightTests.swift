@@ -6,6 +6,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of the reasons for which the release gate keeps an answer back.
 struct ReleaseRightTests {

@@ -1,5 +1,6 @@
 import Node
 import NodeBase
+import Replication
 import Testing
 import Wire
 

@@ -4,6 +4,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of the figures in a released letter.
 struct ReleasedFiguresTests {

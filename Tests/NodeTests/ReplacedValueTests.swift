@@ -8,6 +8,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Checks what a record says after two corrections of one field that did not know of each other.
 struct ReplacedValueTests {

@@ -3,6 +3,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Instructions for the replacement of a node of the centre.
 struct ReplacementTests {

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Asks a centre for section 1 of form 1-M, and files it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

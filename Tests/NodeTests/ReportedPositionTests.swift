@@ -1,6 +1,7 @@
 import Consensus
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import TestSupport
 import Testing
 

@@ -10,6 +10,7 @@ import Transport
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// The private key of a node: a secret of its keyring, which earlier releases stored in clear.
 struct SealedKeyTests {

@@ -11,6 +11,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Numbers of cases and court acts in new entries. Courts publish their acts under these numbers.
 struct SealedNumberTests {

@@ -6,6 +6,7 @@ import Vault
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 struct SenderSigningTests {
     private static let day = Day(year: 2027, month: 3, day: 1)

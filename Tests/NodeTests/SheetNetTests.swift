@@ -13,6 +13,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Number of cards. `ops/test --full processes` takes 3,000.
 private let cardCount = ProcessInfo.processInfo.environment["SHEET_CARDS"].flatMap { Int($0) } ?? 300

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Answers about a ban that begins after prison.
 @Suite(.serialized, .timeLimit(.minutes(5)))

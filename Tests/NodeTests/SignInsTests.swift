@@ -15,6 +15,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Sign-ins and sessions at one node, without files and connections.
 struct SignInsTests {

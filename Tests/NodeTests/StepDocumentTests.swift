@@ -8,6 +8,7 @@ import Testing
 @testable import Law
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Tests of the document that an officer's step becomes.
 struct StepDocumentTests {

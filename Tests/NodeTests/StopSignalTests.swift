@@ -6,6 +6,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Failures of a node that was already asked to stop.
 @Suite(.serialized, .timeLimit(.minutes(5)))

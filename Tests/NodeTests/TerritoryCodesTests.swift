@@ -1,6 +1,7 @@
 import Contract
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 
 /// Codes of territories in requests for join tokens.

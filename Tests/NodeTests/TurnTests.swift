@@ -12,6 +12,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Turns of a node and calls from outside, which share one actor.
 struct TurnTests {

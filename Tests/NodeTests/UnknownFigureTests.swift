@@ -5,6 +5,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Figures that nobody knows are never zero, and no act makes them official in silence.
 @Suite(.serialized, .timeLimit(.minutes(5)))

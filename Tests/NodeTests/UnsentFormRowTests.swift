@@ -1,6 +1,7 @@
 import Contract
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 import Testing
 
 /// Tests that a node keeps the forms that officers have begun.

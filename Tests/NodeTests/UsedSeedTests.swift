@@ -6,6 +6,7 @@ import Testing
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 struct UsedSeedTests {
     @Test func seedsOfEarlierSeatsAreDeletedAndThatOfTheNextSeatStays() async throws {

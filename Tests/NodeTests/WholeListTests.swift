@@ -6,6 +6,7 @@ import Testing
 @testable import Node
 @testable import NodeBase
 @testable import Records
+@testable import Replication
 
 /// Corrections in which a sender states a whole list, or names the record by its number.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -246,7 +246,7 @@ struct UnsentFormTests {
         let disk = Disk()
         var desk = try CardDesk()
         desk.unsent = UnsentForms(disk)
-        let (visit, answers) = (desk.visit("persons"), KeptCounts())
+        let (visit, answers) = (desk.visit("persons"), KeptAnswers())
         let person = await answers.keep(.string("Ахметов"), for: visit, acts: visit.unsent.acts)
         let figures = await answers.keep(.integer(7), for: visit)
         let outcome = Labels(en: "blocked", kk: "бұғатталды", ru: "заблокированы")

@@ -8,6 +8,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Theft of a node of the centre together with its secret. The thief then has the key of the cluster's authority.
 extension ProcessTests {

@@ -9,6 +9,7 @@ import Wire
 
 @testable import Node
 @testable import NodeBase
+@testable import Replication
 
 /// Secrets in the keyrings of stopped nodes. Each is tried on a sealed block in every way in which a
 /// key can follow from it: as a leaf key, and as a node of a key tree at every depth.

@@ -1,6 +1,6 @@
 import Foundation
-import Node
 import NodeBase
+import Replication
 import Terminal
 
 /// Measures the Raft log of a centre with three voters, and etcd under the same load. Both use TLS between their nodes

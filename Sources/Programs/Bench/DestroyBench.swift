@@ -5,6 +5,7 @@ import Law
 import Node
 import NodeBase
 import Records
+import Replication
 import Terminal
 
 /// Measures how fast a centre of three voters destroys personal data, and how long registrations take meanwhile.

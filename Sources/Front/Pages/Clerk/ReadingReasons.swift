@@ -15,15 +15,15 @@ final class ReadingReasons: Sendable {
         var until: UInt64
     }
 
-    private let kept = Mutex<[KeptCounts.Owner: Reasons]>([:])
+    private let kept = Mutex<[KeptAnswers.Owner: Reasons]>([:])
     private static let idleMilliseconds: UInt64 = 30 * 60 * 1000
 
     /// Returns the query that the operation needs; nil if the officer must type the reasons first.
     func query(for operation: Contract.Operation, _ visit: Visit, purpose: Labels) -> [String: String]? {
         guard LookForm.needs(operation, visit).basis else { return ["purpose": visit(purpose)] }
         return kept.withLock { kept in
-            guard let own = kept[KeptCounts.Owner(visit)], visit.now < own.until else { return nil }
-            kept[KeptCounts.Owner(visit)]?.until = visit.now + Self.idleMilliseconds
+            guard let own = kept[KeptAnswers.Owner(visit)], visit.now < own.until else { return nil }
+            kept[KeptAnswers.Owner(visit)]?.until = visit.now + Self.idleMilliseconds
             return ["basis": own.basis, "purpose": own.purpose]
         }
     }
@@ -39,7 +39,7 @@ final class ReadingReasons: Sendable {
         let reasons = Reasons(basis: basis, purpose: purpose, until: visit.now + Self.idleMilliseconds)
         kept.withLock { kept in
             kept = kept.filter { visit.now < $0.value.until }
-            kept[KeptCounts.Owner(visit)] = reasons
+            kept[KeptAnswers.Owner(visit)] = reasons
         }
     }
 }

@@ -39,7 +39,7 @@ struct AccountListPage: LookPage {
         return try await visit.node.ask(look, names: [:], query: LookQuery.of(visit, query), body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let entries = try AccountAnswer.list(kept.answer)
         let visit = form.visit
         let blocks = entries.flatMap(\.blocks)
@@ -106,7 +106,7 @@ struct AccountEntryPage: LookPage {
             look, names: ["type": visit.name("type"), "number": number(visit)], query: LookQuery.of(visit), body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let entry = try AccountAnswer(json: kept.answer)
         let visit = form.visit
         let words = LookWords(visit)

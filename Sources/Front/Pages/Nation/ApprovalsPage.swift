@@ -25,7 +25,7 @@ struct ApprovalsPage: Page {
                 body: ApprovalRequest(
                     verb: verb, password: own.password.isEmpty ? nil : own.password, code: own.code
                 ).json)
-            let key = await KeptCounts.shared.keep(answer, for: shown)
+            let key = await KeptAnswers.shared.keep(answer, for: shown)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
             let form = LookForm(
@@ -135,7 +135,7 @@ struct ApprovalsPage: Page {
     /// Returns the answer to a request that was just carried out or withdrawn.
     private func result(_ visit: Visit) async throws(ProblemAnswer) -> HTML {
         guard let key = visit.query["answer"] else { return "" }
-        guard let kept = await KeptCounts.shared.answer(key, for: visit) else { return "" }
+        guard let kept = await KeptAnswers.shared.answer(key, for: visit) else { return "" }
         let number = kept.field("number")
         guard kept.field("verb") == "approve" else {
             return "<p class=\"remark done\" role=\"status\">№ \(number). \(visit(Self.withdrawn))</p>"
@@ -152,7 +152,7 @@ struct ApprovalsPage: Page {
     }
 
     /// Returns the answer to a request that was carried out. It can have secrets that no node shows again.
-    static func answer(_ kept: KeptCounts.Kept, _ title: String, _ visit: Visit) -> HTML {
+    static func answer(_ kept: KeptAnswers.Kept, _ title: String, _ visit: Visit) -> HTML {
         let lines: [HTML] = ApprovalWords.lines(kept.answer, visit).map { "<dt>\($0.name)</dt><dd>\($0.value)</dd>" }
         let until = String(visit.moment(kept.until).suffix(5))
         return """

@@ -26,7 +26,7 @@ struct CandidatesPage: LookPage {
             look, names: [:], query: LookQuery.of(visit, ["number": visit.field("number")]), body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let pairs = try CandidateAnswer.list(kept.answer)
         let visit = form.visit
         guard !pairs.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
@@ -34,7 +34,7 @@ struct CandidatesPage: LookPage {
         return "\(parts)\(LineLimit.note(pairs.count, kept, visit))"
     }
 
-    private func pair(_ pair: CandidateAnswer, _ kept: KeptCounts.Kept, _ form: LookForm) -> HTML {
+    private func pair(_ pair: CandidateAnswer, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let visit = form.visit
         let words = LookWords(visit)
         let sides: [HTML] = pair.sides.map { "<div>\(words.record($0.number))<br>\(words.kind($0.kind))</div>" }

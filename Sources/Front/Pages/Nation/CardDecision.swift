@@ -16,7 +16,7 @@ enum CardDecision {
     private static let mark = "cards"
 
     /// Returns the form beside a found person.
-    static func html(_ subject: String, _ kept: KeptCounts.Kept, _ form: LookForm) -> HTML {
+    static func html(_ subject: String, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let decision = DecisionForm.html("\(subject)-\(mark)", [part, restore], kept, form) { form in
             form.row("records", records, width: "w-n", hint: example)
                 + form.row("about", about, hint: unknown, isOptional: true)

@@ -53,7 +53,7 @@ struct CertificatePage: LookPage {
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let paper = try DisclosureAnswer(json: kept.answer)
         let visit = form.visit
         let note: HTML = "<p class=\"note\">\(visit(DisclosurePage.notStored)) SHA-256: \(paper.digest)</p>"

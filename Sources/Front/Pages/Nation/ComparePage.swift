@@ -10,7 +10,7 @@ struct ComparePage: LookPage {
     private static let numbers = ["first", "second"]
 
     /// Returns a button that compares a pair of a kept list for the same reasons.
-    static func button(_ pair: [String], _ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    static func button(_ pair: [String], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let fields = zip(numbers, pair).map { LookForm.hidden($0, $1) }
         let content: HTML = "\(fields)\(LookForm.sameReasons(kept))<button class=\"button\">\(visit(compare))</button>"
         return visit.form(to: ComparePage().path, content)
@@ -35,7 +35,7 @@ struct ComparePage: LookPage {
         return .array(records)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let visit = form.visit
         let comparison = RecordComparison(records: try RecordAnswer.list(kept.answer), visit: visit)
         let part = Self.numbers.map(kept.field).joined(separator: "-")

@@ -34,7 +34,7 @@ struct ConflictsPage: LookPage {
         return try await visit.node.ask(look, names: [:], query: query, body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let pairs = try ConflictAnswer.list(kept.answer)
         let visit = form.visit
         guard !pairs.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
@@ -54,7 +54,7 @@ struct ConflictsPage: LookPage {
         return "\(parts)\(LineLimit.note(pairs.count, kept, visit))"
     }
 
-    private func pair(_ pair: ConflictAnswer, _ kept: KeptCounts.Kept, _ form: LookForm) -> HTML {
+    private func pair(_ pair: ConflictAnswer, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let visit = form.visit
         let words = LookWords(visit)
         let sides = pair.sides.map { self.side($0, words) }
@@ -67,7 +67,7 @@ struct ConflictsPage: LookPage {
     }
 
     /// Returns a question about more than two persons, with one form for all of them.
-    private func several(_ pairs: [ConflictAnswer], _ kept: KeptCounts.Kept, _ form: LookForm) -> HTML {
+    private func several(_ pairs: [ConflictAnswer], _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let words = LookWords(form.visit)
         var sides: [ConflictAnswer.Side] = []
         for side in pairs.flatMap(\.sides) where !sides.contains(where: { $0.subject == side.subject }) {

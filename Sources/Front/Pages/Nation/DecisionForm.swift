@@ -21,7 +21,7 @@ enum DecisionForm {
     ///   - form: has the submitted fields and their problems if a decision was just refused.
     ///   - fields: returns further fields of the form.
     static func html(
-        _ part: String, _ choices: [Choice], _ kept: KeptCounts.Kept, _ form: LookForm,
+        _ part: String, _ choices: [Choice], _ kept: KeptAnswers.Kept, _ form: LookForm,
         fields: (LookForm) -> HTML = { _ in "" }
     ) -> HTML {
         let visit = form.visit

@@ -48,7 +48,7 @@ struct DisclosurePage: LookPage {
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let sheet = try DisclosureAnswer(json: kept.answer)
         let visit = form.visit
         let note: HTML = "<p class=\"note\">\(visit(Self.notStored)) SHA-256: \(sheet.digest)</p>"

@@ -39,7 +39,7 @@ struct EvidencePage: LookPage {
         return .object(parts)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let visit = form.visit
         let words = ClerkWords(visit)
         func part(_ name: String) -> JSONValue { kept.answer[name] ?? .null }

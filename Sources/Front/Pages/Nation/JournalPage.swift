@@ -90,7 +90,7 @@ struct JournalPage: LookPage {
         return try await visit.node.ask(.searchJournal, names: [:], query: query, body: request.json)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let lines = try JournalAnswer.list(kept.answer)
         let visit = form.visit
         guard !lines.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }

@@ -138,7 +138,7 @@ struct LookForm {
     }
 
     /// Returns hidden fields with the reasons of an answer, for a further query about the same matter.
-    static func sameReasons(_ kept: KeptCounts.Kept) -> HTML {
+    static func sameReasons(_ kept: KeptAnswers.Kept) -> HTML {
         hidden("basis", kept.field("basis")) + hidden("purpose", kept.field("purpose"))
     }
 

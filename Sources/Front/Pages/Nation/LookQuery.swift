@@ -20,7 +20,7 @@ enum LineLimit {
     }
 
     /// Returns a note if the list is probably cut.
-    static func note(_ count: Int, _ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    static func note(_ count: Int, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         guard count >= Int(kept.field("limit")) ?? Limits.listLines else { return "" }
         return "<p class=\"remark warn\">\(visit(cut)) \(visit.number(count)).</p>"
     }

@@ -14,7 +14,7 @@ enum LookText {
     static let before = "before"
 
     /// Returns the time of an answer, its reasons and a link for a new question.
-    static func origin(_ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    static func origin(_ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let reasons = [kept.field("basis"), kept.field("purpose")].filter { !$0.isEmpty }.joined(separator: " · ")
         let until = String(visit.moment(kept.until).suffix(5))
         let time: HTML = "\(visit(answeredAt)) \(visit.moment(kept.since)). \(visit(keptUntil)) \(until)."

@@ -70,7 +70,7 @@ struct PersonPage: LookPage {
     }
 
     /// Returns the only subject, or the subject that the visitor chose, or a list without details.
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let found = try PersonFindAnswer(json: kept.answer)
         let visit = form.visit
         let part = visit.field("part").split(separator: "-").first.map(String.init)
@@ -91,7 +91,7 @@ struct PersonPage: LookPage {
         return "\(cut)\(list(found.subjects, kept, visit))\(freshness)"
     }
 
-    private func list(_ subjects: [SubjectAnswer], _ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    private func list(_ subjects: [SubjectAnswer], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let words = LookWords(visit)
         let rows: [HTML] = subjects.map { subject in
             let address = visit.link(path) + "?answer=\(kept.key)&subject=\(subject.subject)"

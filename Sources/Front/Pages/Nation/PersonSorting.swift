@@ -8,7 +8,7 @@ enum PersonSorting {
     private static let prefix = "subject-"
 
     /// Returns the form, or the result if the decision was made.
-    static func html(_ sides: [ConflictAnswer.Side], _ kept: KeptCounts.Kept, _ form: LookForm) -> HTML {
+    static func html(_ sides: [ConflictAnswer.Side], _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let visit = form.visit
         let part = ([decision] + sides.map(\.subject)).joined(separator: "-")
         // No choice is made before, because only the official can say who is one person.

@@ -4,12 +4,12 @@ import Law
 /// Details of a found person or organisation: identity, special accounts and records.
 struct SubjectView {
     let subject: SubjectAnswer
-    let kept: KeptCounts.Kept
+    let kept: KeptAnswers.Kept
     let form: LookForm
     let words: LookWords
     var visit: Visit { form.visit }
 
-    init(_ subject: SubjectAnswer, _ kept: KeptCounts.Kept, _ form: LookForm) {
+    init(_ subject: SubjectAnswer, _ kept: KeptAnswers.Kept, _ form: LookForm) {
         self.subject = subject
         self.kept = kept
         self.form = form

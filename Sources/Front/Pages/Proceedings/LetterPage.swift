@@ -19,7 +19,7 @@ struct LetterPage: LookPage {
         return try await visit.node.ask(look, names: ["number": visit.name("number")], query: query, body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let letter = try LetterAnswer(json: kept.answer)
         return "\(PaperText.sheet(letter.text, kept, form.visit))\(PaperText.others(kept, form.visit))"
     }
@@ -57,7 +57,7 @@ struct ReleasePage: LookPage {
             look, names: ["number": visit.name("number")], query: [:], body: request.json)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let released = try ReleaseAnswer(json: kept.answer)
         let visit = form.visit
         let position = "\(visit(Self.position)) \(visit.number(Int(clamping: released.position)))."
@@ -97,7 +97,7 @@ enum PaperText {
     }
 
     /// Returns the text of an `OfficialPaper` on a sheet that is printed alone.
-    static func sheet(_ text: String, _ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    static func sheet(_ text: String, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         sheet(text, in: language(kept.field("language"), visit))
     }
 
@@ -130,7 +130,7 @@ enum PaperText {
     }
 
     /// Returns buttons for the same letter in the other languages, with the reasons of this one.
-    static func others(_ kept: KeptCounts.Kept, _ visit: Visit) -> HTML {
+    static func others(_ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let shown = language(kept.field("language"), visit)
         let buttons = Language.allCases.filter { $0 != shown }.map { language -> HTML in
             let button: HTML = "<button class=\"button\" lang=\"\(language.rawValue)\">\(name(of: language))</button>"

@@ -6,6 +6,7 @@ import Foundation
 import Law
 import Node
 import NodeBase
+import Replication
 import Terminal
 
 struct BackupCommands: AsyncParsableCommand {

@@ -6,6 +6,7 @@ import Dispatch
 import Foundation
 import Node
 import NodeBase
+import Replication
 import Terminal
 
 struct BackupRehearse: Command {

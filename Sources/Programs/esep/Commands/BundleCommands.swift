@@ -3,8 +3,8 @@ import Client
 import ClientCommands
 import Contract
 import Foundation
-import Node
 import NodeBase
+import Replication
 import Terminal
 
 struct BundleCommands: AsyncParsableCommand {

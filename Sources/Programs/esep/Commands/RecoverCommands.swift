@@ -4,6 +4,7 @@ import Contract
 import Foundation
 import Node
 import NodeBase
+import Replication
 import Terminal
 
 struct RecoverCommands: AsyncParsableCommand {

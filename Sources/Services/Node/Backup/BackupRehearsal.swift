@@ -3,6 +3,7 @@ import Consensus
 import Contract
 import Foundation
 package import NodeBase
+package import Replication
 import Roles
 import Storage
 import TerritoryShard

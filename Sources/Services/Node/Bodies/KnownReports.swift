@@ -1,6 +1,7 @@
 import Contract
 import Law
 import NodeBase
+import Replication
 import Reports
 import Roles
 import Storage

@@ -1,6 +1,7 @@
 import Consensus
 import Logging
 import NodeBase
+import Replication
 import Storage
 import Wire
 

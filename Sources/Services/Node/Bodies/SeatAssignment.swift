@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 import Logging
 import Records
+import Replication
 import Roles
 import Uplink
 import Vault

@@ -2,6 +2,7 @@ import CentreState
 import Contract
 import NodeBase
 import Records
+import Replication
 import Roles
 import Uplink
 

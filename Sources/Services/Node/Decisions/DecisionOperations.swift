@@ -4,6 +4,7 @@ import Contract
 package import Law
 package import NodeBase
 import Records
+import Replication
 import Reports
 import Roles
 import Storage

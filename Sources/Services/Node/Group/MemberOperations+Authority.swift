@@ -3,6 +3,7 @@ import Consensus
 import Contract
 import NodeBase
 import Records
+import Replication
 import Roles
 import TerritoryShard
 import Transport

@@ -2,6 +2,7 @@ import Contract
 import Foundation
 package import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

@@ -5,6 +5,7 @@ import Law
 package import Logging
 package import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

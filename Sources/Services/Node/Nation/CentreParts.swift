@@ -6,6 +6,7 @@ import Law
 import Logging
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import Transport

@@ -6,6 +6,7 @@ import Law
 import Logging
 import NodeBase
 import Records
+import Replication
 import Roles
 import ServiceLifecycle
 import Storage
@@ -444,8 +445,8 @@ final class Wiring: Sendable {
 
     func connect(_ service: CentreService) { ends.withLock { $0.service = service } }
 
-    func duties(_ keys: CentreKeys) -> CentreDuties {
-        CentreDuties(
+    func duties(_ keys: CentreKeys) -> CentreCallbacks {
+        CentreCallbacks(
             send: { self.service?.peers.send($0) },
             refused: { self.service?.peers.refuse($0, $1) },
             copyNeeded: { self.service?.level.copyNeeded(by: $0) },

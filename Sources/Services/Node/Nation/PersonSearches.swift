@@ -1,6 +1,7 @@
 import Accounts
 import CentreState
 import NodeBase
+import Replication
 import Storage
 
 /// Searches for persons in the centre's journal. They decide which records and accounts an officer with the reach

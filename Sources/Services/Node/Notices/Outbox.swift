@@ -4,6 +4,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import TerritoryShard
 
 /// Messages of the centre to persons and bodies outside: notices about blocked data, and letters of proceedings.

@@ -1,5 +1,6 @@
 import Logging
 import Records
+import Replication
 import Roles
 import Storage
 import Synchronization

@@ -1,6 +1,7 @@
 import Consensus
 import Logging
 import NodeBase
+import Replication
 import Roles
 
 /// Journal of a node, for lines about sign-ins. They concern no person of a record.

@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Logging
 import NodeBase
+import Replication
 import Roles
 import Storage
 import Synchronization

@@ -1,6 +1,7 @@
 import Consensus
 import Contract
 import NodeBase
+import Replication
 import Roles
 import Transport
 import Uplink

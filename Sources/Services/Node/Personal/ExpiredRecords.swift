@@ -3,6 +3,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import Storage
 
 /// Destruction of data whose storage term has ended. Nothing is destroyed without an act of two officers.

@@ -3,6 +3,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import TerritoryShard
 
 /// Operations that restrict or destroy personal data (Law 94-V Art. 18, 24, 25). They name persons or records; the

@@ -2,6 +2,7 @@ import CentreState
 import Logging
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import Synchronization

@@ -3,6 +3,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import Transport

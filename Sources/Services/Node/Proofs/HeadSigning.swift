@@ -1,5 +1,6 @@
 import Logging
 import NodeBase
+import Replication
 import Roles
 import Wire
 

@@ -1,6 +1,7 @@
 import Logging
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

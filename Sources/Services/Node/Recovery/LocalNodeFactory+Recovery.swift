@@ -4,6 +4,7 @@ package import Contract
 import Foundation
 package import NodeBase
 import Records
+package import Replication
 import Storage
 import Transport
 import Vault

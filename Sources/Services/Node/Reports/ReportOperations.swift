@@ -4,6 +4,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import Reports
 import Roles
 import TerritoryShard

@@ -1,5 +1,6 @@
 package import NodeBase
 package import Records
+import Replication
 package import Roles
 import Storage
 import TerritoryShard

@@ -4,6 +4,7 @@ import Foundation
 import Law
 import NodeBase
 import Records
+import Replication
 import Roles
 import Synchronization
 import Transport

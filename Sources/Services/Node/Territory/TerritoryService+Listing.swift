@@ -2,6 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

@@ -1,6 +1,7 @@
 import Contract
 import NodeBase
 import Records
+import Replication
 import Roles
 import TerritoryShard
 import Wire

@@ -1,6 +1,7 @@
 import Law
 import NodeBase
 import Records
+import Replication
 import Roles
 import Storage
 import TerritoryShard

@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Law
 import NodeBase
+import Replication
 import Roles
 import Storage
 import TerritoryShard

@@ -4,6 +4,7 @@ import Law
 import Logging
 import NodeBase
 import Records
+import Replication
 import Roles
 import ServiceLifecycle
 import Storage

@@ -4,7 +4,7 @@ import Law
 /// Found records of a person, with the form that blocks them or bars their destruction.
 struct PersonalBlockForm {
     let plan: PersonalPlanAnswer
-    let kept: KeptCounts.Kept
+    let kept: KeptAnswers.Kept
     let form: LookForm
 
     static let hold = "hold"

@@ -19,7 +19,7 @@ struct PersonalExpiredPage: LookPage {
         return try await visit.node.ask(look, names: [:], query: query, body: nil)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let visit = form.visit
         let expired = try PersonalExpiredAnswer(json: kept.answer)
         let none = expired.terms > 0 ? Self.none : Self.noTerms
@@ -53,7 +53,7 @@ struct PersonalExpiredPage: LookPage {
 
     /// Destroys the data of all shown records that are ready, with the other records of their cases.
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        guard let kept = await KeptCounts.shared.answer(visit.field("answer"), for: visit),
+        guard let kept = await KeptAnswers.shared.answer(visit.field("answer"), for: visit),
             let expired = try? PersonalExpiredAnswer(json: kept.answer)
         else { throw .invalid("The answer is no longer kept. Nothing was changed.") }
         var batch = ExpiredBatch()

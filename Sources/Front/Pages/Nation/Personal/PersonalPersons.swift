@@ -4,7 +4,7 @@ import Law
 /// Persons whose data were found. If several persons have one number, the officer chooses one of them.
 struct PersonalPersons {
     let persons: [PersonalPlanAnswer.Person]
-    let kept: KeptCounts.Kept
+    let kept: KeptAnswers.Kept
     let visit: Visit
 
     private static let numbers = ["iin", "bin"]

@@ -54,7 +54,7 @@ struct RestrictionPage: LookPage {
         text.split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
     }
 
-    func answer(_ kept: KeptCounts.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+    func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let plan = try PersonalPlanAnswer(json: kept.answer)
         let visit = form.visit
         guard !plan.records.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
@@ -63,7 +63,7 @@ struct RestrictionPage: LookPage {
 
     /// Blocks the ticked records, or bars their destruction.
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        guard let kept = await KeptCounts.shared.answer(visit.field("answer"), for: visit) else {
+        guard let kept = await KeptAnswers.shared.answer(visit.field("answer"), for: visit) else {
             throw .invalid("The answer is no longer kept. Nothing was changed.")
         }
         let isHold = visit.field("decision") == PersonalBlockForm.hold

@@ -1,0 +1,328 @@
+import Consensus
+import Contract
+import Foundation
+import Law
+package import NodeBase
+import Storage
+import TerritoryShard
+import Vault
+
+/// Restore of a node from a backup into a new directory. The result looks like copied files to the checks at a start,
+/// so a node never continues from an older state as if it were the newest.
+package struct BackupRestore {
+    /// Latest moment or position that the restored node may show.
+    package enum Limit: Hashable, Sendable {
+        /// Milliseconds since 1970.
+        case moment(UInt64)
+        case position(UInt64)
+    }
+
+    /// Description of the chosen backup.
+    package struct Choice: Sendable {
+        package var head: BackupHead
+        package var place: String
+        /// Newest backup of the folder, if it is a later one.
+        package var newest: BackupHead?
+        package var keysMadeAt: String
+        /// Faults that the restored node will have.
+        package var lacks: [String]
+    }
+
+    private let backup: OpenedBackup
+    private let keys: OpenedKeys
+    package let choice: Choice
+
+    /// Chooses and opens the backup. Changes nothing.
+    ///
+    /// - Parameters:
+    ///   - key: file with the private key.
+    ///   - keysPath: file or folder with the backup of the keys.
+    package init(
+        from path: String, key: String, keys keysPath: String, limit: Limit?
+    ) throws(NodeError) {
+        let secret = try BackupKey.readSecret(key)
+        let folder = BackupFolder(path)
+        let owner = try folder.owner()
+        let content = try folder.content()
+        let head = try Self.choice(content, limit, path)
+        let keys = try OpenedKeys(keysPath, with: secret)
+        guard keys.file.head.owner.mark == owner.mark else {
+            throw NodeError(
+                .refused,
+                "\(keys.file.path) holds the keys of \(keys.file.head.owner.node), and these are the backups of "
+                    + "\(owner.node). Nothing was changed.",
+                remedy: "Give the keys of \(owner.node).", field: "keys")
+        }
+        let backup = try OpenedBackup(head, in: folder, with: secret, keys.sealing)
+        let last = content.backups.last
+        let missing = Set(backup.content.authors).subtracting(keys.authors).sorted()
+        choice = Choice(
+            head: head, place: "\(path)/\(try folder.name(of: head.number))",
+            newest: last?.number == head.number ? nil : last,
+            keysMadeAt: Moments.text(milliseconds: keys.file.head.moment),
+            lacks: Self.faults(of: keys, missing: missing, for: head))
+        try Self.checkKeys(keys, missing, of: backup.content.configuration) { [keys] in
+            content.backups.last { head in
+                let data = try? OpenedBackup(head, in: folder, with: secret, keys.sealing)
+                return data.map { Set($0.content.authors).isSubset(of: keys.authors) } ?? false
+            }
+        }
+        self.keys = keys
+        self.backup = backup
+    }
+
+    /// Throws if the node would not start with these keys. A territory needs those of its own seat, and the centre
+    /// those of all seats.
+    ///
+    /// - Parameter fitting: returns the newest data that the keys open.
+    private static func checkKeys(
+        _ keys: OpenedKeys, _ missing: [UInt32], of configuration: NodeConfiguration, fitting: () -> BackupHead?
+    ) throws(NodeError) {
+        let isCentre = configuration.role == .centre
+        guard isCentre ? !missing.isEmpty : missing.contains(configuration.author) else { return }
+        let authors = missing.map(String.init).joined(separator: ", ")
+        let lack =
+            isCentre
+            ? "lacks the keys of later seats (authors \(authors)), and a centre does not start without them"
+            : "is older than the node's present seat and lacks its keys"
+        throw NodeError(
+            .refused, "\(keys.file.path) \(lack). Nothing was changed.",
+            remedy: "Give a later backup of the keys"
+                + (fitting().map { ", or restore the newest data that these keys open: `--to \($0.timeForOption)`." }
+                    ?? "."),
+            field: "keys")
+    }
+
+    /// True for the data of a territory that are newer than the keys. The keys can lack those that the centre has sent
+    /// with records of other territories.
+    private static func isNewer(_ head: BackupHead, than keys: OpenedKeys) -> Bool {
+        head.owner.role == NodeConfiguration.Role.territory.rawValue && keys.file.head.moment < head.moment
+    }
+
+    /// - Parameter missing: authors whose key trees are not in the backup of the keys.
+    private static func faults(of keys: OpenedKeys, missing: [UInt32], for head: BackupHead) -> [String] {
+        var faults: [String] = []
+        if !missing.isEmpty {
+            let authors = missing.map(String.init).joined(separator: ", ")
+            faults.append(
+                "The backup of the keys lacks those of authors \(authors), so their personal data cannot be opened.")
+        }
+        if isNewer(head, than: keys) {
+            faults.append(
+                "The backup of the keys is older than the data. Personal data in later records of other territories "
+                    + "stay closed until the centre has sent these records again.")
+        }
+        return faults
+    }
+
+    /// Returns the newest backup within the limit.
+    ///
+    /// The optimiser of Swift 6.3.1 must not put this loop into a function with a typed error. It then kept the place
+    /// of the found backup in the register that tells the caller of an error, so that every restore crashed.
+    @inline(never)
+    private static func newest(of backups: [BackupHead], within limit: Limit?) -> BackupHead? {
+        backups.last { head in
+            switch limit {
+            case nil: true
+            case .moment(let moment): head.moment <= moment
+            case .position(let position): head.position <= position
+            }
+        }
+    }
+
+    private static func choice(
+        _ content: BackupFolder.Content, _ limit: Limit?, _ path: String
+    ) throws(NodeError) -> BackupHead {
+        if let fitting = newest(of: content.backups, within: limit) { return fitting }
+        guard let first = content.backups.first else {
+            throw NodeError(
+                .notFound, "\(path) holds no complete backup. Nothing was changed.",
+                remedy: "Give another folder of `esep backup create --to`.")
+        }
+        throw NodeError(
+            .notFound,
+            "\(path) holds no backup that early. The first one is from \(first.timeForOption) (UTC+5), position "
+                + "\(first.position).",
+            remedy: "Give a later time or position: `esep backup list` shows them.", field: "to")
+    }
+
+    // MARK: The new directory
+
+    /// Writes the directory of the node.
+    ///
+    /// - Parameters:
+    ///   - secretFile: place for the operator's secret; nil for the directory itself.
+    ///   - acceptsDamage: true to restore a database in which SQLite finds damage.
+    ///   - progress: called with the bytes of the store that are written, and all of them.
+    /// - Returns: next step for the operator.
+    package func run(
+        to path: String, secretFile: String?, acceptsDamage: Bool = false,
+        progress: (UInt64, UInt64) -> Void = { _, _ in }
+    ) throws(NodeError) -> String {
+        let directory = NodeDirectory(path)
+        try Self.prepare(directory, secretFile)
+        do throws(NodeError) {
+            try checkSpace(directory)
+            try NodeError.translated(SmallFile.replace(Self.mark(directory), with: []))
+            try writeStore(directory, progress)
+            if !acceptsDamage { try checkStore(directory) }
+            try writeIndex(directory)
+            var configuration = backup.content.configuration
+            configuration.secretFile = secretFile
+            try writeKeys(directory, secretFile)
+            try NodeError.translating { () throws(StorageError) in
+                // The stores remember another file under this name, so the start finds that they were copied.
+                try SmallFile.replace(directory.place, with: Array("Written by a restore.\n".utf8))
+                try markCopied(directory, configuration)
+            }
+            do {
+                // A directory counts as a node's when it has this file. So the file is written last.
+                try configuration.save(directory)
+            } catch {
+                throw .unwritable(directory.configuration)
+            }
+            try NodeError.translated(SmallFile.remove([Self.mark(directory)]))
+            return next(directory, configuration)
+        } catch {
+            Self.clear(directory)
+            if let secretFile { unlink(secretFile) }
+            throw error
+        }
+    }
+
+    private static func mark(_ directory: NodeDirectory) -> String {
+        directory.root.appendingPathComponent("restoring").path
+    }
+
+    /// Creates the directory, or clears one in which a restore was interrupted.
+    private static func prepare(_ directory: NodeDirectory, _ secretFile: String?) throws(NodeError) {
+        let path = directory.root.path
+        guard !directory.isInitialised else {
+            throw NodeError(
+                .conflict, "\(path) already contains a node. Nothing was changed.",
+                remedy: "Give another directory.", field: "data")
+        }
+        if SmallFile.exists(mark(directory)) { clear(directory) }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        if let other = names.first(where: { $0 != "lost+found" }) {
+            throw NodeError(
+                .conflict, "\(path) holds something else: \(other). Nothing was changed.",
+                remedy: "Give a new or an empty directory.", field: "data")
+        }
+        if let secretFile, FileManager.default.fileExists(atPath: secretFile) {
+            throw NodeError(
+                .conflict, "\(secretFile) exists. Nothing was changed.", remedy: "Give a new file.",
+                field: "secret-file")
+        }
+        do {
+            try directory.create()
+        } catch {
+            throw NodeError(
+                .refused, "\(path) cannot be created or written: \(error.localizedDescription).",
+                remedy: "Give a directory that this user can write.", field: "data")
+        }
+    }
+
+    /// Deletes everything that a restore has written.
+    private static func clear(_ directory: NodeDirectory) {
+        let manager = FileManager.default
+        for name in (try? manager.contentsOfDirectory(atPath: directory.root.path)) ?? [] where name != "lost+found" {
+            try? manager.removeItem(at: directory.root.appendingPathComponent(name))
+        }
+    }
+
+    private func checkSpace(_ directory: NodeDirectory) throws(NodeError) {
+        let needed = backup.head.bytes + (backup.head.index?.bytes ?? 0) + DiskSpace.needed
+        guard let free = DiskSpace.free(at: directory.root.path), free < needed else { return }
+        throw NodeError(
+            .readOnly,
+            "The store needs \(needed >> 20) MiB on the disk of \(directory.root.path), and \(free >> 20) MiB are "
+                + "free. Nothing was restored.",
+            remedy: "Free space there, or give a directory on another disk.", field: "data")
+    }
+
+    private func writeStore(
+        _ directory: NodeDirectory, _ progress: (UInt64, UInt64) -> Void
+    ) throws(NodeError) {
+        let store = try BackupFile(new: directory.store)
+        try backup.read(.store) { piece, done throws(NodeError) in
+            try store.append(piece)
+            progress(done, backup.head.bytes)
+        }
+        try store.sync()
+    }
+
+    /// Writes the search index. The node makes a new one if the backup has none, or a damaged one.
+    private func writeIndex(_ directory: NodeDirectory) throws(NodeError) {
+        guard backup.head.index != nil else { return }
+        let index = try BackupFile(new: directory.index)
+        do throws(NodeError) {
+            try backup.read(.index) { piece, _ throws(NodeError) in try index.append(piece) }
+            try index.sync()
+        } catch  where error.code == .damaged {
+            try NodeError.translated(SmallFile.remove([directory.index]))
+        }
+    }
+
+    private func checkStore(_ directory: NodeDirectory) throws(NodeError) {
+        let findings = try NodeError.translated(DatabaseCheck(directory.store).run())
+        guard let finding = findings.first else { return }
+        throw NodeError.damagedDatabase(in: backup.head, finding)
+    }
+
+    private func writeKeys(_ directory: NodeDirectory, _ secretFile: String?) throws(NodeError) {
+        for (name, bytes) in keys.files {
+            let own = directory.root.appendingPathComponent(name).path
+            let path = name == KeysFile.secretName ? secretFile ?? own : own
+            try NodeError.translated(SmallFile.replace(path, with: bytes))
+        }
+    }
+
+    /// Identity of a file that never exists. A store that remembers it was copied.
+    private static let nowhere = InodeMark(inode: 1, born: 1, written: 1)
+
+    private func markCopied(_ directory: NodeDirectory, _ configuration: NodeConfiguration) throws(StorageError) {
+        guard configuration.role == .centre else {
+            let store = try TerritoryStore(
+                path: directory.store, seat: configuration.territorySeat, formers: configuration.logs)
+            try store.keep(Self.nowhere)
+            if Self.isNewer(backup.head, than: keys) { try store.restartDownlink() }
+            return try store.close()
+        }
+        guard let head = backup.content.log?.head else {
+            throw .damaged(file: directory.raftLog, what: "the backup lacks the head of the Raft log")
+        }
+        try RaftStore.make(
+            directory.raftLog, owner: configuration.owner,
+            stored: StoredState(
+                hardState: HardState(term: head.mark.term, vote: nil, last: head.mark.index), base: head,
+                last: head.mark.index, terms: [], memberships: [], applied: 0))
+        try RaftDirectoryMark(log: directory.raftLog).keep(Self.nowhere)
+        try SmallFile.replace(directory.storeMark, with: [])
+    }
+
+    private func next(_ directory: NodeDirectory, _ configuration: NodeConfiguration) -> String {
+        let data = directory.root.path.shellWord
+        guard configuration.role == .centre else {
+            return """
+                Start it: esep node start --data \(data)
+                Over its line it gets a new seat, and later entries back from the centre. Until then it only reads.
+                """
+        }
+        do throws(NodeError) {
+            try CentreDirectoryTrust(directory: directory, configuration: configuration).check()
+            return "Start it: esep node start --data \(data)"
+        } catch {
+            let lost = "If all members of the centre are lost, continue from this one: esep centre recover plan --data "
+            let isAlone = (backup.content.log?.head?.membership.members.count ?? 0) < 2
+            return error.remedy.text + (isAlone ? "" : "\n\(lost)\(data)")
+        }
+    }
+}
+
+extension BackupHead {
+    /// Moment of the backup in the form and the zone of the option `--to`, exact to the millisecond.
+    fileprivate var timeForOption: String {
+        String(Moments.text(milliseconds: moment + 5 * 3_600_000).dropLast())
+    }
+}

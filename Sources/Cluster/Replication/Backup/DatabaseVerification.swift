@@ -1,0 +1,91 @@
+import Contract
+import Foundation
+package import NodeBase
+import Storage
+
+/// SQLite's own check of the databases of a stopped node, and the way to mend their indexes.
+package struct DatabaseVerification {
+    let directory: NodeDirectory
+
+    package init(_ path: String) throws(NodeError) {
+        let directory = NodeDirectory(path)
+        guard directory.isInitialised else { throw .noNode(path) }
+        self.directory = directory
+    }
+
+    private var paths: [String] {
+        [directory.store, directory.index, directory.keyring].filter { SmallFile.exists($0) }
+    }
+
+    /// Checks all databases without changing them. Throws `.conflict` if the node runs.
+    package func run() throws(NodeError) -> [VerifyReport.Check] {
+        try NodeError.translating { () throws(StorageError) in
+            let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
+            defer { _ = lock }
+            var checks: [VerifyReport.Check] = []
+            for path in paths {
+                let findings = try DatabaseCheck(path).run()
+                let size = try SmallFile.length(path) >> 10
+                checks.append(
+                    VerifyReport.Check(
+                        name: URL(fileURLWithPath: path).lastPathComponent, passed: findings.isEmpty,
+                        finding: findings.first.map { "\($0). \(advice(for: path))" }
+                            ?? "SQLite finds no damage in \(size) KiB"))
+            }
+            return checks
+        }
+    }
+
+    private func advice(for path: String) -> String {
+        let command = "`esep node verify --repair --data \(directory.root.path.shellWord)`"
+        switch path {
+        case directory.index: return "\(command) deletes this file, and the next start makes it again"
+        case directory.store:
+            return "\(command) mends it if only indexes are damaged. Otherwise restore the node from a backup"
+        default: return "Restore the node from a backup"
+        }
+    }
+
+    /// Mends damaged indexes. Returns what was done to each damaged file. Throws if a table is damaged.
+    package func repair() throws(NodeError) -> [String] {
+        let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path))
+        defer { _ = lock }
+        var done: [String] = []
+        for path in [directory.store, directory.index] where SmallFile.exists(path) {
+            let findings = try NodeError.translated(DatabaseCheck(path).run())
+            guard !findings.isEmpty else { continue }
+            if path == directory.index {
+                try NodeError.translated(NodeIndex.remove(path: path))
+                done.append("index.sqlite was deleted. The next start makes it again.")
+            } else {
+                try rebuildStore()
+                done.append("The indexes of store.sqlite were made again from its tables.")
+            }
+        }
+        var last = LastBackup.load(directory)
+        if last.damage != nil {
+            last.damage = nil
+            try last.save(directory)
+        }
+        return done
+    }
+
+    private func rebuildStore() throws(NodeError) {
+        let path = directory.store
+        do throws(StorageError) {
+            let needed = try SmallFile.length(path) + SmallFile.length(path + "-wal") + DiskSpace.needed
+            if let free = DiskSpace.free(at: path), free < needed {
+                throw StorageError.failed(
+                    file: path, code: 0, message: "a copy of it needs \(needed >> 20) MiB, and \(free >> 20) are free")
+            }
+            try DatabaseRebuild.run(path)
+        } catch .damaged(_, let what) {
+            throw NodeError(
+                .damaged, "A table of store.sqlite is damaged, not only its indexes: \(what). Nothing was changed.",
+                remedy: "Restore the node from a backup: `esep backup restore`. A node of a larger centre is replaced: "
+                    + "`esep centre member replace`.")
+        } catch {
+            throw NodeError(error)
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import Contract
+import Foundation
+import Law
+package import NodeBase
+import Storage
+
+/// Last verified backup of a node, last backup of its keys, and damage that prevents further ones, in the file
+/// `backup.json` of its directory.
+package struct LastBackup: Codable, Hashable, Sendable {
+    struct Data: Codable, Hashable, Sendable {
+        var moment: UInt64
+        var position: UInt64
+        var place: String
+        var verified: UInt64
+    }
+
+    struct Keys: Codable, Hashable, Sendable {
+        var moment: UInt64
+        var place: String
+        /// Authors whose key trees are in it.
+        var authors: [UInt32]
+        /// Moment of the newest data that it opens; nil if that is the last data before it.
+        var opens: UInt64?
+    }
+
+    /// Result of SQLite's own check, which each backup begins with.
+    struct Damage: Codable, Hashable, Sendable {
+        var moment = SystemClock.wallMilliseconds
+        /// Name of the file, and the first finding in SQLite's words.
+        var file: String
+        var finding: String
+
+        var answer: DamageAnswer {
+            DamageAnswer(foundAt: Moments.text(milliseconds: moment), file: file, finding: finding)
+        }
+
+        var warning: String {
+            "SQLite finds damage in \(file): \(finding). No backup is made until it is mended, and none is deleted. "
+                + "Stop the node, then run `esep node verify`: it says what to do."
+        }
+    }
+
+    var data: Data?
+    var keys: Keys?
+    /// Damage that the last check found; nil after a check without findings.
+    var damage: Damage?
+
+    private static let limit = 1 << 20
+
+    package static func load(_ directory: NodeDirectory) -> LastBackup {
+        // Without the file, the node only warns too early.
+        let bytes = (try? SmallFile.read(directory.lastBackup, limit: limit)) ?? nil
+        return bytes.flatMap { BackupJSON.value($0) } ?? LastBackup()
+    }
+
+    func save(_ directory: NodeDirectory) throws(NodeError) {
+        let bytes = try BackupJSON.bytes(self)
+        try NodeError.translated(directory.write(bytes, to: directory.lastBackup))
+    }
+
+    var answer: LastBackupAnswer? {
+        data.map {
+            LastBackupAnswer(
+                madeAt: Moments.text(milliseconds: $0.moment), position: $0.position, place: $0.place,
+                verified: Moments.text(milliseconds: $0.verified))
+        }
+    }
+
+    /// Days without a backup after which operators are warned.
+    private static let patienceDays: UInt64 = 7
+    private static let millisecondsOfDay: UInt64 = 86_400_000
+
+    /// Returns a warning if the last backup is old.
+    ///
+    /// - Parameter began: time at which the node got its keys. A new node is not warned at once.
+    func warning(now: UInt64, began: UInt64) -> String? {
+        let days = (now - min(now, data?.moment ?? began)) / Self.millisecondsOfDay
+        guard days >= Self.patienceDays else { return nil }
+        let what =
+            data == nil
+            ? "This node has existed for \(days) days without a backup" : "The last backup is \(days) days old"
+        return "\(what). Make one: `esep backup create`."
+    }
+
+    /// Returns a warning if no backup of the keys opens everything; otherwise nil.
+    ///
+    /// - Parameter authors: authors whose key trees the node has now.
+    func keyWarning(authors: [UInt32]) -> String? {
+        guard let keys else {
+            return "The keys of this node were never backed up, and without them no backup can be opened. "
+                + Self.keysRemedy
+        }
+        let later = Set(authors).subtracting(keys.authors).sorted()
+        guard !later.isEmpty else { return nil }
+        let names = later.prefix(10).map(String.init).joined(separator: ", ")
+        return "The last backup of the keys lacks those of later authors: \(names). " + Self.keysRemedy
+    }
+
+    private static let keysRemedy = "Back them up: `esep backup create --keys-to`."
+
+    /// Returns the moment of the newest data that the last backup of the keys opens; nil if it opens everything.
+    func oldKeys(authors: [UInt32]) -> UInt64? {
+        keys.flatMap { Set(authors).isSubset(of: $0.authors) ? nil : $0.opens ?? $0.moment }
+    }
+}
+
+extension NodeStatusAnswer {
+    /// Adds the last backup, and warnings if it is old or cannot be opened.
+    package mutating func add(_ last: LastBackup, _ files: OpenedFiles) {
+        backup = last.answer
+        damage = last.damage?.answer
+        if let warning = last.damage?.warning { warnings.append(warning) }
+        if let rehearsed = RehearsalNote.load(files.directory) {
+            rehearsal = rehearsed.answer
+            if let warning = rehearsed.warning(now: SystemClock.wallMilliseconds) { warnings.append(warning) }
+        }
+        let slot = try? FileManager.default.attributesOfItem(atPath: files.directory.epochSlot)
+        let began =
+            (slot?[.modificationDate] as? Date)?.timeIntervalSince1970 ?? Date.distantFuture.timeIntervalSince1970
+        if let warning = last.warning(now: SystemClock.wallMilliseconds, began: UInt64(max(0, began) * 1000)) {
+            warnings.append(warning)
+        }
+        // A node without any backup gets the warning above, after some days.
+        if last.data != nil, let authors = try? files.keyring.plantedAuthors(),
+            let warning = last.keyWarning(authors: authors)
+        {
+            warnings.append(warning)
+        }
+    }
+}

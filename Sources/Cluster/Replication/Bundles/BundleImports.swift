@@ -1,0 +1,420 @@
+package import CentreState
+import Contract
+import Law
+package import NodeBase
+import Records
+import Roles
+import Storage
+package import TerritoryShard
+package import Transport
+import Uplink
+import Vault
+import Wire
+
+/// Import of bundles and export of receipts at the centre. Entries from a bundle are checked, staged, and proposed in
+/// the same way as batches from a line.
+package struct BundleImports {
+    package let store: CentreStore
+    package let node: CentreNode
+    package let acts: CentreActs
+    package let keys: CentreKeys
+    package let epochs: BundleEpochs
+    package let desk: BundleStore
+    package let own: OwnCertificate
+    package let authority: Authority
+    package let renewal: CertificateRenewal
+    package let law: LawInForce
+    /// Notes that a node uses a certificate of the present authority.
+    package let noteRenewal: @Sendable (PeerCertificate) -> Void
+
+    package init(
+        store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, epochs: BundleEpochs,
+        desk: BundleStore, own: OwnCertificate, authority: Authority, renewal: CertificateRenewal, law: LawInForce,
+        noteRenewal: @escaping @Sendable (PeerCertificate) -> Void
+    ) {
+        self.store = store
+        self.node = node
+        self.acts = acts
+        self.keys = keys
+        self.epochs = epochs
+        self.desk = desk
+        self.own = own
+        self.authority = authority
+        self.renewal = renewal
+        self.law = law
+        self.noteRenewal = noteRenewal
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.importBundle] = { call throws(NodeError) in
+            .value(try await take(call.body, isCheck: call.query["check"] == "only", caller: call.caller))
+        }
+        handlers[.receiptOfBundle] = { call throws(NodeError) in
+            .value(try await receipt(try call.request(), caller: call.caller))
+        }
+        handlers[.rekeyBundles] = { call throws(NodeError) in
+            let request: BundleRekeyRequest = try call.request()
+            return .value(try await rekey(closing: request.isClosing, caller: call.caller))
+        }
+        handlers[.listBundles] = { _ throws(NodeError) in .value(try await status()) }
+        handlers[.exportBundle] = { _ throws(NodeError) in
+            throw NodeError(
+                .wrongRole, "This is a node of the centre. Only a territory exports its log.",
+                remedy:
+                    "Give --data of the territory's node. The centre writes receipts: `esep bundle import --receipt`.")
+        }
+    }
+
+    func take(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
+        let frame = try BundleSealing.frame(bytes)
+        let (body, seat) = try await open(frame)
+        try compare(frame, body, seat)
+        var view = BundleImportAnswer(
+            author: UInt64(frame.author), territory: seat.territory, first: frame.first, last: frame.last,
+            outcome: .sound,
+            frontier: seat.frontier)
+        if isCheck { return view }
+        var caller = caller
+        caller.purpose = "entries \(frame.first) to \(frame.last) of \(seat.territory), author \(frame.author)"
+        try await acts.journal("bundle.import", [], at: frame.last, terms: "", caller)
+        try await desk.access.runAlone { () async throws(NodeError) in
+            try await desk.keepReply(of: frame)
+            if frame.last > seat.frontier {
+                try await desk.stage(bytes, author: frame.author, first: frame.first, last: frame.last)
+            }
+            // An empty batch reports how much of the downlink the node has, even if the bundle has no new entry.
+            let report = Batch(author: frame.author, first: frame.first, entries: [], digest: body.previous)
+            _ = await propose(report, previous: body.previous, downlinkTaken: frame.reply.downlink)
+            try await advance(frame.author)
+            view.frontier = try seated(frame.author).frontier
+            view.missing = try await desk.staging(of: frame.author).missing(after: view.frontier)
+        }
+        view.outcome = view.frontier >= frame.last ? .taken : .waits
+        if let certificate = try? certificate(frame.certificate), authority.hasSigned(certificate) {
+            noteRenewal(certificate)
+        }
+        return view
+    }
+
+    /// Reads the certificate of a node. An earlier authority may have signed it.
+    private func certificate(_ der: [UInt8]) throws(TransportError) -> PeerCertificate {
+        let identity = own.identity
+        return try PeerCertificate(
+            der: der, cluster: identity.cluster, authorities: identity.authorities + identity.earlierAuthorities)
+    }
+
+    /// Proposes all staged entries that continue the frontier. The caller holds the lock of `desk`.
+    func advance(_ author: UInt32) async throws(NodeError) {
+        while true {
+            let seat = try seated(author)
+            switch try await desk.staging(of: author).next(frontier: seat.frontier) {
+            case nil, .wait?: return
+            case .drop(let piece)?: try await desk.drop(piece, of: author)
+            case .take(let piece)?:
+                do throws(NodeError) {
+                    guard try await propose(piece, seat) else { return }
+                } catch {
+                    // This frame can never be accepted. After its removal its entries are listed as missing.
+                    try await desk.drop(piece, of: author)
+                    throw error
+                }
+            }
+        }
+    }
+
+    /// Proposes the new entries of a staged frame. Returns false if this node does not lead now.
+    private func propose(_ piece: BundleStaging.Piece, _ seat: CentreSeat) async throws(NodeError) -> Bool {
+        let frame = try BundleSealing.frame(try await desk.read(piece))
+        let body = try await open(frame).0
+        // The archive may already have the first entries of the frame. They must be equal, and are omitted.
+        let frontier = Frontier(author: frame.author, index: seat.frontier, digest: seat.digest)
+        let (batch, previous): (Batch, Digest)
+        switch body.piece(of: frame).rest(after: frontier) {
+        case .passed: return true
+        case .diverges: throw Self.diverged(frame, at: seat.frontier)
+        case .continues(let rest, let before): (batch, previous) = (rest, before)
+        }
+        switch await propose(batch, previous: previous, downlinkTaken: frame.reply.downlink) {
+        case .taken, .repeated: return true
+        case .notNow: return false
+        case .rejected(let reason):
+            throw NodeError(
+                .refused, "Entries \(batch.first) to \(frame.last) cannot be imported: \(reason).",
+                remedy: "Compare the versions of this program at both ends.", field: "bundle")
+        }
+    }
+
+    /// Passes a batch to the next turn, and returns the outcome.
+    private func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
+        let (ticket, reply) = node.carried.open()
+        node.give(.carried(Ticket(ticket), batch, previous: previous, downlinkTaken: downlinkTaken))
+        return await reply.value()
+    }
+
+    /// Returns the seat of an author. Throws if the centre never assigned the number.
+    private func seated(_ author: UInt32) throws(NodeError) -> CentreSeat {
+        let seat = try NodeError.translated(store.seat(of: AuthorNumber(author)))
+        guard let seat else { throw .foreignBundle("this centre has no author \(author)") }
+        return seat
+    }
+
+    // MARK: Checking a frame
+
+    /// Checks the sender, the signature and the digests of a frame, and decrypts it. Returns its entries and the seat
+    /// of their author. `compare` then checks the entries against the archive.
+    private func open(_ frame: BundleFrame) async throws(NodeError) -> (BundleEntries, CentreSeat) {
+        guard frame.what == .entries else {
+            throw NodeError(
+                .wrongRole, "This bundle is a receipt of the centre.", remedy: "Carry it to the territory's node.",
+                field: "bundle")
+        }
+        guard frame.cluster == authority.cluster else {
+            throw .foreignBundle("it belongs to another cluster")
+        }
+        let seat = try seated(frame.author)
+        guard seat.closed.isEmpty else { throw NodeError(.refused, "\(seat.closed).", field: "bundle") }
+        let certificate = try signer(of: frame, seat)
+        let secret = try await secret(for: frame, seat)
+        // The signature proves that the bytes are unchanged. So only another key can fail to open them.
+        guard let body = try? BundleSealing.body(of: frame, with: secret) else {
+            throw try await lostKey(of: frame, seat)
+        }
+        guard let entries = try? BundleEntries(decoding: body) else {
+            throw .changedBundle("its content is not a range of log entries")
+        }
+        let piece = entries.piece(of: frame)
+        guard piece.last == frame.last, piece.isWhole else {
+            throw .changedBundle("entries \(frame.first) to \(frame.last) do not match their digest")
+        }
+        let batch = Batch(
+            author: frame.author, first: frame.first, entries: entries.entries, digest: entries.digest)
+        if let fault = store.levelInForce.fault(in: batch) {
+            throw NodeError(
+                .refused, "The bundle cannot be imported: \(fault).",
+                remedy: "Compare the versions of this program at both ends.", field: "bundle")
+        }
+        // A node without a line gets its next certificate late. So a bundle is valid if the certificate was valid when
+        // the node wrote the bundle.
+        guard
+            certificate.life.isValid(at: frame.wallMilliseconds / 1000)
+                || certificate.life.isValid(at: SystemClock.wallMilliseconds / 1000)
+        else {
+            throw NodeError(
+                .forbidden,
+                "The certificate of \(certificate.name) had ended when it wrote this bundle: its last day was "
+                    + "\(Day(milliseconds: certificate.life.end * 1_000).text).",
+                remedy: "Renew the certificate (see `esep cert renew --help`), then export the bundle again.",
+                field: "bundle")
+        }
+        guard !entries.isFenced else {
+            throw NodeError(
+                .refused, "The centre has fenced \(certificate.name), so its entries cannot be imported.",
+                remedy:
+                    "Run `esep node status` at that node to see why. `esep node adopt` brings entries that only this "
+                    + "node has to the node that remains in use.",
+                field: "bundle")
+        }
+        return (entries, seat)
+    }
+
+    /// Returns the certificate of the node that has signed a frame. Throws unless it is the node with this seat.
+    private func signer(of frame: BundleFrame, _ seat: CentreSeat) throws(NodeError) -> PeerCertificate {
+        let certificate: PeerCertificate
+        do throws(TransportError) {
+            certificate = try self.certificate(frame.certificate)
+        } catch {
+            throw .changedBundle("\(error)")
+        }
+        guard certificate.name.role == .territory, certificate.name.place == seat.territory,
+            certificate.name.name == seat.name, seat.key ?? certificate.keyDigest == certificate.keyDigest
+        else {
+            throw .foreignBundle(
+                "author \(frame.author) is \(seat.name) of \(seat.territory), but \(certificate.name) has signed it")
+        }
+        // A thief of an earlier authority's key can sign for every name, but not with the key that the log has.
+        guard !law.current.authority.isRefused(certificate.keyDigest.hex),
+            authority.hasSigned(certificate) || seat.key != nil
+        else {
+            throw NodeError(
+                .forbidden, "The authority was replaced, and \(certificate.name) gets no new certificate.",
+                remedy: "Join a new node for \(seat.territory).", field: "bundle")
+        }
+        guard certificate.key.verifies(frame.signature, over: frame.signed) else {
+            throw .changedBundle("\(certificate.name) has not signed these bytes")
+        }
+        return certificate
+    }
+
+    /// Returns the key that opens this frame. Its signature is already checked.
+    ///
+    /// Throws for an unknown or closed epoch. The reply key of the frame is stored all the same, because the node gets
+    /// the newer key with a receipt.
+    private func secret(for frame: BundleFrame, _ seat: CentreSeat) async throws(NodeError) -> Secret {
+        let epochs = try NodeError.translated(store.bundleEpochs())
+        guard let found = epochs.first(where: { $0.number == frame.keyNumber }) else {
+            throw try await lostKey(of: frame, seat)
+        }
+        let openFrom = epochs.last?.openFrom ?? 0
+        let held = try NodeError.translated(keys.bundleSecret(found))
+        guard frame.keyNumber >= openFrom, let held else {
+            try await desk.keepReply(of: frame)
+            throw NodeError(
+                .refused,
+                "The bundle is sealed to epoch \(frame.keyNumber), which was closed. Only bundles from epoch "
+                    + "\(openFrom) on can be opened.",
+                remedy: "Write a receipt, which contains the newer key: `esep bundle receipt --territory "
+                    + "\(seat.territory) --to FILE`. Import it at the territory's node, then export again.",
+                field: "bundle")
+        }
+        return held
+    }
+
+    /// Stores the reply key of a frame that no key of this centre opens, and returns the error. The key was lost when
+    /// the centre was restored from an older backup.
+    private func lostKey(of frame: BundleFrame, _ seat: CentreSeat) async throws(NodeError) -> NodeError {
+        try await desk.keepReply(of: frame)
+        let last = try NodeError.translated(store.bundleEpochs().last?.number ?? 0)
+        let renewal =
+            last < frame.keyNumber
+            ? "Repeat `esep bundle rekey` until it shows epoch \(frame.keyNumber). Then write" : "Write"
+        return NodeError(
+            .refused,
+            "The bundle is sealed to a key of epoch \(frame.keyNumber) that this centre does not have. The centre was "
+                + "restored from a backup without this key. Nothing was imported.",
+            remedy: "\(renewal) a receipt, which contains the newer key: `esep bundle receipt --territory "
+                + "\(seat.territory) --to FILE`. Import it at the territory's node, then export again. If the node "
+                + "still uses the old key, connect it to the centre once.",
+            field: "bundle")
+    }
+
+    /// Throws if the archive has different entries in the range of the frame.
+    private func compare(_ frame: BundleFrame, _ body: BundleEntries, _ seat: CentreSeat) throws(NodeError) {
+        let differs = try NodeError.translated(
+            body.piece(of: frame).disagreement(upTo: seat.frontier) { index throws(StorageError) in
+                try store.digest(of: seat.author, at: index)
+            })
+        if let differs { throw Self.diverged(frame, at: differs) }
+    }
+
+    private static func diverged(_ frame: BundleFrame, at index: UInt64) -> NodeError {
+        NodeError(
+            .refused,
+            "The centre has other entries of author \(frame.author) up to entry \(index). Either another copy of the "
+                + "node's directory has sent entries, or the directory was restored from a backup and then used.",
+            remedy: "Connect the node to the centre by a line. Entries that only this node has then get new numbers "
+                + "and are sent again.",
+            field: "bundle")
+    }
+
+    // MARK: Receipts
+
+    func receipt(_ request: BundlePartQuestion, caller: Caller) async throws(NodeError) -> BundlePartAnswer {
+        let author: UInt32
+        if let asked = request.author {
+            author = UInt32(clamping: asked)
+        } else {
+            author = try newest(of: request.territory)
+        }
+        let seat = try seated(author)
+        guard let reply = try await desk.reply(to: author) else {
+            throw NodeError(
+                .notFound, "No bundle of author \(author) of \(seat.territory) was imported at this node.",
+                remedy: "Import one first. It contains the key to which the receipt is sealed.", field: "territory")
+        }
+        if request.after == nil {
+            var caller = caller
+            caller.purpose = "for \(seat.territory), author \(author), up to entry \(seat.frontier)"
+            try await acts.journal("bundle.receipt", [], at: seat.frontier, terms: "", caller)
+        }
+        let after = request.after ?? min(reply.content.downlink, seat.downlinkLast)
+        let until = request.until ?? seat.downlinkLast
+        var items: [[UInt8]] = []
+        if after < until {
+            items = try NodeError.translated(
+                store.downlink(of: seat.territory, from: after + 1, maximumBytes: UplinkLimits.downlinkBytes))
+            items = Array(items.prefix(Int(clamping: until - after)))
+        }
+        var receipt = BundleReceipt(frontier: seat.frontier, digest: seat.digest, items: items)
+        if request.after == nil, reply.content.takesCredentials {
+            receipt.credentials = try credentials(for: seat)
+            if let held = try? certificate(reply.certificate), let next = try? renewal.carried(to: held) {
+                let credentials = receipt.credentials?.secrets ?? []
+                receipt.credentials = KeyringCopy(nodes: next.nodes, secrets: credentials + next.secrets)
+            }
+        }
+        let last = after + UInt64(items.count)
+        // The last five have room in a frame. A node that missed more replacements needs a line.
+        let successions = Array(own.identity.successions.prefix(5))
+        let head = BundleSealing.Head(
+            what: .receipt, cluster: authority.cluster, author: author, first: after + 1, last: last,
+            keyNumber: reply.content.number, wallMilliseconds: SystemClock.wallMilliseconds,
+            reply: .ofReceipt(at: store.levelInForce.current), certificate: NodeCertificates.text(of: successions))
+        let frame = try BundleSealing.sealed(head, receipt.encoded(), to: reply.content.key) {
+            bytes throws(TransportError) in
+            try authority.signature(over: bytes)
+        }
+        return BundlePartAnswer(
+            author: UInt64(author), first: after + 1, last: last, until: items.isEmpty ? last : until,
+            frame: frame.bytes)
+    }
+
+    /// Returns the credentials with which officers sign in at a territory without a line. Only its present node gets
+    /// them.
+    private func credentials(for seat: CentreSeat) throws(NodeError) -> KeyringCopy? {
+        let officers = law.current.officers.list
+        guard !officers.isEmpty, seat.closed.isEmpty else { return nil }
+        return try NodeError.translated(
+            KeyringCopy(credentialsOf: officers, in: seat.territory) { name throws(StorageError) in
+                try keys.secret(name)
+            })
+    }
+
+    /// Returns the author number of the territory's newest node.
+    private func newest(of territory: String?) throws(NodeError) -> UInt32 {
+        guard let territory else {
+            throw NodeError(
+                .invalid, "territory is missing.", remedy: "Give the territory that the receipt is for.",
+                field: "territory")
+        }
+        let seats = try NodeError.translated(store.seats())
+        guard let seat = seats.last(where: { $0.territory == territory }) else {
+            throw NodeError(
+                .notFound, "No node has joined for \(territory).", remedy: "See `esep territory list`.",
+                field: "territory")
+        }
+        return seat.author.number
+    }
+
+    // MARK: Epochs
+
+    func rekey(closing: Bool, caller: Caller) async throws(NodeError) -> BundlesAnswer {
+        let held = try NodeError.translated(store.bundleEpochs())
+        _ = try await epochs.begin(after: held.last, closing: closing, officer: caller.officer)
+        try NodeError.translated(keys.dropClosed(store.bundleEpochs()))
+        return try await status()
+    }
+
+    func status() async throws(NodeError) -> BundlesAnswer {
+        let epochs = try NodeError.translated(store.bundleEpochs())
+        var view = BundlesAnswer(
+            epoch: UInt64(epochs.last?.number ?? 0), openFrom: UInt64(epochs.last?.openFrom ?? 0), staged: [])
+        for author in try await desk.authors() {
+            let staging = try await desk.staging(of: author)
+            guard let last = staging.pieces.map(\.last).max() else { continue }
+            let seat = try seated(author)
+            view.staged.append(
+                .init(
+                    author: UInt64(author), territory: seat.territory, frontier: seat.frontier,
+                    pieces: UInt64(staging.pieces.count),
+                    bytes: UInt64(staging.bytes), last: last, missing: staging.missing(after: seat.frontier)))
+        }
+        return view
+    }
+}
+
+extension BundleEntries {
+    /// Returns these entries with author and first index from the head of their frame.
+    fileprivate func piece(of frame: BundleFrame) -> BundledBatch {
+        BundledBatch(author: frame.author, first: frame.first, previous: previous, digest: digest, entries: entries)
+    }
+}

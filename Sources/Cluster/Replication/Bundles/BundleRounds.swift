@@ -1,0 +1,58 @@
+package import CentreState
+import Consensus
+package import Logging
+import NodeBase
+import Records
+import Storage
+import Wire
+
+/// Background task of a node of the centre for bundles and for the lines of territories.
+package struct BundleRounds {
+    package let store: CentreStore
+    package let node: CentreNode
+    package let keys: CentreKeys
+    package let desk: BundleStore
+    package let imports: BundleImports
+    package let logger: Logger
+    /// Transfers the records of closed bodies to their successors.
+    let handOverClosed: @Sendable () async throws -> Void
+
+    package init(
+        store: CentreStore, node: CentreNode, keys: CentreKeys, desk: BundleStore, imports: BundleImports,
+        logger: Logger, handOverClosed: @escaping @Sendable () async throws -> Void
+    ) {
+        self.store = store
+        self.node = node
+        self.keys = keys
+        self.desk = desk
+        self.imports = imports
+        self.logger = logger
+        self.handOverClosed = handOverClosed
+    }
+
+    /// Repeats four tasks every second: delete the keys of closed epochs, transfer the records of closed bodies,
+    /// propose staged entries, and tell territories a new level. A line can have brought the entries that were missing
+    /// before them.
+    func tendBundles() async {
+        while !Task.isCancelled {
+            do {
+                try await Task.sleep(for: .seconds(1))
+                // Territories learn the level from the greeting of a line, and a good line can stay open for weeks.
+                node.lines.renew(for: store.levelInForce.current)
+                try keys.dropClosed(store.bundleEpochs())
+                try await handOverClosed()
+                for author in try await desk.authors() where node.published.standing?.role == .leader {
+                    try await desk.access.runAlone { () async throws(NodeError) in
+                        do throws(NodeError) { try await imports.advance(author) } catch {
+                            logger.error("a staged bundle of author \(author) is dropped: \(error)")
+                        }
+                    }
+                }
+            } catch is CancellationError {
+                return
+            } catch {
+                logger.error("staged bundles cannot be processed now: \(error)")
+            }
+        }
+    }
+}

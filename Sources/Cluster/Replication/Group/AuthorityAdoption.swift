@@ -1,0 +1,72 @@
+import Consensus
+package import Logging
+package import NodeBase
+import Records
+import Synchronization
+package import TerritoryShard
+import Transport
+import Wire
+
+/// Change of this node to a new authority, after a decision has replaced the one before.
+package final class AuthorityAdoption: Sendable {
+    private let law: LawInForce
+    private let own: OwnCertificate
+    private let node: CentreNode
+    private let peers: Peers
+    private let keys: CentreKeys
+    private let restart: CentreRestart
+    private let logger: Logger
+    /// Applied index and time at which this node noticed the replacement of the authority.
+    private let replacedAuthority = Mutex<(at: LogIndex, since: ContinuousClock.Instant)?>(nil)
+
+    package init(
+        law: LawInForce, own: OwnCertificate, node: CentreNode, peers: Peers, keys: CentreKeys, restart: CentreRestart,
+        logger: Logger
+    ) {
+        self.law = law
+        self.own = own
+        self.node = node
+        self.peers = peers
+        self.keys = keys
+        self.restart = restart
+        self.logger = logger
+    }
+
+    /// Time for which a node waits until the other members know the decision.
+    private static let longestWait = Duration.seconds(60)
+    /// Time in which the officer gets the answer to the request, before the node restarts.
+    private static let courtesy = Duration.seconds(1)
+
+    /// Signs a certificate for this node with the key of the new authority, and restarts the node. Members with
+    /// different authorities refuse each other. So each one waits until all connected members know the decision.
+    func followAuthority() throws {
+        guard let change = law.current.authority.last, change.number > own.identity.replacements, !restart.wantsRestart
+        else {
+            return
+        }
+        let (index, begun) = replacedAuthority.withLock { noticed in
+            let first = noticed ?? (at: node.published.applied, since: .now)
+            noticed = first
+            return first
+        }
+        let isAwaited = peers.connected().contains { peer in
+            node.published.isMember(peer) && (peers.lastState(of: peer)?.applied ?? 0) < index
+        }
+        let waited = ContinuousClock.now - begun
+        guard waited > Self.longestWait || !isAwaited && waited > Self.courtesy,
+            let bytes = try keys.secret(AuthorityKeys.name(of: change.key))
+        else { return }
+        let next = try AuthorityKeys(bytes: bytes)
+        let held = own.identity
+        let authority = try Authority(
+            cluster: held.cluster, certificate: next.certificates[0], keyPEM: next.keyPEM)
+        let renewed = try authority.renewed(try held.certificate, nowSeconds: SystemClock.wallSeconds)
+        let chain = [renewed] + next.certificates + held.certificates.dropFirst()
+        _ = try held.following(chain)
+        // The keys first: with a new certificate, this node gets entries that are sealed with them.
+        try keys.replaceTrees(by: next)
+        try own.follow(chain)
+        logger.notice("the authority was replaced: restarting with a certificate of the new one")
+        restart.reopenWithKeys()
+    }
+}

@@ -1,0 +1,150 @@
+package import CentreState
+import Consensus
+import Contract
+import Foundation
+package import Logging
+package import NodeBase
+import Roles
+import Storage
+package import Transport
+import Wire
+
+/// This node as a member of the centre's Raft group. It listens, dials the other members, ticks, and keeps its files.
+package struct CentreMember {
+    package let files: OpenedFiles
+    package let own: OwnCertificate
+    package let store: CentreStore
+    package let node: CentreNode
+    package let peers: Peers
+    package let renewal: CertificateRenewal
+    package let messages: GroupMessages
+    package let sessions: Sessions
+    package let repair: StoreRepair
+    package let rivals: RivalCentres
+    package let adoption: AuthorityAdoption
+    package let erasure: KeyErasure
+    package let bundles: BundleRounds
+    package let stopping: StopSignal
+    package let logger: Logger
+
+    package init(
+        files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,
+        renewal: CertificateRenewal, messages: GroupMessages, sessions: Sessions, repair: StoreRepair,
+        rivals: RivalCentres, adoption: AuthorityAdoption, erasure: KeyErasure, bundles: BundleRounds,
+        stopping: StopSignal, logger: Logger
+    ) {
+        self.files = files
+        self.own = own
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.renewal = renewal
+        self.messages = messages
+        self.sessions = sessions
+        self.repair = repair
+        self.rivals = rivals
+        self.adoption = adoption
+        self.erasure = erasure
+        self.bundles = bundles
+        self.stopping = stopping
+        self.logger = logger
+    }
+
+    /// Returns the listener for other nodes. Throws if this node must not serve, or cannot listen.
+    ///
+    /// - Parameter answer: answers a question of another node; nil if this node cannot answer yet.
+    package func open(answer: @escaping @Sendable ([UInt8], Asker) async -> [UInt8]?) async throws -> Listener {
+        do {
+            try renewal.renewOwn()
+        } catch {
+            logger.error("the node's certificate cannot be renewed: \(error)")
+        }
+        try await rivals.askFormerVoters()
+        peers.begin(messages.peerTakers(answer: answer))
+        node.completeIndex()
+        return try await listen()
+    }
+
+    /// Starts the tasks of a member. The node stops when one of them ends.
+    package func start(in group: inout ThrowingTaskGroup<Void, any Error>, _ listener: Listener) {
+        group.addTask {
+            await sessions.run(listener)
+            try await stopping.wait()
+        }
+        group.addTask { try await watch(listener) }
+        group.addTask { await renewal.keepCertificates(listener) { try adoption.followAuthority() } }
+        group.addTask { await peers.run { messages.ownState() } }
+        group.addTask { await rivals.watchGroup() }
+        group.addTask { await repair.tendCopies() }
+        group.addTask { await bundles.tendBundles() }
+        group.addTask(executorPreference: BlockingThread.erasures) { await erasure.tendErasures() }
+        group.addTask {
+            let place = CentreDirectoryTrust(directory: files.directory, configuration: files.configuration)
+            do { try await place.keepTaking(logger) } catch { stopping.fail("\(error)") }
+        }
+        group.addTask {
+            await IndexKeeping(index: store.index, stopping: stopping) { () throws(StorageError) in
+                try store.refolding.step()
+            }.run()
+        }
+    }
+
+    /// Stops the node if the system has closed its port. No other node could connect, and the operator must see that.
+    private func watch(_ listener: Listener) async throws {
+        if await listener.closesByItself() {
+            stopping.fail(
+                "The system has closed port \(listener.port), so no other node can connect. Restart this node.")
+        }
+        try await stopping.wait()
+    }
+
+    private func listen() async throws(NodeError) -> Listener {
+        let address = files.configuration.listen ?? ""
+        guard let (host, port) = HostAndPort.parse(address) else {
+            throw NodeError(
+                .invalid, "\(address) is not an address to listen at.",
+                remedy: "Give HOST:PORT: `esep node address HOST:PORT --data \(files.directory.root.path)`.",
+                field: "listen")
+        }
+        let (peers, store, node) = (peers, store, node)
+        var configuration = Configuration(level: files.highest) { store.levelInForce.current }
+        configuration.logEnd = { node.published.last.number }
+        configuration.takesLapsed = true
+        configuration.connectionLimit = OpenFileLimit.current.peers
+        do throws(TransportError) {
+            return try await Listener.bind(
+                host: host, port: port, identity: own.identity, configuration: configuration
+            ) { address, reason in
+                // Refusals are counted by machine, because each connection comes from another port.
+                peers.refuse(from: HostAndPort.parse(address)?.host ?? address, "\(reason)")
+            }
+        } catch {
+            throw NodeError(
+                .conflict, "The node cannot listen at \(address): \(error)",
+                remedy: """
+                    Stop the program that uses the port, or give the node another address: `esep node address \
+                    HOST:PORT --data \(files.directory.root.path)`.
+                    """,
+                field: "listen")
+        }
+    }
+
+    /// Sends the role 20 ticks per second. An election then takes about a second.
+    package func tick() async {
+        var ticks = 0
+        while !Task.isCancelled {
+            // Reports of partly received messages are sent once per second.
+            ticks = (ticks + 1) % 20
+            if ticks % 4 == 0, let leader = node.published.standing?.leader, peers.isReceivingMore(from: leader) {
+                node.give(.reachable(leader))
+            }
+            if ticks == 0 { for session in node.lines.partialMessage() { node.give(.partialMessage(session)) } }
+            node.give(.tick)
+            do {
+                try await Task.sleep(for: .milliseconds(50))
+            } catch {
+                return
+            }
+        }
+    }
+}

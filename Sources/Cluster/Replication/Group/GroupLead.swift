@@ -1,0 +1,111 @@
+package import CentreState
+package import Consensus
+import Contract
+package import Logging
+package import NodeBase
+import Storage
+import Synchronization
+import Wire
+
+/// Lead of the centre's group as this node sees it: whether the node may answer as leader, and the way to another leader.
+package final class GroupLead: Sendable {
+    private let store: CentreStore
+    private let node: CentreNode
+    private let peers: Peers
+    private let addresses: GroupAddresses
+    private let outside: OutsideNodes
+    private let sender: CopySender
+    private let leaves: LeafCounter
+    private let stopping: StopSignal
+    private let logger: Logger
+    private let isOpenLead = Mutex(false)
+
+    package init(
+        store: CentreStore, node: CentreNode, peers: Peers, addresses: GroupAddresses, outside: OutsideNodes,
+        sender: CopySender, leaves: LeafCounter, stopping: StopSignal, logger: Logger
+    ) {
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.addresses = addresses
+        self.outside = outside
+        self.sender = sender
+        self.leaves = leaves
+        self.stopping = stopping
+        self.logger = logger
+    }
+
+    private var replica: ReplicaID { peers.own.replica }
+
+    /// True while this node leads and its start entry is applied. Only then can all nodes open what the centre seals.
+    package var isOpen: Bool { isOpenLead.withLock { $0 } }
+
+    /// Handles a new role, term or leader.
+    package func became(_ standing: Replica.RoleStatus) {
+        let leader = standing.leader.flatMap { peers.name(of: $0) } ?? "unknown"
+        logger.notice(
+            "\(standing.role) in term \(standing.term)", metadata: ["leader": "\(leader)"])
+        isOpenLead.withLock { $0 = false }
+        outside.heard(leader: standing.leader != nil)
+        if standing.role != .leader { sender.stepDown() }
+        node.lines.broadcast(.centre(addresses.map(standing)))
+    }
+
+    /// Begins to serve requests as leader. The start entry of this lead is applied, so the store contains all blocks of
+    /// earlier leaders, and key numbers continue after theirs.
+    package func opened() {
+        do throws(StorageError) {
+            leaves.advance(to: try store.nextOwnLeaf())
+            isOpenLead.withLock { $0 = true }
+        } catch {
+            stopping.fail("\(error)")
+        }
+    }
+
+    // MARK: Forwarding to the leader
+
+    /// Time for which a request waits until a leader is elected, and has the rest of its search index after a kill.
+    private static let patience = Duration.seconds(3)
+
+    package func asksLeader() async -> Bool {
+        let begun = ContinuousClock.now
+        while true {
+            let standing = node.published.standing
+            if standing?.role == .leader {
+                if isOpen { return false }
+            } else if standing?.leader != nil {
+                return true
+            }
+            if ContinuousClock.now - begun > Self.patience { return true }
+            do {
+                try await Task.sleep(for: .milliseconds(50))
+            } catch {
+                return true
+            }
+        }
+    }
+
+    package func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
+        guard let leader = node.published.standing?.leader, leader != replica else { throw leaderless }
+        guard let answer = await peers.ask(leader, request) else {
+            throw NodeError(
+                .noLeader, "\(peers.name(of: leader) ?? "The leader") leads the centre, but does not answer.",
+                remedy: "Try again in a moment, or ask that node directly.", isDefinite: false)
+        }
+        return answer
+    }
+
+    /// Error for a centre without a leader that can answer. It names the missing voters if there is no quorum.
+    private var leaderless: NodeError {
+        let voters = node.published.membership?.voters ?? []
+        let away = voters.filter { $0 != replica && peers.lastState(of: $0) == nil }
+        let names = away.map { peers.name(of: $0) ?? "number \($0.number)" }
+        guard let missing = MissingVoters(voters: voters.count, away: names) else {
+            let lacks = store.index.lacks
+            return lacks > 0 ? NodeError(.incompleteIndex(lacks: lacks)) : .noLeader
+        }
+        return NodeError(
+            .noLeader, "The centre has no leader: \(missing.count).",
+            remedy: "Start \(missing.names). Nodes lost for good: `esep centre recover --help`.")
+    }
+}

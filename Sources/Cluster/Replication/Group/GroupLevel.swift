@@ -1,0 +1,70 @@
+import CentreState
+package import Consensus
+package import NodeBase
+import Records
+import Roles
+package import Storage
+import Uplink
+import Wire
+
+/// Checks whether the programs of other nodes support the level of the centre's group.
+package struct GroupLevel {
+    package let levelInForce: LevelInForce
+    package let node: CentreNode
+    package let peers: Peers
+    package let sender: CopySender
+    package let stopping: StopSignal
+
+    package init(levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: CopySender, stopping: StopSignal) {
+        self.levelInForce = levelInForce
+        self.node = node
+        self.peers = peers
+        self.sender = sender
+        self.stopping = stopping
+    }
+
+    /// Checks the greeting of another node of the centre. Returns the reason if the connection is refused, otherwise
+    /// nil.
+    func refusal(of greeting: Greeting, from peer: ReplicaID) -> String? {
+        let level = levelInForce.current
+        // The level of a node outside the group does not count.
+        if greeting.groupLevel > levelInForce.highest, !node.published.isRetired(peer), !node.isUnknown(peer) {
+            let raise = LevelRaise(level: greeting.groupLevel.number, software: greeting.software)
+            let reason = "\(StorageError(above: levelInForce.highest, raise))"
+            stopping.fail(reason)
+            return reason
+        }
+        guard greeting.level >= level else {
+            let whole =
+                greeting.level < .oldest ? ". A centre of that release is upgraded whole: first stop its nodes" : ""
+            return """
+                it (\(greeting.software)) supports the levels up to \(greeting.level.number), and the group works at \
+                level \(level.number): \(greeting.remedy(for: level, release: Release.software))\(whole)
+                """
+        }
+        node.give(.greeted(peer, greeting.level))
+        // The peer may need a copy that was refused while it ran an older program. This input lets the replica request
+        // the copy again.
+        if greeting.programLevel >= .newest, !sender.serves(peer) { node.give(.snapshotFailed(to: peer)) }
+        return nil
+    }
+
+    /// Starts the transfer of a copy of the store, unless the follower has an older program. The copy has the schema of
+    /// this program. An older program could not open it and would request it again and again.
+    package func copyNeeded(by peer: ReplicaID) {
+        if let known = peers.programLevel(of: peer), known < .newest {
+            peers.refuse(
+                peer, "it needs a copy of the store, which its program cannot open: install \(Release.software) there")
+            return
+        }
+        sender.needed(by: peer)
+    }
+}
+
+extension LevelInForce {
+    /// Describes the first entry of a territory's batch that cannot be read. Returns nil if all entries can be read. An
+    /// unreadable entry would stop every node of the centre after its commit, so it must not reach the log.
+    func fault(in batch: Batch) -> String? {
+        EntryCodec.fault(in: batch.entries, from: batch.first, at: current)
+    }
+}

@@ -1,0 +1,235 @@
+package import CentreState
+import Consensus
+package import Logging
+import NodeBase
+import Records
+import Roles
+package import Storage
+import Synchronization
+import Vault
+package import Wire
+
+/// Deletion of the keys of destroyed data at a node of the centre.
+///
+/// A destruction closes the data at its place in the log. The keys follow once that place is on this node's disk: after
+/// a power loss the node applies the last entries again, and needs the keys for those before the act.
+extension CentreKeys {
+    /// Last order that this node has carried out, with the log index of its act.
+    package struct Erased: Hashable {
+        package var number: UInt64
+        var index: LogIndex
+
+        static let name = "erased"
+
+        init(number: UInt64 = 0, index: LogIndex = 0) {
+            self.number = number
+            self.index = index
+        }
+
+        init(bytes: [UInt8]) {
+            func value(_ part: ArraySlice<UInt8>) -> UInt64 { part.reduce(0) { $0 << 8 | UInt64($1) } }
+            self.init(number: value(bytes.prefix(8)), index: LogIndex(value(bytes.dropFirst(8).prefix(8))))
+        }
+
+        var bytes: [UInt8] { bigEndianBytes(number) + bigEndianBytes(index.number) }
+    }
+
+    package func erased() throws(StorageError) -> Erased {
+        try keyring.secret(Erased.name).map(Erased.init(bytes:)) ?? Erased()
+    }
+
+    /// Carries out all orders that this keyring has not seen. Call this before the node serves: the keyring can come
+    /// from a backup that is older than the store.
+    ///
+    /// - Returns: true if the store is the older one, so that it lacks destructions.
+    package func eraseMissed() throws(StorageError) -> Bool {
+        let isStoreOlder = try erased().number > store.erasures.last()
+        // New orders of an older store get numbers that the keyring has seen, and must be carried out all the same.
+        if isStoreOlder { try keyring.store(Erased().bytes, name: Erased.name) }
+        while true {
+            let orders = try store.erasures.orders(after: try erased().number, limit: Self.ordersAtOnce)
+            guard !orders.isEmpty else { return isStoreOlder }
+            try erase(orders)
+        }
+    }
+
+    static let ordersAtOnce = 1_000
+
+    /// Deletes keys from the keyring and from memory. An interrupted call can be repeated.
+    func erase(_ orders: [CentreErasures.Order]) throws(StorageError) {
+        guard let last = orders.last else { return }
+        for (author, own) in Dictionary(grouping: orders, by: \.author).sorted(by: { $0.key < $1.key }) {
+            try dropSeed(of: author)
+            let leaves = own.map(\.leaf)
+            opener.puncture(author: author.number, leaves)
+            try keyring.puncture(author: author.number, leaves: leaves)
+        }
+        try keyring.store(Erased(number: last.number, index: last.index).bytes, name: Erased.name)
+    }
+
+    /// Deletes the seed from which an author's tree was made, because all keys follow from it. Its name stays, so that
+    /// another node cannot send it again.
+    private func dropSeed(of author: AuthorNumber) throws(StorageError) {
+        guard let (hash, number) = try store.tokens.seed(of: author) else { return }
+        let name = SeedName(tokenHash: hash, seed: number).text
+        guard let seed = try keyring.secret(name), !seed.isEmpty else { return }
+        try keyring.store([], name: name, destroysFormer: true)
+    }
+}
+
+extension KeyringCopy {
+    /// Nodes of key trees in one part. Each destroyed block adds up to 39 nodes, and a message has a limit.
+    private static let nodesInPart = 50_000
+    /// Largest number of parts that a joining node accepts.
+    package static let mostParts = 10_000
+
+    /// Returns the copy in parts that each fit into a message. The last part has the secrets.
+    var parts: [KeyringCopy] {
+        guard nodes.count + punctured.count > Self.nodesInPart else { return [self] }
+        let trees = stride(from: 0, to: nodes.count, by: Self.nodesInPart).map {
+            KeyringCopy(nodes: Array(nodes[$0..<min($0 + Self.nodesInPart, nodes.count)]))
+        }
+        let leaves = stride(from: 0, to: punctured.count, by: Self.nodesInPart).map {
+            KeyringCopy(punctured: Array(punctured[$0..<min($0 + Self.nodesInPart, punctured.count)]))
+        }
+        return trees + leaves + [KeyringCopy(secrets: secrets)]
+    }
+
+    package init(joining parts: [KeyringCopy]) {
+        self.init(
+            nodes: parts.flatMap(\.nodes), punctured: parts.flatMap(\.punctured), secrets: parts.flatMap(\.secrets))
+    }
+}
+
+/// Copies of the keys for other nodes of the centre.
+extension CentreKeys {
+    /// Name of the log index up to which the sender of a copy had deleted keys.
+    private static let asOf = "keys as of"
+    /// Name of the number of a part and of the number of all parts.
+    private static let part = "part"
+
+    /// Adds the note up to which act keys are missing, and divides a large copy. Before the first destruction the copy
+    /// stays as it is, so that earlier programs can read it.
+    func parted(_ copy: KeyringCopy) throws(StorageError) -> [KeyringCopy] {
+        let erased = try erased()
+        guard erased.number > 0 else { return [copy] }
+        var last = copy
+        last.secrets.append(.init(name: Self.asOf, bytes: erased.bytes))
+        var parts = last.parts
+        guard parts.count > 1 else { return parts }
+        for place in parts.indices {
+            let bytes = bigEndianBytes(UInt64(place)) + bigEndianBytes(UInt64(parts.count))
+            parts[place].secrets.append(.init(name: Self.part, bytes: bytes))
+        }
+        return parts
+    }
+
+    /// Returns the whole copy after its last part; nil before, and if a part is missing. The node then asks again.
+    func gathered(_ copy: KeyringCopy) -> KeyringCopy? {
+        guard let note = copy.secrets.first(where: { $0.name == Self.part }) else { return copy }
+        let (place, count) = (Erased(bytes: note.bytes).number, Erased(bytes: note.bytes).index.number)
+        var own = copy
+        own.secrets.removeAll { $0.name == Self.part }
+        return state.withLock { state in
+            if place == 0 { state.parts = [] }
+            guard place == UInt64(state.parts.count) else {
+                state.parts = []
+                return nil
+            }
+            state.parts.append(own)
+            guard place + 1 == count else { return nil }
+            defer { state.parts = [] }
+            return KeyringCopy(joining: state.parts)
+        }
+    }
+
+    /// Returns a copy without the sender's note, and the log index in that note.
+    static func withoutNote(_ copy: KeyringCopy) -> (copy: KeyringCopy, asOf: LogIndex) {
+        var plain = copy
+        plain.secrets.removeAll { $0.name == asOf }
+        return (plain, copy.secrets.first { $0.name == asOf }.map { Erased(bytes: $0.bytes).index } ?? 0)
+    }
+
+    /// Returns true if a copy has the tree of an author whose tree is missing here.
+    func lacksTree(of copy: KeyringCopy) throws(StorageError) -> Bool {
+        guard !copy.nodes.isEmpty else { return false }
+        return !Set(copy.nodes.map(\.author)).isSubset(of: try keyring.authors())
+    }
+
+    func noteReceived(asOf index: LogIndex) throws(StorageError) {
+        guard index > (try missingBefore()) else { return }
+        try keyring.store(Erased(index: index).bytes, name: Self.asOf)
+        state.withLock { $0.missingBefore = index }
+    }
+
+    /// Log index before which this node cannot open all data that the entries there describe. It must not apply them,
+    /// because its rows would differ from those of the others, and needs a copy of the store instead.
+    func missingBefore() throws(StorageError) -> LogIndex {
+        if let known = state.withLock({ $0.missingBefore }) { return known }
+        let index = try keyring.secret(Self.asOf).map { Erased(bytes: $0).index } ?? 0
+        state.withLock { $0.missingBefore = index }
+        return index
+    }
+}
+
+/// Background task that carries out the orders to delete keys at a node of the centre.
+package struct KeyErasure {
+    package let store: CentreStore
+    package let node: CentreNode
+    package let peers: Peers
+    package let keys: CentreKeys
+    package let sender: CopySender
+    package let logger: Logger
+
+    package init(
+        store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys, sender: CopySender, logger: Logger
+    ) {
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.keys = keys
+        self.sender = sender
+        self.logger = logger
+    }
+
+    private var replica: ReplicaID { peers.own.replica }
+
+    /// Time between two looks for new orders.
+    private static let erasurePause = Duration.milliseconds(500)
+
+    /// Deletes the keys of destroyed data, and cuts the log behind the acts. A new member has no keys for the entries
+    /// before them, so it must begin with a copy of the store.
+    func tendErasures() async {
+        var cut = ErasureCut()
+        while !Task.isCancelled {
+            do {
+                var erased = try keys.erased()
+                let orders = try store.erasures.orders(after: erased.number, limit: CentreKeys.ordersAtOnce)
+                if !orders.isEmpty {
+                    try keys.erase(orders)
+                    erased = try keys.erased()
+                    logger.notice("deleted the keys of \(orders.count) destroyed blocks")
+                }
+                let act = erased.index
+                let isCopyInUse = sender.needsLog(before: act)
+                if cut.isDue(through: act, isCopyInUse: isCopyInUse, isApplied: isApplied(act), now: .now) {
+                    node.give(.cutLog(through: act))
+                }
+                if orders.count < CentreKeys.ordersAtOnce { try await Task.sleep(for: Self.erasurePause) }
+            } catch is CancellationError {
+                return
+            } catch {
+                logger.error("keys of destroyed data could not be deleted; the node tries again: \(error)")
+                try? await Task.sleep(for: .seconds(5))
+            }
+        }
+    }
+
+    /// Returns true if each other member has applied this entry, or has applied nothing and needs a copy anyway.
+    private func isApplied(_ index: LogIndex) -> Bool {
+        let others = node.published.membership?.members.filter { $0 != replica } ?? []
+        return others.allSatisfy { other in
+            peers.lastState(of: other).map { $0.applied == 0 || $0.applied >= index } ?? false
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package import Consensus
+package import Contract
+package import NodeBase
+
+/// Plan for a change of the centre's group: the steps, the group before and after, and a warning. It is computed before
+/// anything is proposed, and depends only on `Knowledge`.
+package struct MembershipPlan {
+    package var steps: [MembershipStep]
+    package var before: GroupAnswer
+    package var after: GroupAnswer
+    /// Reason why the change could stop the group; empty if there is none.
+    package var warning: String
+
+    /// Facts about the group at the time of the request.
+    package struct Knowledge {
+        package var membership: Membership
+        /// Names of all nodes that ever joined the centre.
+        package var names: [ReplicaID: String]
+        /// Members that are connected to the leader, and the leader.
+        package var live: Set<ReplicaID>
+        /// Members that run on copied or older files, each with the message for the operator.
+        package var troubles: [ReplicaID: String] = [:]
+        var isCaughtUp: (ReplicaID) -> Bool
+
+        package init(
+            membership: Membership, names: [ReplicaID: String], live: Set<ReplicaID>,
+            troubles: [ReplicaID: String] = [:], isCaughtUp: @escaping (ReplicaID) -> Bool
+        ) {
+            self.membership = membership
+            self.names = names
+            self.live = live
+            self.troubles = troubles
+            self.isCaughtUp = isCaughtUp
+        }
+
+        package func replica(_ text: String) throws(NodeError) -> ReplicaID {
+            // Several nodes can have had this name, one after another. The last one is meant.
+            if let named = names.filter({ $0.value == text }).keys.max() { return named }
+            if let number = UInt64(text), names[ReplicaID(number)] != nil { return ReplicaID(number) }
+            let known = names.sorted { $0.key < $1.key }.map { "\($0.value) (\($0.key))" }.joined(separator: ", ")
+            throw NodeError(
+                .notFound, "No node of the centre is called \(text).", remedy: "There are \(known).", field: "nodes")
+        }
+
+        /// Returns the voter that gets the lead: `wanted`, or else the connected voter with the longest log.
+        package func successor(
+            _ wanted: ReplicaID?, leader: ReplicaID, followers: [(id: ReplicaID, match: LogIndex)]
+        ) throws(NodeError) -> ReplicaID {
+            let list: Sentence = "`esep centre member list` shows which nodes are connected and how far each one is."
+            guard let wanted else {
+                let ready = followers.filter { membership.voters.contains($0.id) && live.contains($0.id) }
+                guard let best = ready.max(by: { ($0.match, $1.id) < ($1.match, $0.id) }) else {
+                    throw NodeError(
+                        .refused, "No other voter is connected, so no node can take the lead.", remedy: list)
+                }
+                return best.id
+            }
+            guard wanted != leader else {
+                throw NodeError(.conflict, "\(name(wanted)) leads already.", remedy: list, field: "node")
+            }
+            guard membership.voters.contains(wanted) else {
+                throw NodeError(
+                    .refused, "\(name(wanted)) is no voter. Only a voter can take the lead.",
+                    remedy: list, field: "node")
+            }
+            guard live.contains(wanted) else {
+                throw NodeError(.refused, "\(name(wanted)) is not connected now.", remedy: list, field: "node")
+            }
+            return wanted
+        }
+
+        package func name(_ replica: ReplicaID) -> String { names[replica] ?? "\(replica)" }
+
+        package func group(_ voters: [ReplicaID], learners: [ReplicaID]) -> GroupAnswer {
+            let quorum = voters.count / 2 + 1
+            let connected = voters.count(where: live.contains)
+            return GroupAnswer(
+                voters: voters.map(name), learners: learners.map(name), quorum: UInt64(quorum),
+                tolerated: UInt64(max(0, connected - quorum)), live: UInt64(connected))
+        }
+    }
+
+    package init(_ change: MemberChangeRequest, _ known: Knowledge) throws(NodeError) {
+        var replicas: [ReplicaID] = []
+        for node in change.nodes { replicas.append(try known.replica(node)) }
+        guard !replicas.isEmpty, change.verb != .replace || replicas.count == 2 else {
+            throw NodeError(
+                .invalid, change.verb == .replace ? "replace takes OLD and NEW." : "No node is named.",
+                remedy: "`esep centre member list` shows names and numbers.", field: "nodes")
+        }
+        switch change.verb {
+        case .add: steps = replicas.sorted().map { .addLearner($0) }
+        case .promote: steps = replicas.map { .promote($0) }
+        case .demote: steps = replicas.map { .demote($0) }
+        case .remove: steps = replicas.map { .remove($0) }
+        case .replace: steps = [.remove(replicas[0]), .promote(replicas[1])]
+        // `MemberOperations.change` handles these verbs without a plan.
+        case .goOn, .rekey: steps = []
+        }
+        let membership = known.membership
+        guard !membership.isJoint else {
+            throw NodeError(
+                .busy, "Another change of the group is in progress.", remedy: "Try again when it has ended.")
+        }
+        let changed: Membership
+        do throws(MembershipFault) {
+            changed = try membership.changed(by: steps)
+        } catch {
+            throw NodeError(fault: error, known)
+        }
+        for case .promote(let replica) in steps where !known.isCaughtUp(replica) {
+            throw NodeError(
+                .refused, "\(known.name(replica)) has not caught up. As a voter it would slow the group down.",
+                remedy: "Wait until `esep centre member list` shows that it is hardly behind, then try again.",
+                field: "nodes")
+        }
+        let final = changed.isJoint ? changed.left : changed
+        before = known.group(membership.voters, learners: membership.learners)
+        after = known.group(final.voters, learners: final.learners)
+        warning = Self.warning(before, after)
+    }
+
+    private static func warning(_ before: GroupAnswer, _ after: GroupAnswer) -> String {
+        if before.voters == after.voters { return "" }
+        if before.live < before.quorum {
+            return "only \(before.live) of the \(before.voters.count) voters are connected, but \(before.quorum) must "
+                + "agree to a change"
+        }
+        if after.live < after.quorum {
+            return """
+                of the \(after.voters.count) voters after the change only \(after.live) are connected now, but \
+                \(after.quorum) must agree: the group would stop
+                """
+        }
+        return ""
+    }
+}
+
+extension NodeError {
+    init(fault: MembershipFault, _ known: MembershipPlan.Knowledge) {
+        let list: Sentence = "`esep centre member list` shows the role of each node."
+        switch fault {
+        case .nothingToDo: self.init(.conflict, "The group is already as requested.", remedy: list)
+        case .alreadySeated(let id): self.init(.conflict, "\(known.name(id)) is a member already.", remedy: list)
+        case .retired(let id):
+            self.init(
+                .refused,
+                "\(known.name(id)) has number \(id), which was removed or is lower than the number of a later member. "
+                    + "Such a number can never become a member.",
+                remedy: "Join the node again, in an empty directory, with a new token.")
+        case .notLearner(let id): self.init(.refused, "\(known.name(id)) is no learner.", remedy: list)
+        case .notVoter(let id): self.init(.refused, "\(known.name(id)) is no voter.", remedy: list)
+        case .notMember(let id): self.init(.refused, "\(known.name(id)) is no member.", remedy: list)
+        case .notCaughtUp(let id): self.init(.refused, "\(known.name(id)) has not caught up.", remedy: list)
+        case .namedTwice(let id): self.init(.invalid, "\(known.name(id)) is named twice.", field: "nodes")
+        case .noVoterLeft: self.init(.refused, "No voter would be left.", remedy: "Promote another node first.")
+        case .tooManyMembers:
+            self.init(.refused, "A group has at most \(Membership.membersMax) members.", remedy: "Remove some first.")
+        }
+    }
+
+    package init(refusal: Replica.Refusal, _ name: (ReplicaID) -> String) {
+        switch refusal {
+        case .notLeader(let leader):
+            self.init(
+                .noLeader,
+                leader.map { "This node does not lead; \(name($0)) does." } ?? "The centre has no leader now.",
+                remedy: "Try again in a moment.")
+        case .transferring(let target):
+            self.init(.busy, "The lead is being transferred to \(name(target)).", remedy: "Try again in a moment.")
+        case .busy: self.init(.busy, "Too many proposals wait for a quorum.", remedy: "Try again in a moment.")
+        case .wrongSize: self.init(.inner, "The log does not accept a change of this size.")
+        case .notEstablished: self.init(.busy, "The leader has only just been elected.", remedy: "Try again.")
+        case .changeInFlight:
+            self.init(.busy, "Another change of the group is in progress.", remedy: "Try again when it has ended.")
+        case .badChange(let fault):
+            self.init(
+                fault: fault,
+                MembershipPlan.Knowledge(membership: .empty, names: [:], live: [], isCaughtUp: { _ in false }))
+        case .badTarget:
+            self.init(
+                .refused, "Only another voter can take the lead.",
+                remedy: "`esep centre member list` shows the voters.")
+        }
+    }
+}
+
+/// Answer that says for each member whether a restart is safe now, and why. Only the leader can compute it.
+extension ClusterCheckAnswer {
+    package init(_ known: MembershipPlan.Knowledge, leader: ReplicaID) {
+        let membership = known.membership
+        let group = known.group(membership.voters, learners: membership.learners)
+        self.init(
+            leader: known.name(leader), quorum: group.quorum, tolerated: group.tolerated, live: group.live,
+            verdicts: membership.members.map { Self.verdict($0, known, leader: leader) })
+    }
+
+    private static func verdict(
+        _ replica: ReplicaID, _ known: MembershipPlan.Knowledge, leader: ReplicaID
+    ) -> ClusterCheckAnswer.Verdict {
+        func verdict(_ isSafe: Bool, _ why: String) -> ClusterCheckAnswer.Verdict {
+            ClusterCheckAnswer.Verdict(node: known.name(replica), isSafe: isSafe, why: why)
+        }
+        let membership = known.membership
+        if let reason = known.troubles[replica] { return verdict(false, reason) }
+        guard membership.isVoter(replica) else { return verdict(true, "it is a learner: no quorum needs it") }
+        guard !membership.isJoint else {
+            return verdict(false, "a change of the group is in progress: wait until it has ended")
+        }
+        if membership.isSoleVoter(replica) {
+            return verdict(
+                false,
+                "it is the only voter: the centre stops until it is back; territories continue to register documents "
+                    + "and send them later")
+        }
+        let others = membership.voters.filter { $0 != replica && known.live.contains($0) }
+        let quorum = membership.voters.count / 2 + 1
+        guard others.count >= quorum else {
+            return verdict(false, "without it only \(others.count) voters are connected, but \(quorum) must agree")
+        }
+        let ready = others.filter { $0 == leader || known.isCaughtUp($0) }
+        guard ready.count >= quorum else {
+            let behind = others.filter { !ready.contains($0) }.map(known.name).joined(separator: ", ")
+            return verdict(false, "\(behind) must catch up first: until then the others cannot continue without it")
+        }
+        if replica == leader {
+            return verdict(
+                true, "the others continue; to avoid a pause, transfer the lead first: esep centre member transfer")
+        }
+        return verdict(true, "\(others.count) other voters are connected and caught up, and \(quorum) must agree")
+    }
+}

@@ -1,0 +1,157 @@
+package import CentreState
+package import Consensus
+import Foundation
+package import Logging
+package import NodeBase
+import Roles
+import Wire
+
+/// Comparison of the derived tables of all members.
+///
+/// A member that differs from most voters takes a copy of the leader's store. A leader that differs first transfers the
+/// lead. If no answer has a majority, nothing shows which one is right. No store is then replaced, and an operator must
+/// look. The exception is an upgrade from below level 4: voters that had stopped at different entries number persons
+/// differently, each in a right way, and the leader's way counts.
+package struct StoreRepair {
+    package let directory: NodeDirectory
+    package let store: CentreStore
+    package let node: CentreNode
+    package let peers: Peers
+    package let sender: CopySender
+    package let receiver: CopyReceiver
+    package let states: StateWatch
+    package let level: GroupLevel
+    package let restart: CentreRestart
+    package let logger: Logger
+
+    package init(
+        directory: NodeDirectory, store: CentreStore, node: CentreNode, peers: Peers, sender: CopySender,
+        receiver: CopyReceiver, states: StateWatch, level: GroupLevel, restart: CentreRestart, logger: Logger
+    ) {
+        self.directory = directory
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.sender = sender
+        self.receiver = receiver
+        self.states = states
+        self.level = level
+        self.restart = restart
+        self.logger = logger
+    }
+
+    private var replica: ReplicaID { peers.own.replica }
+
+    /// Time after a replaced store in which the node does not replace it again. If it still differs, a copy does not
+    /// help.
+    private static let pause: TimeInterval = 86_400
+
+    /// Manages copies of the store at intervals. It runs alone, because a voter without a copy can be missing for a
+    /// quorum.
+    func tendCopies() async {
+        while !Task.isCancelled {
+            let published = node.published
+            if published.standing?.role == .leader {
+                await sender.removeOutdated()
+                sender.tick(isCaughtUp: published.caughtUp.contains, isRetired: published.isRetired)
+            } else {
+                sender.tidy()
+            }
+            receiver.tidy()
+            await compareStates()
+            do {
+                try await Task.sleep(for: .milliseconds(200))
+            } catch {
+                return
+            }
+        }
+    }
+
+    /// Takes the sums of another member, and begins a copy for it if it needs one.
+    func compare(with state: PeerState, of peer: ReplicaID) {
+        states.note(state.sums, of: peer)
+        let published = node.published
+        guard state.wantsCopy, published.standing?.role == .leader, published.isMember(peer), !isStray(replica),
+            !sender.serves(peer)
+        else { return }
+        level.copyNeeded(by: peer)
+    }
+
+    private func isStray(_ member: ReplicaID) -> Bool {
+        if case .strays(let strays, _)? = states.finding { strays.contains(member) } else { false }
+    }
+
+    /// Compares what is known. Call this at intervals.
+    private func compareStates() async {
+        let published = node.published
+        guard let membership = published.membership, membership.isMember(replica) else { return }
+        states.note(store.sums, of: replica)
+        let (finding, isNew) = states.compare(among: membership.voters)
+        if isNew, let finding { report(finding) }
+        if isStray(replica) {
+            if published.standing?.role == .leader {
+                let others = membership.voters.filter { published.caughtUp.contains($0) && !isStray($0) }
+                guard let next = others.first, states.beginTransfer() else { return }
+                _ = await node.change { .transfer($0, to: next) }.value()
+                return
+            }
+        }
+        if followsLeader(finding, published.standing?.role), !hasRenewedStore, states.beginWanting() {
+            node.give(.awaitsCopy)
+        }
+        guard states.wantsCopy, published.standing?.role != .leader, let head = receiver.head,
+            head.mark.index <= published.applied
+        else { return }
+        guard await node.head(at: head.mark.index) == head else { return receiver.discard() }
+        logger.notice(
+            "stopping: a copy of the leader's store replaces the store of this node, which differs from most others",
+            metadata: ["index": "\(head.mark.index)"])
+        restart.renewStore(head)
+    }
+
+    /// True if this node must take the leader's store.
+    private func followsLeader(_ finding: StateComparison.Finding?, _ role: Replica.RoleStatus.Role?) -> Bool {
+        if case .disputed? = finding { store.isUpgraded && role == .follower } else { isStray(replica) }
+    }
+
+    /// True if a copy has replaced the store a short time ago.
+    private var hasRenewedStore: Bool {
+        let attributes = try? FileManager.default.attributesOfItem(atPath: directory.storeRenewed)
+        guard let made = attributes?[.modificationDate] as? Date else { return false }
+        return Date().timeIntervalSince(made) < Self.pause
+    }
+
+    private func report(_ finding: StateComparison.Finding) {
+        Instruments.noteDifference()
+        for member in finding.members {
+            guard let sentence = difference(of: member) else { continue }
+            logger.error("\(sentence)")
+            if case .disputed = finding { return }
+        }
+    }
+
+    /// Describes how the derived data of a member differ from those of others; nil if they do not.
+    package func difference(of member: ReplicaID) -> String? {
+        guard let finding = states.finding, finding.members.contains(member) else { return nil }
+        switch finding {
+        case .strays(_, let index):
+            let name = name(member)
+            let what =
+                "the accounts and other derived data of \(name) differ from those of most voters at log entry \(index)"
+            return member == replica && hasRenewedStore
+                ? "\(what), and a new copy of the store did not help: replace it by a new node "
+                    + "(esep centre member replace \(name) \(Replacement(former: name, address: "").name))"
+                : "\(what): it takes a copy of the leader's store by itself"
+        case .disputed(let members, let index):
+            let names = members.map(name).joined(separator: " and ")
+            if store.isUpgraded, !hasRenewedStore {
+                return "\(names) were upgraded at different log entries: followers take a copy of the leader's store"
+            }
+            return
+                "the accounts and other derived data of \(names) differ at log entry \(index), and nothing shows which "
+                + "are right: stop one after the other, and run `esep node verify` on each"
+        }
+    }
+
+    private func name(_ member: ReplicaID) -> String { peers.name(of: member) ?? "number \(member)" }
+}

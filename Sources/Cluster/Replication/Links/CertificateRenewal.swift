@@ -1,0 +1,206 @@
+package import CentreState
+import Law
+package import Logging
+package import NodeBase
+import Records
+import Roles
+import Storage
+import TerritoryShard
+package import Transport
+import Vault
+import Wire
+
+/// Renewal of certificates over open connections, from two thirds of their life on.
+///
+/// A node of the centre signs its own certificate, because it has the authority's key. The leader sends each territory
+/// the next certificate. A territory whose certificate has ended, or whose authority was replaced, can still connect,
+/// but only to receive the next one.
+package struct CertificateRenewal {
+    package let own: OwnCertificate
+    /// Certificate of this node's network API; nil if the node signs none.
+    package let api: APICertificate?
+    package let authority: Authority
+    package let keys: CentreKeys
+    package let store: CentreStore
+    package let node: CentreNode
+    package let peers: Peers
+    /// True if this node has no key of the authority yet.
+    package let awaitsKeys: Bool
+    package let logger: Logger
+
+    package init(
+        own: OwnCertificate, api: APICertificate?, authority: Authority, keys: CentreKeys, store: CentreStore,
+        node: CentreNode, peers: Peers, awaitsKeys: Bool, logger: Logger
+    ) {
+        self.own = own
+        self.api = api
+        self.authority = authority
+        self.keys = keys
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.awaitsKeys = awaitsKeys
+        self.logger = logger
+    }
+
+    /// Renews due certificates every second until the task is cancelled.
+    ///
+    /// - Parameter follow: changes this node to a new authority, if there is one.
+    func keepCertificates(_ listener: Listener, follow: @Sendable () throws -> Void) async {
+        while !Task.isCancelled {
+            own.watch()
+            var pause = Duration.seconds(1)
+            do {
+                if let identity = try renewOwn() { try listener.use(identity) }
+                try api?.renewIfDue()
+                renewTerritories()
+                try follow()
+            } catch {
+                logger.error("certificates cannot be renewed now: \(error)")
+                pause = .seconds(60)
+            }
+            do {
+                try await Task.sleep(for: pause)
+            } catch {
+                return
+            }
+        }
+    }
+
+    /// Renews the certificate of this node if it is due. Returns the new identity, or nil if nothing was due.
+    @discardableResult
+    func renewOwn() throws -> Transport.Identity? {
+        let (identity, now) = (own.identity, SystemClock.wallSeconds)
+        guard !awaitsKeys, identity.life.isDue(at: now) else { return nil }
+        return try own.renew(by: try authority.renewed(try identity.certificate, nowSeconds: now))
+    }
+
+    private func renewTerritories() {
+        let now = SystemClock.wallSeconds
+        for (session, connection) in node.lines.all {
+            guard let held = connection.certificate, held.life.isDue(at: now), node.lines.life(of: session) == nil
+            else {
+                continue
+            }
+            var life = held.life
+            do {
+                let next = try next(after: held, connection.greeting)
+                connection.post(.certificate(next), .control)
+                life = CertificateLife(signed: now, end: now + Authority.nodeLifeSeconds)
+            } catch {
+                peers.refuse(from: held.name.name, "\(error)")
+            }
+            node.lines.setLife(life, of: session)
+        }
+    }
+
+    /// Warnings about the certificates of this node and of the authority, and about all overdue certificates that this
+    /// node knows.
+    package var warnings: [String] {
+        let now = SystemClock.wallSeconds
+        let territories = node.lines.all.compactMap { session, connection in
+            connection.certificate.flatMap {
+                CertificateWarning(of: $0.name.name, node.lines.life(of: session) ?? $0.life, at: now)
+            }
+        }
+        let members = peers.overdue().compactMap { CertificateWarning(of: $0.name.name, $0.life, at: now) }
+        return own.warnings + (members + territories).map(\.sentence)
+    }
+
+    /// Signs the next certificate of a territory's node. Throws the reason if the node gets none.
+    private func next(after held: PeerCertificate, _ greeting: Greeting) throws -> [UInt8] {
+        guard greeting.programLevel > .first else {
+            throw NotRenewed(
+                """
+                its certificate is due for renewal, but its program (\(greeting.software)) cannot receive a new one: \
+                install \(Release.software) or a later release there
+                """)
+        }
+        guard held.name.role == .territory else {
+            throw NotRenewed("the certificate of a node of the centre is renewed there: `esep cert renew`")
+        }
+        guard !awaitsKeys, try isSeated(held) else {
+            throw NotRenewed("\(held.name.name) has no seat in \(held.name.place) any more")
+        }
+        return try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
+    }
+
+    private struct NotRenewed: Error, CustomStringConvertible {
+        let description: String
+
+        init(_ description: String) { self.description = description }
+    }
+
+    /// Returns true if the holder of this certificate has a seat that is still in use.
+    private func isSeated(_ node: PeerCertificate) throws(StorageError) -> Bool {
+        try store.seats().contains { seat in
+            seat.territory == node.name.place && seat.isInUse
+                && seat.key.map { $0 == node.keyDigest } ?? (seat.name == node.name.name)
+        }
+    }
+
+    /// Name of the certificates in `successor(of:)` and `carried(to:)`, which are in PEM form.
+    package static let chainName = "certificates"
+
+    /// Returns what the receipt of a bundle brings to a territory's node, because it may have no line: the next
+    /// certificate if its own is due, or what it needs after the authority was replaced. Nil if it needs nothing.
+    func carried(to held: PeerCertificate) throws -> KeyringCopy? {
+        guard authority.hasSigned(held) else { return try successor(of: held) }
+        guard held.life.isDue(at: SystemClock.wallSeconds), !awaitsKeys, try isSeated(held) else { return nil }
+        return try certificates(after: held)
+    }
+
+    /// Signs the next certificate of a node. Returns it with those of the present authority.
+    private func certificates(after held: PeerCertificate) throws -> KeyringCopy {
+        let next = try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
+        let chain = [next] + own.identity.certificates.dropFirst()
+        return KeyringCopy(secrets: [.init(name: Self.chainName, bytes: NodeCertificates.text(of: chain))])
+    }
+
+    /// Returns the certificates, and the keys of later blocks, with which a territory's node goes on after the
+    /// authority was replaced. Throws the reason if it gets none.
+    ///
+    /// A thief of the earlier authority's key can sign for every name. So only the key counts that the log has of the
+    /// node, and the peer has proved that it has this key.
+    func successor(of held: PeerCertificate) throws -> KeyringCopy {
+        guard held.name.role == .territory else {
+            throw NotRenewed(
+                "it missed the replacement of the authority: join a new node, then `esep centre member replace`")
+        }
+        let known = try store.seats().first { seat in
+            seat.territory == held.name.place && seat.isInUse && seat.key == held.keyDigest
+        }
+        guard !awaitsKeys, let known, store.lawInForce.current.authority.mayRenew(held.keyDigest.hex) else {
+            throw NotRenewed("the authority was replaced, and this node gets no new certificate")
+        }
+        var copy = try certificates(after: held)
+        let author = known.author.number
+        let later = try AuthorityKeys(of: authority.certificate) { try keys.secret($0) }
+        if let node = later?.node(of: author) {
+            copy.nodes = [.init(author: author, depth: node.depth, place: node.place, key: node.key)]
+        }
+        return copy
+    }
+
+    /// Sends the next certificate to a peer whose certificate has ended, or is of an earlier authority. The peer then
+    /// connects again.
+    func renew(_ held: PeerCertificate, on connection: Transport.Connection) async {
+        do {
+            let answer: Message
+            if authority.hasSigned(held) {
+                answer = .certificate(try next(after: held, connection.greeting))
+            } else {
+                answer = .peer(.keys(number: 0, try successor(of: held)))
+            }
+            logger.notice("a certificate that had ended is renewed", metadata: ["node": "\(held.name.name)"])
+            try await connection.send(answer, .control)
+            // The peer closes the connection when it has read the answer.
+            var messages = connection.messages.makeAsyncIterator()
+            _ = try await messages.next()
+        } catch {
+            let last = Day(milliseconds: held.life.end * 1_000).text
+            peers.refuse(from: held.name.name, "the last day of its certificate is \(last): \(error)")
+        }
+        connection.close("the certificate has ended")
+    }
+}

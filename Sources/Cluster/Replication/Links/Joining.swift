@@ -1,0 +1,304 @@
+package import CentreState
+import Consensus
+package import Logging
+package import NodeBase
+package import Records
+import Roles
+import Storage
+package import Transport
+import Uplink
+package import Vault
+import Wire
+
+/// Answer to a request to join (design §7, issue of tokens).
+///
+/// The Raft log makes sure that a token is used once. The seed of the new key tree is on a quorum before the log
+/// assigns the author number.
+package struct Joining {
+    package let files: OpenedFiles
+    package let own: OwnCertificate
+    package let authority: Authority
+    package let store: CentreStore
+    package let node: CentreNode
+    package let acts: CentreActs
+    package let peers: Peers
+    package let keys: CentreKeys
+    package let addresses: GroupAddresses
+    package let epochs: BundleEpochs
+    package let lead: GroupLead
+    package let logger: Logger
+    /// Throws if the officer who issued a token has been disabled since.
+    package let requireIssuer: @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void
+    /// Returns the names of a territory's nodes.
+    package let nodesOfTerritory: @Sendable (String) throws -> (all: [String], connected: [String])
+    /// Stores the seed of a new key tree on a quorum. Returns nil if too few nodes are reachable.
+    package let spreadSeed: @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?
+    /// Binds a new author to the key of its certificate.
+    package let certify: @Sendable (AuthorNumber, _ name: String, _ key: Digest) -> Void
+
+    package init(
+        files: OpenedFiles, own: OwnCertificate, authority: Authority, store: CentreStore, node: CentreNode,
+        acts: CentreActs, peers: Peers, keys: CentreKeys, addresses: GroupAddresses, epochs: BundleEpochs,
+        lead: GroupLead, logger: Logger,
+        requireIssuer: @escaping @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void,
+        nodesOfTerritory: @escaping @Sendable (String) throws -> (all: [String], connected: [String]),
+        spreadSeed: @escaping @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?,
+        certify: @escaping @Sendable (AuthorNumber, _ name: String, _ key: Digest) -> Void
+    ) {
+        self.files = files
+        self.own = own
+        self.authority = authority
+        self.store = store
+        self.node = node
+        self.acts = acts
+        self.peers = peers
+        self.keys = keys
+        self.addresses = addresses
+        self.epochs = epochs
+        self.lead = lead
+        self.logger = logger
+        self.requireIssuer = requireIssuer
+        self.nodesOfTerritory = nodesOfTerritory
+        self.spreadSeed = spreadSeed
+        self.certify = certify
+    }
+
+    func serve(_ connection: Transport.Connection) async {
+        var isAnswered = false
+        do throws(TransportError) {
+            var messages = connection.messages.makeAsyncIterator()
+            guard case .join(let request)? = try await messages.next() else {
+                connection.close("a node without a certificate may only join")
+                return
+            }
+            for message in await answer(request, connection.greeting) { try await connection.send(message, .control) }
+            isAnswered = true
+            // The joiner closes when it has read the answer.
+            _ = try await messages.next()
+        } catch  where !isAnswered {
+            logger.notice(
+                "a request to join ended early: \(error)", metadata: ["from": "\(connection.remoteAddress)"])
+        } catch {}
+        connection.close("joined")
+    }
+
+    private func answer(_ request: JoinRequest, _ greeting: Greeting) async -> [Message] {
+        do {
+            try requireLevel(of: greeting)
+            return try await seat(request, greeting)
+        } catch let refusal as JoinRefusal {
+            logger.notice("a request to join is refused: \(refusal.reason)")
+            return [.joinRefused(refusal)]
+        } catch {
+            logger.error("a request to join failed: \(error)")
+            return [.joinRefused(JoinRefusal(code: .badRequest, reason: "\(error)"))]
+        }
+    }
+
+    /// Refuses a new node whose program does not support the group's level. Its token stays valid.
+    private func requireLevel(of greeting: Greeting) throws(JoinRefusal) {
+        let level = store.levelInForce.current
+        guard greeting.level < level else { return }
+        throw JoinRefusal(
+            code: .badRequest,
+            reason: """
+                the joining program knows the levels up to \(greeting.level.number), and the centre works at level \
+                \(level.number). The token was not used: install \(Release.software) or a later release on that \
+                machine, then join with the same token
+                """)
+    }
+
+    private func seat(_ request: JoinRequest, _ greeting: Greeting) async throws -> [Message] {
+        let configuration = files.configuration
+        guard request.cluster == configuration.clusterBytes else {
+            throw JoinRefusal(code: .wrongCluster, reason: "the token is of another cluster")
+        }
+        if await lead.asksLeader() {
+            let leader = node.published.standing?.leader.flatMap { peers.name(of: $0) }
+            let who = leader.map { "\($0) does" } ?? "and no other node does now"
+            throw JoinRefusal(code: .notLeader, reason: "this node does not lead the centre, \(who)")
+        }
+        let hash = JoinToken.hash(of: request.secret).bytes
+        guard let token = try store.tokens.find(hash: hash) else {
+            throw JoinRefusal(code: .unknownToken, reason: "this centre did not issue this token")
+        }
+        try requireIssuer(token, hash)
+        guard token.role == "centre" else { return try await seat(request, hash, token) }
+        return try await seatCentre(request, hash)
+    }
+
+    /// Throws if the new node would replace a connected node of the territory that the request does not name. A token
+    /// alone must not stop a working node, and a new seat replaces all nodes of the territory.
+    private func checkReplacement(in territory: String, by request: JoinRequest) throws {
+        let nodes = try nodesOfTerritory(territory)
+        let named = Set(request.replaces.split { ", ".contains($0) }.map(String.init))
+        guard !nodes.all.isEmpty else { return }
+        let option = "`--replace \(nodes.connected.joined(separator: ","))`"
+        let unknown = named.subtracting(nodes.all).sorted()
+        guard unknown.isEmpty else {
+            throw JoinRefusal(
+                code: .badRequest,
+                reason: """
+                    the nodes of \(territory) are \(nodes.all.joined(separator: ", ")), not \
+                    \(unknown.joined(separator: ", ")). The token was not used: join \
+                    \(nodes.connected.isEmpty ? "without `--replace`" : "with \(option)")
+                    """)
+        }
+        guard let running = nodes.connected.first(where: { !named.contains($0) }) else { return }
+        throw JoinRefusal(
+            code: .badRequest,
+            reason: """
+                \(running) is connected and registers documents for \(territory). A new node would replace it. The \
+                token was not used. To replace all nodes of \(territory) anyway, join with \(option). If the machine \
+                of \(running) has just failed, try again in a minute
+                """)
+    }
+
+    private func seat(
+        _ request: JoinRequest, _ hash: [UInt8], _ token: StoredToken
+    ) async throws -> [Message] {
+        if request.isRebuild { try checkReplacement(in: token.territory, by: request) }
+        let seats = try store.seats().filter { $0.territory == token.territory }.count
+        let name = request.name.isEmpty ? "\(token.territory.lowercased())-\(seats + 1)" : request.name
+        let peer = PeerName(cluster: request.cluster, role: .territory, place: token.territory, name: name)
+        // Sign before the log spends the token: a request that cannot be signed must not use up the token.
+        let certificate = try sign(request, as: peer)
+        let signed = try PeerCertificate(
+            der: certificate, cluster: request.cluster, authorities: [authority.certificate])
+        guard let seed = try await spreadSeed(request.treeSeed, hash) else {
+            throw JoinRefusal(
+                code: .overloaded, reason: "too few nodes of the centre have stored the new key: try again")
+        }
+        let epoch = try await epochs.current()
+        let (author, seat) =
+            request.isRebuild
+            ? try await rebuild(seed, name: name, territory: token.territory)
+            : try await spend(seed, name: name, role: token.role, territory: token.territory)
+        certify(author, name, signed.keyDigest)
+        // Without a rebuild, the node only notes which logs it lacks.
+        let formers = try store.seating.formers(of: token.territory, before: author)
+        let answer: [Message] = [
+            // The bundle key goes first, because the joining node disconnects after it has read `joined`.
+            .bundleKey(BundleKey(number: epoch.number, key: epoch.key)),
+            .joined(
+                JoinAnswer(
+                    certificates: [certificate] + own.identity.certificates.dropFirst(),
+                    cluster: request.cluster, name: name, role: token.role, territory: token.territory,
+                    author: author.number, seat: seat,
+                    catalogue: catalogueLevel, peers: centre(), formers: formers)),
+        ]
+        guard request.isRebuild else { return answer }
+        let parts = try keys.copy(of: Set(formers.map(\.author))).parts
+        // Each part names the number of parts that follow.
+        return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
+    }
+
+    /// Seats a node that replaces all earlier nodes of a territory. The token proves that an operator wants this.
+    private func rebuild(
+        _ seed: SeedName, name: String, territory: String
+    ) async throws -> (AuthorNumber, UInt32) {
+        try await seated(
+            .reseated(
+                secretHash: seed.tokenHash, name: name, territory: territory, former: AuthorNumber(0), cause: .rebuilt,
+                author: AuthorNumber(0), seat: seed.seed))
+    }
+
+    /// Seats a new node of the centre. Its certificate contains the author number as the node's number. The node
+    /// becomes a member of the group, and gets the group's keys, only when an operator adds it.
+    private func seatCentre(_ request: JoinRequest, _ hash: [UInt8]) async throws -> [Message] {
+        let members = try store.members()
+        guard HostAndPort.parse(request.address) != nil else {
+            throw JoinRefusal(
+                code: .badRequest, reason: "a node of the centre needs an address for the others: --listen HOST:PORT")
+        }
+        guard !request.name.isEmpty else {
+            throw JoinRefusal(code: .badRequest, reason: "a node of the centre needs a name: --name centre-2")
+        }
+        let live = members.filter { !node.published.isRetired($0.replica) }
+        let names = Set(live.map(\.name) + [files.configuration.name])
+        guard !names.contains(request.name) else {
+            throw JoinRefusal(
+                code: .nameTaken, reason: nameTaken(request, names, live.first { $0.name == request.name }))
+        }
+        // The log assigns the number. Signing with a trial number shows, before the token is spent, that the request
+        // can be signed.
+        let trial = PeerName(cluster: request.cluster, replica: ReplicaID(UInt64(UInt32.max)), name: request.name)
+        _ = try sign(request, as: trial)
+        let (author, seat) = try await spend(
+            SeedName(tokenHash: hash, seed: 0), name: request.name, role: "centre", territory: AuthorName.centre.place)
+        let replica = ReplicaID(UInt64(author.number))
+        let listens = ControlEntry.member(
+            action: "listens", number: replica.number, name: request.name, address: request.address,
+            officer: request.name)
+        _ = try await acts.commit([.control(listens)])
+        let certificate = try sign(
+            request, as: PeerName(cluster: request.cluster, replica: replica, name: request.name))
+        let answer = JoinAnswer(
+            certificates: [certificate] + own.identity.certificates.dropFirst(), cluster: request.cluster,
+            name: request.name, role: "centre", territory: AuthorName.centre.place, author: author.number, seat: seat,
+            catalogue: catalogueLevel, peers: centre())
+        return [.joined(answer)]
+    }
+
+    /// Level of the catalogue in the form of `JoinAnswer.catalogue`.
+    private var catalogueLevel: [UInt8] { files.configuration.catalogueLevel.map { [$0] } ?? [] }
+
+    /// Describes what to do if the requested name is in use. A node whose disk was lost needs a new name, because its
+    /// number must not vote again. The token was not spent.
+    private func nameTaken(_ request: JoinRequest, _ names: Set<String>, _ member: CentreStore.StoredMember?) -> String
+    {
+        let isVoter = member.map { node.published.membership?.isVoter($0.replica) ?? false } ?? true
+        let replacement = Replacement(
+            former: request.name, isVoter: isVoter, address: request.address, taken: names)
+        return "the centre already has a node called \(request.name). If that node is lost, join under another name, "
+            + "with this token or a new one, and replace the lost node:\n\(replacement.commands)"
+    }
+
+    private func sign(_ request: JoinRequest, as peer: PeerName) throws -> [UInt8] {
+        guard peer.isWellFormed else {
+            throw JoinRefusal(code: .badRequest, reason: "\(peer.name) is not a node's name")
+        }
+        return try authority.sign(
+            request: request.signingRequest, as: peer, nowSeconds: SystemClock.wallSeconds)
+    }
+
+    /// Spends the token in the log, and returns the new author number and seat.
+    private func spend(
+        _ seed: SeedName, name: String, role: String, territory: String
+    ) async throws -> (AuthorNumber, UInt32) {
+        try await seated(
+            .seated(
+                tokenHash: seed.tokenHash, name: name, role: role, territory: territory, author: AuthorNumber(0),
+                seat: seed.seed))
+    }
+
+    private func seated(_ entry: ControlEntry) async throws -> (AuthorNumber, UInt32) {
+        switch try await acts.commit([.control(entry)])[0] {
+        case .seated(_, let author, let seat): return (author, seat)
+        case .refused(let code, let reason):
+            throw JoinRefusal(code: JoinRefusal.Code(code), reason: reason)
+        case .indefinite(let reason):
+            throw JoinRefusal(code: .notLeader, reason: reason)
+        case .document, .recorded:
+            preconditionFailure("a request for a seat got the answer to an act of another kind")
+        }
+    }
+
+    /// Returns the addresses of the centre's nodes.
+    private func centre() -> [JoinAnswer.Peer] {
+        addresses.map(node.published.standing).addresses.map { JoinAnswer.Peer(name: "", address: $0) }
+    }
+}
+
+extension JoinRefusal.Code {
+    fileprivate init(_ code: String) {
+        switch code {
+        case "token-used": self = .usedToken
+        case "token-expired": self = .expiredToken
+        case "token-unknown": self = .unknownToken
+        case "name-taken": self = .nameTaken
+        case "not-leader", "not-now": self = .notLeader
+        default: self = .badRequest
+        }
+    }
+}

@@ -1,0 +1,39 @@
+import Foundation
+package import NodeBase
+import Synchronization
+
+/// Time of a territory's last contact with the centre. A file keeps the time for the next start, so that a node without
+/// a line does not seem to have had one at its start.
+package final class LastContact: Sendable {
+    private struct State {
+        var time: UInt64?
+        var written: UInt64 = 0
+    }
+
+    /// Least time between two writes of the file. The time of a line that was lost days ago needs no more precision.
+    private static let interval: UInt64 = 60_000
+
+    private let path: String
+    private let state: Mutex<State>
+
+    package init(_ directory: NodeDirectory) {
+        path = directory.lastContact
+        let text = try? String(contentsOfFile: path, encoding: .utf8)
+        state = Mutex(State(time: text.flatMap { UInt64($0) }))
+    }
+
+    /// Milliseconds since 1970; nil if this directory had no contact yet.
+    package var time: UInt64? { state.withLock { $0.time } }
+
+    /// Notes that there is a line now.
+    package func note(at time: UInt64 = SystemClock.wallMilliseconds) {
+        let isDue = state.withLock { state in
+            state.time = time
+            guard time < state.written || time - state.written >= Self.interval else { return false }
+            state.written = time
+            return true
+        }
+        // An error is ignored: the next start then shows an earlier time.
+        if isDue { try? Data("\(time)".utf8).write(to: URL(fileURLWithPath: path), options: .atomic) }
+    }
+}

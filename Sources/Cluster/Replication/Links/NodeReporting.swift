@@ -1,0 +1,99 @@
+package import Contract
+import Foundation
+import Law
+package import NodeBase
+import Transport
+package import Wire
+
+/// Sends the condition of a territory's node to the centre: at the beginning of a session, and then after each
+/// noticeable change.
+package struct NodeReporting: Sendable {
+    package let files: OpenedFiles
+    package let certificate: OwnCertificate
+    package let backups: Backups
+    package let refused: RefusedCards
+
+    package init(files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards) {
+        self.files = files
+        self.certificate = certificate
+        self.backups = backups
+        self.refused = refused
+    }
+
+    /// Least time between two reports. A report has less than a hundred bytes, and at most 300 with an error. Each
+    /// sender and month with refused cards adds about 30.
+    static let pause = Duration.seconds(300)
+    /// Characters of an error that are sent.
+    private static let errorLength = 200
+
+    /// Sends reports until the task is cancelled.
+    func run(on connection: Transport.Connection) async {
+        guard connection.greeting.programLevel >= .fourth else { return }
+        var last: NodeReport?
+        while !Task.isCancelled {
+            let report = report
+            if last.map({ report.differsNoticeably(from: $0) }) ?? true {
+                connection.post(.nodeReport(report), .control)
+                last = report
+            }
+            do { try await Task.sleep(for: Self.pause) } catch { return }
+        }
+    }
+
+    package var report: NodeReport {
+        let backup = LastBackup.load(files.directory).data
+        let rehearsal = RehearsalNote.load(files.directory)
+        return NodeReport(
+            freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
+            certificateEnd: certificate.identity.life.end,
+            backup: .init(milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed),
+            rehearsal: .init(
+                milliseconds: rehearsal.flatMap { $0.fault == nil ? $0.moment : nil } ?? 0,
+                hasFailedSince: rehearsal?.fault != nil),
+            error: RecentMessages.shared.lastError.flatMap { message in
+                NodeReportAnswer.milliseconds(message.at).map {
+                    .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))
+                }
+            }, webCertificateEnd: HTTPSCertificate.shared.nearEnd, refused: refused.rows)
+    }
+}
+
+extension NodeReportAnswer {
+    /// Creates the answer from the report of a node.
+    ///
+    /// - Parameters:
+    ///   - report: nil from an older program, which sends none.
+    ///   - release: program of the node.
+    ///   - level: highest level that the node supports.
+    ///   - now: time of the receipt in Unix milliseconds.
+    package init(_ report: NodeReport?, release: String, level: Level, now: UInt64) {
+        self.init(at: Moments.text(milliseconds: now), release: release, highestLevel: UInt64(level.number))
+        guard let report else { return }
+        diskFreeBytes = report.freeBytes
+        certificateEnd = Moments.text(milliseconds: report.certificateEnd * 1_000)
+        backup = Outcome(report.backup)
+        rehearsal = Outcome(report.rehearsal)
+        lastError = report.error.map {
+            // The node has masked its message. A changed program may not.
+            LogMessageAnswer(
+                at: Moments.text(milliseconds: $0.milliseconds), level: "error", text: Masking.text($0.text))
+        }
+        guard report.webCertificateEnd > 0 else { return }
+        webCertificateEnd = Moments.text(milliseconds: report.webCertificateEnd * 1_000)
+    }
+
+    /// The report without the last log message, which is for operators.
+    package var withoutError: NodeReportAnswer {
+        var report = self
+        report.lastError = nil
+        return report
+    }
+}
+
+extension NodeReportAnswer.Outcome {
+    fileprivate init(_ outcome: NodeReport.Outcome) {
+        self.init(
+            succeededAt: outcome.milliseconds == 0 ? nil : Moments.text(milliseconds: outcome.milliseconds),
+            hasFailedSince: outcome.hasFailedSince)
+    }
+}

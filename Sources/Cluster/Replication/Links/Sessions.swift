@@ -1,0 +1,141 @@
+import Consensus
+package import Logging
+import NodeBase
+import Records
+package import Roles
+package import Storage
+package import TerritoryShard
+package import Transport
+package import Uplink
+import Vault
+package import Wire
+
+/// Server for incoming connections of a centre's node. The certificate of the peer decides what the peer may do. A peer
+/// without a certificate may only join, and one whose certificate has ended may only renew it.
+package struct Sessions {
+    package let law: LawInForce
+    package let levelInForce: LevelInForce
+    package let node: CentreNode
+    package let peers: Peers
+    package let addresses: GroupAddresses
+    package let renewal: CertificateRenewal
+    package let rivals: RivalCentres
+    package let joining: Joining
+    package let logger: Logger
+    /// Notes that a node uses a certificate of the present authority.
+    package let noteRenewal: @Sendable (PeerCertificate) -> Void
+    /// Returns the cap of a territory's line; nil if it has none.
+    package let lineCap: @Sendable (_ territory: String) -> LineCap?
+    /// Stores a territory's report about its node. Returns false for any other message.
+    package let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
+
+    package init(
+        law: LawInForce, levelInForce: LevelInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,
+        renewal: CertificateRenewal, rivals: RivalCentres, joining: Joining, logger: Logger,
+        noteRenewal: @escaping @Sendable (PeerCertificate) -> Void,
+        lineCap: @escaping @Sendable (_ territory: String) -> LineCap?,
+        takeReport: @escaping @Sendable (Message, CentrePeer, Greeting) -> Bool
+    ) {
+        self.law = law
+        self.levelInForce = levelInForce
+        self.node = node
+        self.peers = peers
+        self.addresses = addresses
+        self.renewal = renewal
+        self.rivals = rivals
+        self.joining = joining
+        self.logger = logger
+        self.noteRenewal = noteRenewal
+        self.lineCap = lineCap
+        self.takeReport = takeReport
+    }
+
+    private static let passLength = 16
+
+    func run(_ listener: Listener) async {
+        await withDiscardingTaskGroup { group in
+            for await connection in listener.connections {
+                group.addTask { await serve(connection) }
+            }
+        }
+    }
+
+    private func serve(_ connection: Transport.Connection) async {
+        guard let peer = connection.peer else {
+            if let ended = connection.certificate {
+                // A removed node can have missed the replacement of the authority.
+                if let removed = ended.name.replica, node.published.isRetired(removed) {
+                    return await rivals.dismiss(connection, removed, name: ended.name.name)
+                }
+                return await renewal.renew(ended, on: connection)
+            }
+            return await joining.serve(connection)
+        }
+        if peer.role == .centre {
+            guard let replica = peer.replica, replica != peers.own.replica else {
+                return connection.close("the certificate names no other node of the centre")
+            }
+            guard !node.published.isRetired(replica) else {
+                return await rivals.dismiss(connection, replica, name: peer.name)
+            }
+            return await peers.serve(connection, replica, name: peer.name)
+        }
+        let map = addresses.map(node.published.standing)
+        connection.post(.centre(map), .control)
+        guard map.isLeader else { return connection.close("this node does not lead the centre now") }
+        if let refusal = connection.greeting.refusalOfTerritory(release: Release.software) {
+            peers.refuse(from: peer.name, refusal)
+            connection.post(.uplink(.refused(Refusal(code: .wrongVersion, reason: refusal))), .control)
+            return connection.close(refusal)
+        }
+        if let certificate = connection.certificate { noteRenewal(certificate) }
+        let key = connection.certificate?.keyDigest
+        await converse(connection, CentrePeer(name: peer.name, territory: peer.place, key: key))
+    }
+
+    private func converse(_ connection: Transport.Connection, _ peer: CentrePeer) async {
+        let session = node.lines.add(connection)
+        if let cap = lineCap(peer.territory) { connection.post(.lineCap(cap), .control) }
+        node.give(.linkUp(session, peer, pass: SystemRandom.bytes(Self.passLength)))
+        let key = peer.key?.hex ?? ""
+        // Digest at the end of the last batch. The digests of the next batch are computed here from it, so that the
+        // node's turn does not have to.
+        var end: Digest?
+        do throws(TransportError) {
+            var messages = connection.messages.makeAsyncIterator()
+            while let message = try await messages.next() {
+                // Until this node follows the new authority, TLS still accepts the certificate of a stolen node.
+                if law.current.authority.isRefused(key) {
+                    let reason = "it was named as stolen or lost when the authority was replaced"
+                    peers.refuse(from: peer.name, reason)
+                    connection.close(reason)
+                    break
+                }
+                if takeReport(message, peer, connection.greeting) { continue }
+                guard case .uplink(let uplink) = message else {
+                    let reason = "the centre does not accept this type of message from a territory"
+                    peers.refuse(from: peer.name, reason)
+                    connection.close(reason)
+                    break
+                }
+                var digests: ChainDigests?
+                if case .batch(let batch) = uplink {
+                    if let fault = levelInForce.fault(in: batch) {
+                        peers.refuse(from: peer.name, fault)
+                        connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
+                        connection.close(fault)
+                        break
+                    }
+                    digests = end.map { ChainDigests(before: $0, batch.entries) }
+                    end = batch.digest
+                }
+                node.give(.received(session, uplink, digests: digests))
+            }
+        } catch {
+            if error.isBadInput { peers.refuse(from: peer.name, "\(error)") }
+            logger.info("the connection to a territory has ended: \(error)", metadata: ["node": "\(peer.name)"])
+        }
+        node.lines.remove(session)
+        node.give(.linkDown(session))
+    }
+}

@@ -1,0 +1,139 @@
+package import Accounts
+import CentreState
+package import Consensus
+import Contract
+package import NodeBase
+package import Records
+package import Roles
+import Storage
+import Synchronization
+
+/// Commits the acts of this node of the centre. An answer that names persons needs three steps (design §3.8): read
+/// applied state, commit an access entry that names the subjects, then answer.
+package struct CentreActs {
+    package let node: CentreNode
+    package let drafters: DrafterPool
+
+    package init(node: CentreNode, drafters: DrafterPool) {
+        self.node = node
+        self.drafters = drafters
+    }
+
+    /// Commits acts of the centre. Returns one outcome for each act.
+    package func commit(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
+        let outcomes = await node.act(acts).value()
+        guard outcomes.count == acts.count else { throw .stopping }
+        if case .refused(OwnOutcome.diskFull, _)? = outcomes.first { throw NodeError(Unavailability.diskFull) }
+        return outcomes
+    }
+
+    // MARK: Position of an answer
+
+    /// Returns an applied index from which an answer may be read. A leader has confirmed with a quorum that it still
+    /// leads.
+    package func vouched(_ scope: ReadScope = .journal) async throws(NodeError) -> UInt64 {
+        guard let index = await node.readable(scope) else {
+            throw NodeError(
+                .noLeader, "The centre has no leader now, so it cannot answer.",
+                remedy: "Try again in a moment. `esep cluster status` shows the group.")
+        }
+        return index.number
+    }
+
+    /// Returns the applied index for an audited answer, and the term in which this node leads.
+    ///
+    /// A leader has applied everything that was acknowledged to anybody. The access entry commits only if the node
+    /// still leads in the same term (design §3.8). The answer therefore needs no other confirmation by a quorum. A node
+    /// that does not lead returns a confirmed index and no term. The access entry can need a new level of the group, so
+    /// the answer also waits for a raise.
+    package func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
+        let published = node.published
+        guard let term = published.openTerm, !published.isRising else { return (try await vouched(), nil) }
+        return (published.applied.number, term)
+    }
+
+    /// Throws if this node no longer leads in `term`. Call this after the commit of the access entry: otherwise a newer
+    /// leader could have committed newer data before the read.
+    package func requireLead(in term: Term?) throws(NodeError) {
+        guard let term, node.published.openTerm != term else { return }
+        throw NodeError(
+            .noLeader, "The centre's leader changed during the query, so there is no answer.",
+            remedy: "Repeat the query.",
+            isDefinite: false)
+    }
+
+    // MARK: Access entries
+
+    /// Commits the access entries of a query before its answer is sent. One entry holds a limited number of subjects. A
+    /// query with more subjects makes several entries with the same basis, purpose and terms.
+    package func journal(
+        _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
+    ) async throws(NodeError) {
+        if !subjects.isEmpty || AccessEntry.searches.contains(action) { try requireLostActs() }
+        for group in LookPages.divide(subjects) {
+            var entries: [AccessEntry] = []
+            for subjects in group {
+                entries.append(try access(action, subjects, at: position, terms: terms, caller))
+            }
+            try await commit(access: entries)
+        }
+    }
+
+    /// Throws while a recovered centre does not know which data were destroyed after its last entry.
+    private func requireLostActs() throws(NodeError) {
+        let isAwaiting = try NodeError.translating { () throws(StorageError) in try node.awaitsLostActs() }
+        guard isAwaiting else { return }
+        throw NodeError(
+            .starting,
+            """
+            The centre has lost data, and does not know yet which persons' data were blocked or destroyed since. It \
+            answers questions about persons as soon as one territory has reported.
+            """,
+            remedy: """
+                Connect a territory, then repeat the query. `esep cluster status` names the territories. If none can \
+                come back: `esep centre recover go-on`.
+                """)
+    }
+
+    private func commit(access entries: [AccessEntry]) async throws(NodeError) {
+        guard let refusal = await node.look(entries).value() else { return }
+        switch refusal {
+        case .refused(OwnOutcome.diskFull, _): throw NodeError(Unavailability.diskFull)
+        case .refused(OwnOutcome.stopping, _): throw .stopping
+        case .refused(OwnOutcome.unreadable, let reason):
+            throw NodeError(.refused, "The journal cannot store this query, so there is no answer: \(reason).")
+        default:
+            throw NodeError(
+                .noLeader, "The access entry could not be committed, so the answer is not given.",
+                remedy: "Repeat the query.", isDefinite: false)
+        }
+    }
+
+    /// Returns an access entry with sealed notes.
+    package func access(
+        _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
+    ) throws(NodeError) -> AccessEntry {
+        try caller.requireJournalable()
+        let notes = AccessNote.writes(of: action, by: caller, terms: terms)
+        let sealed = try NodeError.translating { () throws(StorageError) in
+            try drafters.using { drafter throws(StorageError) in try drafter.seal(notes, of: action) }
+        }
+        let officer = JournalName(officer: caller.officer, territory: caller.territory)
+        return AccessEntry(
+            officer: officer.text, action: action, subjects: subjects.map(\.number), position: position,
+            block: sealed.notes, terms: sealed.terms)
+    }
+}
+
+extension CentreNode {
+    /// Returns true while a recovered centre can have data in clear that were blocked or destroyed after its last
+    /// entry. Call this only after the node has confirmed a position to read from.
+    nonisolated func awaitsLostActs() throws(StorageError) -> Bool {
+        if let known = knownLostActs.withLock({ $0 }) { return known }
+        let isAwaiting = try store.seats().contains(where: \.isAwaited)
+        return knownLostActs.withLock { known in
+            known = known ?? isAwaiting
+            return known ?? isAwaiting
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package import Consensus
+package import Records
+package import Roles
+package import Storage
+package import Uplink
+
+/// Calls from the turns of `CentreNode` into the rest of the node. Each call runs on the thread of the turns and
+/// returns at once. Only `plant` runs on the applier's thread; its effect is durable when it returns.
+package struct CentreCallbacks: Sendable {
+    package typealias Failure = StorageError
+
+    package var send: @Sendable (RaftMessage) -> Void
+    package var refused: @Sendable (ReplicaID, String) -> Void
+    package var copyNeeded: @Sendable (ReplicaID) -> Void
+    /// Replaces the store by the complete copy of the leader's store in the node's directory, as the write describes.
+    package var install: @Sendable (LogWrite) -> Void
+    /// Derives and stores the keys of an author that was just seated.
+    package var plant: @Sendable (AuthorNumber) throws(Failure) -> Void
+    /// Assigns a new seat to the node of a territory and gives the answer to the role.
+    package var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
+    package var became: @Sendable (Replica.RoleStatus) -> Void
+    /// Tells that the start entry of this lead is applied. From now on every node of the centre can open what this one
+    /// seals.
+    package var opened: @Sendable () -> Void
+
+    package init(
+        send: @escaping @Sendable (RaftMessage) -> Void, refused: @escaping @Sendable (ReplicaID, String) -> Void,
+        copyNeeded: @escaping @Sendable (ReplicaID) -> Void, install: @escaping @Sendable (LogWrite) -> Void,
+        plant: @escaping @Sendable (AuthorNumber) throws(Failure) -> Void,
+        reseat: @escaping @Sendable (Session, CentrePeer, Reseat) -> Void,
+        became: @escaping @Sendable (Replica.RoleStatus) -> Void, opened: @escaping @Sendable () -> Void
+    ) {
+        self.send = send
+        self.refused = refused
+        self.copyNeeded = copyNeeded
+        self.install = install
+        self.plant = plant
+        self.reseat = reseat
+        self.became = became
+        self.opened = opened
+    }
+}

@@ -1,0 +1,63 @@
+package import Consensus
+package import Records
+package import Roles
+package import Wire
+
+extension CentreNode {
+    /// Question of a territory that only the centre answers.
+    package struct NationalQuestion: Sendable {
+        package var session: Session
+        package var peer: CentrePeer
+        package var number: UInt64
+        package var bytes: [UInt8]
+    }
+
+    /// State of the node that other threads read without waiting for a turn. Each turn publishes a new one.
+    package struct PublishedState: Sendable {
+        /// Contacts with the territories since this node started.
+        package var contacts: [AuthorNumber: CentreContact] = [:]
+        /// Positions up to which the territories' nodes have taken their downlinks, as far as this node knows.
+        package var downlinksTaken: [AuthorNumber: DownlinkPosition] = [:]
+        /// Role and term of this replica, and the leader if known.
+        package var standing: Replica.RoleStatus?
+        /// Term in which this node leads and has applied everything that was acknowledged before; nil otherwise.
+        package var openTerm: Term?
+        /// True while the level of the group can rise.
+        var isRising = false
+        package var membership: Membership?
+        /// Newest committed membership. A node that it retires can never return.
+        var committedMembership: Membership?
+        /// Progress of the other members; empty if this node does not lead.
+        package var followers: [Consensus.Progress] = []
+        /// Members in `followers` that have caught up with the log.
+        package var caughtUp: Set<ReplicaID> = []
+        package var last: LogIndex = 0
+        package var committed: LogIndex = 0
+        package var applied: LogIndex = 0
+        package var isWaitingForSpace = false
+        /// Reason why this node must not lead now; nil if its clock is trusted.
+        package var clockFault: String?
+        /// Lead of this node's clock over those of the other members, in milliseconds; nil if no other clock is known.
+        package var clockAhead: Int64?
+        /// The highest level that each connected node supports, and that of this node.
+        package var supportedLevels: [ReplicaID: Level] = [:]
+
+        package func isMember(_ peer: ReplicaID) -> Bool { membership?.isMember(peer) ?? false }
+
+        /// Returns true if this number is not a member and can never become one, as far as this node knows.
+        func isRetired(_ peer: ReplicaID) -> Bool { membership?.isRetired(peer) ?? false }
+    }
+}
+
+extension OwnOutcome {
+    /// Code of a refusal because the disk is full.
+    package static let diskFull = "disk-full"
+    /// Code of a refusal because the node stops.
+    static let stopping = "stopping"
+}
+
+extension CentreInput {
+    var isTick: Bool {
+        if case .tick = self { true } else { false }
+    }
+}

@@ -1,0 +1,194 @@
+import Contract
+import Law
+package import NodeBase
+package import Records
+import Roles
+import Storage
+import TerritoryShard
+import Wire
+
+/// Access and control entries in the log of a territory's node. Records are shown only after their access entries are
+/// durable.
+package struct TerritoryJournal: Sendable {
+    package let node: TerritoryNode
+    package let drafters: DrafterPool
+
+    package init(node: TerritoryNode, drafters: DrafterPool) {
+        self.node = node
+        self.drafters = drafters
+    }
+
+    package func lines(_ filter: JournalFilter) throws(NodeError) -> [JournalLine] {
+        if filter.iin != nil {
+            throw NodeError(
+                .wrongRole, "A territory's journal names records, not subjects.",
+                remedy: "Ask the centre for the journal about a person.", field: "iin")
+        }
+        var scan = JournalScan(filter)
+        var before: LogAddress?
+        while !scan.isComplete {
+            let addresses = try NodeError.translated(node.store.journal(before: before, limit: 1_000))
+            guard let last = addresses.last else { break }
+            before = last
+            for address in addresses where !scan.isComplete { try add(address, to: &scan) }
+        }
+        return scan.lines.reversed().marked(where: scan.looks.areUnusual)
+    }
+
+    private func add(_ address: LogAddress, to scan: inout JournalScan) throws(NodeError) {
+        let stored = try NodeError.translated(node.store.entry(address))
+        guard let stored, let entry = try? EntryCodec.decode(stored.bytes) else {
+            // Entries that cannot be read are always listed, because one of them may be the wanted entry.
+            scan.add(
+                JournalLine(
+                    author: node.seat.territory, index: address.index,
+                    atMilliseconds: scan.lastMilliseconds ?? SystemClock.wallMilliseconds,
+                    officer: "", action: JournalLine.unreadable, subjects: [], basis: "",
+                    purpose: "run `esep node verify`, or install the release that wrote it", position: 0))
+            return
+        }
+        guard scan.take(entry, in: node.seat.territory) else { return }
+        var notes: [Write] = []
+        if case .access(let access) = entry.body {
+            notes =
+                node.opener.open(access, at: address, salt: stored.nonceSalt ?? 0)
+                ?? (access.block == nil ? [] : AccessNote.destroyedNotes)
+        }
+        if let line = JournalLine(entry, at: address, author: node.seat.territory, notes: notes) { scan.add(line) }
+    }
+
+    // MARK: Writing
+
+    package func shown(
+        _ record: ReadRecord, as action: String, _ caller: Caller
+    ) async throws(NodeError) -> ReadRecord {
+        try await shown([record], as: action, caller)[0]
+    }
+
+    /// Returns records that may be shown. They are complete once their access entries are durable. If the node cannot
+    /// write these entries (full disk, fenced node), the records contain only values that are not sealed.
+    package func shown(
+        _ records: [ReadRecord], as action: String, _ caller: Caller
+    ) async throws(NodeError) -> [ReadRecord] {
+        do throws(NodeError) {
+            for start in stride(from: 0, to: records.count, by: Self.recordsOfEntry) {
+                let those = records[start..<min(start + Self.recordsOfEntry, records.count)]
+                let numbers = those.map { $0.provisional(of: $0.documents[0]) }.joined(separator: " ")
+                let notes = AccessNote.writes(of: action, by: caller, terms: numbers)
+                try await write(action, notes, at: 0, caller)
+            }
+            return records
+        } catch {
+            guard error.code == .readOnly else { throw error }
+            return records.map(\.inClear)
+        }
+    }
+
+    /// Number of records that one access entry names. Their numbers fit into its block with much room to spare.
+    private static let recordsOfEntry = 500
+
+    /// Writes an access entry for an act of an operator that concerns no person.
+    package func write(
+        _ action: String, _ what: String, at position: UInt64, _ caller: Caller
+    ) async throws(NodeError) {
+        try await write(
+            action, AccessNote.writes(basis: caller.basis, purpose: what, terms: ""), at: position, caller)
+    }
+
+    package func write(
+        _ action: String, _ notes: [Write], at position: UInt64, _ caller: Caller
+    ) async throws(NodeError) {
+        try caller.requireJournalable()
+        let block = try NodeError.translated(
+            drafters.using { drafter throws(StorageError) in try drafter.seal(notes) })
+        let entry = AccessEntry(
+            officer: caller.officer, action: action, subjects: [], position: position, block: block)
+        await node.settled.reached()
+        let (ticket, reply) = node.recordings.open()
+        node.give(.access(Ticket(ticket), entry))
+        _ = try await reply.value().get()
+    }
+}
+
+extension JournalLine {
+    /// Action shown for an entry that this program cannot read.
+    static let unreadable = "entry.unreadable"
+
+    /// Returns nil for a document, because the journal consists of access and control entries.
+    init?(_ entry: Entry, at address: LogAddress, author: String, notes: [Write]) {
+        switch entry.body {
+        case .document: return nil
+        case .access(let access):
+            self.init(
+                author: author, index: address.index, atMilliseconds: entry.stamp.milliseconds,
+                officer: access.officer, action: access.action, subjects: access.subjects,
+                basis: AccessNote.text(AccessNote.basis, in: notes),
+                purpose: AccessNote.text(AccessNote.purpose, in: notes), position: access.position)
+            records = AccessNote.records(of: access.action, in: notes)
+        case .control(let control):
+            self.init(
+                author: author, index: address.index, atMilliseconds: entry.stamp.milliseconds,
+                officer: control.officer, action: control.action, subjects: [], basis: control.basis,
+                purpose: control.purpose, position: 0)
+        }
+    }
+}
+
+extension ControlEntry {
+    fileprivate var action: String {
+        switch self {
+        case .started: "node.started"
+        case .tokenIssued: "token.issued"
+        case .seated: "node.seated"
+        case .reseated(_, _, _, _, let cause, _, _): "node.reseated.\(cause)"
+        case .member(let action, _, _, _, _): "member." + action
+        case .decision(let decision): decision.matter.action
+        case .recovered: "centre.recovered"
+        case .bundleEpoch: "bundle.rekeyed"
+        case .territory(let act): act.verb.action
+        case .transferred: "record.transferred"
+        case .levelRaised: "level.raised"
+        }
+    }
+
+    fileprivate var officer: String {
+        switch self {
+        case .tokenIssued(_, _, _, _, let officer), .member(_, _, _, _, let officer): officer
+        case .decision(let decision): decision.act.officer
+        case .recovered(let recovery): recovery.officer
+        case .bundleEpoch(let epoch): epoch.officer
+        case .territory(let act): act.act.officer
+        case .transferred(let transfer): transfer.act.officer
+        case .started, .seated, .reseated, .levelRaised: ""
+        }
+    }
+
+    fileprivate var basis: String {
+        switch self {
+        case .decision(let decision): decision.act.basis
+        case .territory(let act): act.act.basis
+        case .transferred(let transfer): transfer.act.basis
+        default: ""
+        }
+    }
+
+    fileprivate var purpose: String {
+        switch self {
+        case .started(_, let software): software
+        case .tokenIssued(_, let role, let territory, _, _): "\(role) \(territory)"
+        case .seated(_, let name, _, let territory, _, _): "\(name) at \(territory)"
+        case .reseated(_, let name, let territory, let former, _, _, _):
+            "\(name) at \(territory), in place of author \(former.number)"
+        case .member(MemberAction.certified, _, let name, let key, _): "\(name) by the key \(key)"
+        case .member(_, let number, let name, let address, _): "\(name), number \(number), at \(address)"
+        case .decision(let decision): "act \(decision.act.number) of \(decision.act.date.text)"
+        case .recovered(let recovery):
+            "generation \(recovery.generation): \(recovery.name), number \(recovery.number), kept to \(recovery.kept)"
+        case .territory(let act):
+            act.successor.isEmpty ? "\(act.territory), act \(act.act.number)" : "\(act.territory) to \(act.successor)"
+        case .transferred(let transfer): "a record to \(transfer.to), act \(transfer.act.number)"
+        case .bundleEpoch(let epoch): "epoch \(epoch.number), open from \(epoch.openFrom)"
+        case .levelRaised(let raise): "level \(raise.level), by \(raise.software)"
+        }
+    }
+}

@@ -1,0 +1,404 @@
+import Dispatch
+import Glibc
+import Law
+package import Logging
+package import NodeBase
+import Records
+package import Roles
+package import Storage
+package import Synchronization
+package import TerritoryShard
+package import Uplink
+package import Vault
+
+/// Node of a territory: carries out what `Roles.Territory` decides, with a real disk, a real connection and real time.
+///
+/// The node runs one turn after another on one thread that may block. A turn takes all waiting inputs, lets the role
+/// decide, commits once and then releases the other effects. This type decides nothing about the protocol.
+package actor TerritoryNode: TurnTaking {
+    package nonisolated let executor = TurnExecutor(label: "esep.territory.turns")
+    package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
+
+    package nonisolated let mailbox = Mailbox<TerritoryInput>()
+    package nonisolated let seat: TerritorySeat
+    package nonisolated let store: TerritoryStore
+    package nonisolated let index: NodeIndex
+    package nonisolated let keyring: Keyring
+    nonisolated let directory: String
+    package nonisolated let opener: BlockOpener
+    package nonisolated let law: LawInForce
+    /// Gets the entries of each committed turn after the index has them, and the state that the turn has reached.
+    private let onCommit: @Sendable ([[AppendedEntry]], TerritoryState) -> Void
+    private let blind: BlindIndexKey
+    package nonisolated let lines = OpenConnections()
+    package nonisolated let watch = TurnWatch()
+    /// Reason why no document is registered, as of the last turn. Probes read it without waiting for a turn.
+    package nonisolated let registrationStop = Mutex<Unavailability?>(.starting)
+    package nonisolated let submissions = Replies<[SubmitOutcome]>()
+    nonisolated let recordings = Replies<Result<LogAddress, NodeError>>(first: Ticket.firstAccess)
+    nonisolated let questions = Replies<[UInt8]?>()
+    /// Outcomes of receipts that came as files; nil if the node stopped before.
+    package nonisolated let receipts = Replies<ReceiptOutcome?>(first: 1 << 62)
+    /// Reached when the start check has decided whether this node may assign numbers, or when the node stops before.
+    package nonisolated let settled = Milestone()
+    /// Requests to connect to the centre, each with a pause in milliseconds. The link's task reads them.
+    nonisolated let dialing: AsyncStream<UInt64>
+
+    private let dial: AsyncStream<UInt64>.Continuation
+    /// Runs the reads for the connection, one after another, so that no turn waits for them.
+    private let reading = DispatchQueue(label: "esep.territory.reads", qos: .userInitiated)
+    private let clock = SystemClock()
+    private let logger: Logger
+    private let moving: Moving
+    private let reseating: TerritoryReseating
+    /// Ends the process. The argument is the reason, such as a failed sync or a damaged file.
+    private let onFatal: @Sendable (String) -> Void
+    private var role: Territory
+    private var deferred: [TerritoryInput] = []
+    private var isHalted = false
+    /// True if the last call of `takeTurn` ran a turn. Inputs that wait now came during it.
+    private var isBusy = false
+    private var idleness = Idleness()
+
+    /// Largest number of inputs in one turn. The role's own limits keep the transaction near two megabytes.
+    static let inputsPerTurn = 512
+
+    package init(
+        role: Territory, store: TerritoryStore, index: NodeIndex, keyring: Keyring, opener: BlockOpener,
+        law: LawInForce, blind: BlindIndexKey, moving: Moving, reseating: TerritoryReseating, directory: String,
+        logger: Logger, onCommit: @escaping @Sendable ([[AppendedEntry]], TerritoryState) -> Void,
+        onFatal: @escaping @Sendable (String) -> Void
+    ) {
+        self.blind = blind
+        self.moving = moving
+        self.reseating = reseating
+        self.role = role
+        seat = role.seat
+        self.store = store
+        self.index = index
+        self.keyring = keyring
+        self.opener = opener
+        self.law = law
+        self.directory = directory
+        self.logger = logger
+        self.onCommit = onCommit
+        self.onFatal = onFatal
+        (dialing, dial) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+    }
+
+    /// State of the role for answers to callers.
+    package var standing: Standing {
+        Standing(
+            state: role.state, unavailability: role.unavailability, registrationStop: role.registrationStop,
+            clockOffset: role.clockOffset, trust: role.trust, cap: role.cap)
+    }
+
+    package struct Standing: Sendable {
+        package var state: TerritoryState
+        /// Reason why nothing can be written now.
+        package var unavailability: Unavailability?
+        /// Reason why no document is registered now.
+        package var registrationStop: Unavailability?
+        package var clockOffset: Int64?
+        package var trust: DirectoryTrust
+        /// Limit for data on the line, from the centre's last welcome.
+        package var cap: LineCap
+    }
+
+    /// Progress of the logs that former seats of this territory wrote.
+    package nonisolated var formers: [FormerProgress] { store.recovered.formers }
+
+    /// Runs the waiting turns, the last of this node. Callers whose entries are not stored get an answer that says so.
+    package func finish() {
+        drainTurns()
+        isHalted = true
+        closeReplies()
+    }
+
+    /// Closes all files after `finish`. After a failed sync, do not call this: it would sync again, and that can
+    /// succeed although data are lost.
+    package func close() throws(StorageError) {
+        try index.close()
+        try store.close()
+        try keyring.close()
+    }
+
+    private func closeReplies() {
+        submissions.close([])
+        recordings.close(.failure(.stopping))
+        questions.close(nil)
+        receipts.close(nil)
+        settled.reach()
+    }
+
+    // MARK: Turns
+
+    package func takeTurn() -> Bool {
+        guard !isHalted else { return false }
+        watch.moved()
+        // Several callers submit, and each turn costs a sync. Threads that want this core prepare more of their
+        // documents, so they run first, and one turn stores these too. With an idle core, the call returns at once.
+        if isBusy, mailbox.count > 0 { sched_yield() }
+        let inputs = deferred + mailbox.take(atMost: Self.inputsPerTurn, isLast: deferred.isEmpty)
+        isBusy = !inputs.isEmpty
+        if inputs.isEmpty {
+            checkpointIfIdle()
+            return false
+        }
+        deferred = []
+        turn(inputs)
+        registrationStop.withLock { $0 = role.registrationStop }
+        return true
+    }
+
+    private func turn(_ inputs: [TerritoryInput]) {
+        // The role is a value. If the disk is full, the node restores the state from before the turn.
+        let before = role
+        let begun = ContinuousClock.now
+        var committed = Duration.zero
+        do {
+            let documents = try index.known(role.reads(for: inputs))
+            let rows = TerritoryRows(
+                documents: documents,
+                local: try role.formerReads(for: inputs).map { wanted throws(StorageError) in
+                    try store.entries(from: wanted.first, count: wanted.count)
+                } ?? [],
+                setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [])
+            let turn = role.step(inputs, rows: rows, at: clock.moment)
+            try keepKeys(of: turn)
+            if !turn.storesNothing {
+                idleness = Idleness()
+                let decisions = try newDecisions(of: turn)
+                let decided = ContinuousClock.now
+                try store.commit(turn)
+                committed = .now - decided
+                // The decisions come first: an entry of the same turn can need a new edition for its search terms.
+                let marks = putInForce(decisions)
+                let logs = [turn.appended, foreign(of: turn), turn.former]
+                for entries in logs {
+                    // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
+                    // complete, the node appends no documents.
+                    if index.lacks == 0 { try index.insert(entries) }
+                }
+                if !turn.taken.isEmpty { try index.cover(downlink: role.state.downlink) }
+                onCommit(logs, role.state)
+                // The turn is committed, so a full disk must not undo it here.
+                carryOut { () throws(StorageError) in try store.mark(marks) }
+            }
+            deferred = turn.deferred
+            for remark in turn.remarks { logger.notice("\(remark)") }
+            for effect in turn.immediateEffects { carryOut { () throws(StorageError) in try perform(effect) } }
+            for effect in turn.effectsAfterCommit { carryOut { () throws(StorageError) in try release(effect) } }
+            if !turn.storesNothing { Instruments.note(turn: .now - begun, commit: committed) }
+        } catch {
+            return fail(error, inputs: inputs, before: before)
+        }
+        if store.needsCheckpoint { runCheckpoint { () throws(StorageError) in try store.startCheckpoint() } }
+    }
+
+    /// Returns other authors' entries that arrived in this turn, in order, with their search terms.
+    private func foreign(of turn: TerritoryTurn) -> [AppendedEntry] {
+        turn.taken.compactMap { item in
+            guard case .entry(let entry, let salt, _) = item else { return nil }
+            return TerritoryIndexing.withTerms(
+                entry, salt: salt, opener: opener, blind: blind, catalogue: law.catalogue)
+        }
+    }
+
+    /// Returns the received decisions that this node does not know. A downlink that starts again also brings known
+    /// ones, which must not replace later ones.
+    private func newDecisions(of turn: TerritoryTurn) throws(StorageError) -> [(at: LogAddress, decision: Decision)] {
+        var decisions: [(at: LogAddress, decision: Decision)] = []
+        for case .decision(let at, _, let decision) in turn.taken {
+            if try !store.holdsDecision(at) { decisions.append((at, decision)) }
+        }
+        return decisions
+    }
+
+    /// Applies the centre's decisions to the law in force here.
+    ///
+    /// - Returns: marks for the store: which decisions have no effect, and why. If a mark is not stored, the next start
+    ///   checks the decision again.
+    private func putInForce(
+        _ decisions: [(at: LogAddress, decision: Decision)]
+    ) -> [(at: LogAddress, refused: String?)] {
+        var marks: [(at: LogAddress, refused: String?)] = []
+        for (at, decision) in decisions {
+            let refusal = law.refusal(of: decision)
+            marks.append((at, refusal.map { "\($0)" }))
+            if let refusal {
+                logger.error("decision \(at.index) of the centre has no effect here: \(refusal)")
+            } else {
+                logger.notice("in force: \(decision.matter.action), act \(decision.act.number)")
+            }
+        }
+        if !marks.isEmpty { opener.learn(law.catalogue) }
+        return marks
+    }
+
+    /// Stores granted keys. This must happen before the turn stores the entries that the keys open.
+    private func keepKeys(of turn: TerritoryTurn) throws(StorageError) {
+        for case .entry(_, _, let keys) in turn.taken where !keys.isEmpty {
+            try keyring.grant(keys.map { ($0.author.number, $0.leaf, $0.key) })
+            for key in keys { opener.grant(author: key.author.number, leaf: key.leaf, key: key.key) }
+        }
+        for case .bundleEpoch(let epoch) in turn.taken {
+            try BundleKeys(keyring: keyring).learn(epoch.number, key: epoch.key)
+        }
+    }
+
+    /// Runs a checkpoint of the write-ahead log. A failure undoes no turn. On a full disk the write-ahead log keeps its
+    /// content until the next attempt.
+    private func runCheckpoint(_ body: () throws(StorageError) -> Void) {
+        do throws(StorageError) {
+            try body()
+        } catch .full(let file) {
+            logger.warning("no space to checkpoint", metadata: ["file": "\(file)"])
+        } catch {
+            halt(error)
+        }
+    }
+
+    /// Runs a checkpoint if no input waits and nothing was stored for a while.
+    private func checkpointIfIdle() {
+        if idleness.isLong, store.canCheckpoint { runCheckpoint { () throws(StorageError) in try store.checkpoint() } }
+    }
+
+    /// Handles a failure outside the turns. No turn is undone.
+    nonisolated func failBeside(_ error: StorageError) {
+        // Reported at once, because after the last turn this node ignores failures.
+        if case .failedSync = error { onFatal("\(error)") }
+        executor.run { self.assumeIsolated { $0.fail(error, inputs: [], before: $0.role) } }
+    }
+
+    private func fail(_ error: any Error, inputs: [TerritoryInput], before: Territory) {
+        guard let error = error as? StorageError else {
+            preconditionFailure("a turn failed with an error that no layer names: \(error)")
+        }
+        if case .full(let file) = error {
+            logger.error("no space left", metadata: ["file": "\(file)"])
+            role = before
+            // The node would also have to store what the connection brings, and would fail again. The centre sends it
+            // again in the next session, when there is space.
+            lines.closeAll(reason: "the territory's disk is full")
+            // After a failure outside the turns, `deferred` holds inputs that did not fit into the last turn.
+            deferred = [.space(false)] + (deferred + inputs).filter { !$0.isOfLine }
+            return
+        }
+        halt(error)
+    }
+
+    private func halt(_ error: StorageError) {
+        // A read beside the turns that ends after the node has closed its files is no failure.
+        guard !isHalted else { return }
+        isHalted = true
+        logger.critical("\(error)")
+        closeReplies()
+        onFatal("\(error)")
+    }
+
+    /// Runs an effect of a turn that is already stored. If the disk is full, the role requests the effect again. Any
+    /// other failure ends the node.
+    private func carryOut(_ body: () throws(StorageError) -> Void) {
+        do throws(StorageError) {
+            try body()
+        } catch .full(let file) {
+            logger.error("no space left", metadata: ["file": "\(file)"])
+        } catch {
+            halt(error)
+        }
+    }
+
+    // MARK: Effects, one line each. `Roles` has decided what to do.
+
+    private func perform(_ effect: TerritoryTurn.ImmediateEffect) throws(StorageError) {
+        switch effect {
+        case .answered(let question, let bytes): questions.give(question, bytes)
+        case .dial(let pause): dial.yield(UInt64.random(in: pause))
+        case .probeSpace: give(.space(DiskSpace.isEnough(at: directory)))
+        case .drawSeed: give(.seed(try reseating.seed(for: store)))
+        case .moveAside:
+            // The moved entries go before any other input, because they are sealed for the indexes that follow this
+            // turn.
+            if let moved = try moving.next(after: role.state.last) { deferred.insert(moved, at: 0) }
+        }
+    }
+
+    private func release(_ effect: TerritoryTurn.EffectAfterCommit) throws(StorageError) {
+        switch effect {
+        case .answer(let ticket, let outcomes): answer(ticket, outcomes)
+        case .recorded(let ticket, let at): recordings.give(ticket.number, .success(at))
+        case .carried(let ticket, let outcome): receipts.give(ticket.number, outcome)
+        case .send(let session, let message):
+            lines.send(message.readable(at: lines.level(of: session)), to: session)
+        case .readLog(let session, let first, let maximumBytes):
+            readBeside { store throws(StorageError) in
+                .logRead(session, first: first, entries: try store.readLog(from: first, maximumBytes: maximumBytes))
+            }
+        case .readDigest(let session, let index):
+            readBeside { store throws(StorageError) in
+                try store.digest(at: index).map { .digestRead(session, $0) }
+            }
+        case .readTold(let session, let index):
+            readBeside { [keyring] store throws(StorageError) in
+                // A receipt of the lost centre can still be on its way. After the report, its items would take the
+                // positions of the recovered centre's items.
+                try BundleKeys(keyring: keyring).dropAll()
+                return .toldRead(session, try store.told(after: index))
+            }
+        case .close(let session, let reason): lines.close(session, reason: reason)
+        case .reseated(let answer): try reseating.reseat(answer, store)
+        case .restartProcess: reseating.reopen()
+        case .startDecided: settled.reach()
+        }
+    }
+
+    private func answer(_ ticket: Ticket, _ outcomes: [SubmitOutcome]) {
+        if ticket.isAccess {
+            guard case .unavailable(let why)? = outcomes.first else { return }
+            recordings.give(ticket.number, .failure(NodeError(why)))
+        } else {
+            submissions.give(ticket.number, outcomes)
+        }
+    }
+
+    /// Reads from a snapshot beside the turns. The result stays valid, because stored entries never change.
+    private func readBeside(
+        _ read: @escaping @Sendable (TerritoryStore) throws(StorageError) -> TerritoryInput?
+    ) {
+        reading.async { [self, store] in
+            do throws(StorageError) {
+                if let input = try read(store) { give(input) }
+            } catch {
+                failBeside(error)
+            }
+        }
+    }
+}
+
+extension Ticket {
+    /// First ticket of access entries. Tickets of submissions start at 1.
+    static let firstAccess: UInt64 = 1 << 63
+    var isAccess: Bool { number >= Self.firstAccess }
+}
+
+extension TerritoryTurn {
+    /// Entries of a former log that the centre returned in this turn, in order.
+    fileprivate var former: [AppendedEntry] {
+        taken.compactMap { item in
+            if case .former(let entry, _) = item { entry } else { nil }
+        }
+    }
+}
+
+extension TerritoryInput {
+    /// True if the input belongs to a session and has no use after the session is closed.
+    fileprivate var isOfLine: Bool {
+        switch self {
+        case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead: true
+        case .started, .submit, .access, .linkUp, .linkDown, .dialFailed, .carried, .space, .seed, .moved,
+            .clockHeard, .clockTrusted, .indexed, .tick:
+            false
+        }
+    }
+}

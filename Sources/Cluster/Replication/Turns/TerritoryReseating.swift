@@ -1,0 +1,99 @@
+import Foundation
+package import Logging
+package import NodeBase
+package import Storage
+package import Synchronization
+import TerritoryShard
+import Transport
+import Uplink
+import Vault
+package import Wire
+
+/// Change of a territory's node to a new seat. The node stores the key tree of the new author, then the new identity,
+/// and restarts with the same files. If the change is interrupted, the next hello starts it again.
+package final class TerritoryReseating: Sendable {
+    private let files: OpenedFiles
+    private let author: UInt32
+    private let logger: Logger
+    private let stopping: StopSignal
+    private let isReopening = Mutex(false)
+    /// True if a receipt has brought keys that only a restart puts in use.
+    package let awaitsRestart = Mutex(false)
+
+    package init(files: OpenedFiles, stopping: StopSignal, logger: Logger) {
+        self.files = files
+        author = files.configuration.author
+        self.stopping = stopping
+        self.logger = logger
+    }
+
+    package var wantsRestart: Bool { isReopening.withLock { $0 } }
+
+    /// Returns the seed for the next author after this one. The seed is drawn once, so that a repeated request is the
+    /// same request. A copy of the directory draws another seed: with the same seed, both copies would get the same
+    /// seat.
+    func seed(for store: TerritoryStore) throws(StorageError) -> Secret {
+        let copy = try DirectoryMark(directory: files.directory).nameOfCopy(of: store)
+        return try files.keyring.lastingSecret(Self.seedMark + "\(author)" + (copy.map { " at \($0)" } ?? ""))
+    }
+
+    private static let seedMark = "seat after "
+
+    /// Deletes the seeds of earlier seats. All keys of the present author follow from the last of them, also those that
+    /// were deleted since. The seed for the next seat stays.
+    package static func dropUsedSeeds(_ files: OpenedFiles) throws(StorageError) {
+        let next = seedMark + "\(files.configuration.author)"
+        for name in try files.keyring.names(withPrefix: seedMark) where name != next && !name.hasPrefix(next + " ") {
+            try files.keyring.remove(name)
+        }
+    }
+
+    func reseat(_ answer: Reseated, _ store: TerritoryStore) throws(StorageError) {
+        guard !wantsRestart else { return }
+        if try !files.keyring.authors().contains(answer.author) {
+            try files.keyring.plant(author: answer.author, seed: try seed(for: store))
+        }
+        do {
+            try NodeConfiguration.change(files.directory) { configuration in
+                configuration.author = answer.author
+                configuration.seat = answer.seat
+                configuration.formers = answer.formers
+            }
+        } catch {
+            throw .failed(file: files.directory.configuration, code: 0, message: "\(error)")
+        }
+        // Only now: files that were copied stay marked as copied for as long as the node has the old author number.
+        try DirectoryMark(directory: files.directory).make(in: store)
+        logger.notice("this node has a new seat as author \(answer.author), seat \(answer.seat): restarting")
+        reopen()
+    }
+
+    /// Takes over a renewed certificate, or the certificates of a new authority and the keys of later blocks.
+    ///
+    /// - Parameter copy: answer of `CertificateRenewal.successor(of:)` or `carried(to:)`.
+    /// - Returns: true if the node must restart to use the keys.
+    package func follow(_ copy: KeyringCopy, _ certificate: OwnCertificate) throws -> Bool {
+        let text = copy.secrets.first { $0.name == CertificateRenewal.chainName }?.bytes ?? []
+        let chain = NodeCertificates.certificates(String(decoding: text, as: UTF8.self))
+        let held = certificate.identity
+        if chain.count > 1, held.certificates.count > 1, chain[1] == held.certificates[1] {
+            // A receipt can come twice, or after a later one.
+            if try held.following(chain).life.end > held.life.end { try certificate.follow(chain) }
+            return false
+        }
+        // Keys of an earlier replacement would displace the present ones.
+        _ = try held.following(chain)
+        let nodes = copy.nodes.map { node in
+            (author: node.author, node: KeyNode(depth: node.depth, place: node.place, key: node.key))
+        }
+        // The keys first: a node that stops in between gets both again.
+        try LeafCounter.replaceKeys(by: nodes, in: files.keyring)
+        try certificate.follow(chain)
+        return !nodes.isEmpty
+    }
+
+    package func reopen() {
+        isReopening.withLock { $0 = true }
+        stopping.stopToRestart()
+    }
+}
