@@ -98,7 +98,8 @@ let package = Package(
         module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging, metrics]),
 
         // Services: the operations of officers. `Node` joins them with the cluster.
-        module("Services/Node", cluster + ["CFiles", lifecycle, logging, metrics]),
+        module("Services/Admin", cluster + [logging]),
+        module("Services/Node", cluster + ["Admin", "CFiles", lifecycle, logging, metrics]),
 
         // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
         module("Front/Terminal", ["Contract"]),

@@ -1,5 +1,6 @@
 import Contract
 import Law
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -2,6 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Portal

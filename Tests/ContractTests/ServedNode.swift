@@ -1,3 +1,4 @@
+import Admin
 import Logging
 import Node
 import NodeBase

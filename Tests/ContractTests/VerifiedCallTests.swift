@@ -1,3 +1,4 @@
+import Admin
 import Client
 import Contract
 import Foundation

@@ -1,3 +1,4 @@
+import Admin
 import ClientCommands
 import Contract
 import Logging

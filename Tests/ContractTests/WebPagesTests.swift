@@ -4,6 +4,7 @@ import Foundation
 import Law
 import NIOCore
 import NIOHTTP1
+@testable import Admin
 @testable import Node
 import Pages
 @testable import NodeBase

@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Foundation
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

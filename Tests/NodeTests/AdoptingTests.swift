@@ -9,6 +9,7 @@ import Testing
 import Uplink
 import Vault
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,6 +1,7 @@
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

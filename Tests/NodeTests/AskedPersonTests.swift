@@ -1,6 +1,7 @@
 import Law
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,4 +1,5 @@
 import Contract
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

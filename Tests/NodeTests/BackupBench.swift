@@ -1,5 +1,6 @@
 import CentreState
 import Foundation
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

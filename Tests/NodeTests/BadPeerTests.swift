@@ -3,6 +3,7 @@ import Consensus
 import Contract
 import Foundation
 import Logging
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

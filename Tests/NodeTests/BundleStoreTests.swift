@@ -4,6 +4,7 @@ import Uplink
 import Vault
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

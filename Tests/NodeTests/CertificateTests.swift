@@ -3,6 +3,7 @@ import Contract
 import Foundation
 import Law
 import Logging
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

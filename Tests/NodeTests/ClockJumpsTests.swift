@@ -1,3 +1,4 @@
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -6,6 +6,7 @@ import Storage
 import TerritoryShard
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -8,6 +8,7 @@ import Testing
 import Vault
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

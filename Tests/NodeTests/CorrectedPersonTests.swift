@@ -1,4 +1,5 @@
 import Law
+@testable import Admin
 @testable import NodeBase
 @testable import Records
 import Testing

@@ -3,6 +3,7 @@ import Law
 import Records
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -8,6 +8,7 @@ import TerritoryShard
 import Testing
 import Vault
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

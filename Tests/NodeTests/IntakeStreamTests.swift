@@ -1,5 +1,6 @@
 import CentreState
 import Law
+@testable import Admin
 @testable import NodeBase
 @testable import Records
 import Roles

@@ -5,6 +5,7 @@ import TerritoryShard
 import Testing
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -3,6 +3,7 @@ import Contract
 import Testing
 import Transport
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -2,6 +2,7 @@ import Consensus
 import Testing
 import Transport
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

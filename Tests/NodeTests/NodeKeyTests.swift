@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 import Vault
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

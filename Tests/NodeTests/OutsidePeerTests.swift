@@ -1,6 +1,7 @@
 import Consensus
 import Contract
 import Foundation
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

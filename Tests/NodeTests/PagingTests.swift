@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -5,6 +5,7 @@ import TerritoryShard
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

@@ -4,6 +4,7 @@ import Law
 import Records
 import Testing
 
+@testable import Admin
 @testable import CentreState
 @testable import Node
 @testable import NodeBase

@@ -2,6 +2,7 @@ import Law
 import Records
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

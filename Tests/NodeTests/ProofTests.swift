@@ -11,6 +11,7 @@ import Testing
 import Transport
 import Vault
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

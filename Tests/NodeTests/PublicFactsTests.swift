@@ -3,6 +3,7 @@ import Records
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Accounts
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

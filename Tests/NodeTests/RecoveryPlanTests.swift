@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

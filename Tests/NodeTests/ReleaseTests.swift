@@ -1,3 +1,4 @@
+import Admin
 import Node
 import NodeBase
 import Replication

@@ -2,6 +2,7 @@ import Contract
 import Law
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,3 +1,4 @@
+import Admin
 import CentreState
 import Law
 import Node

@@ -1,4 +1,5 @@
 import Consensus
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 import Transport
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

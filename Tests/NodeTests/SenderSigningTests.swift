@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 import Vault
 
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

@@ -13,6 +13,7 @@ import Transport
 import Vault
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -4,6 +4,7 @@ import TerritoryShard
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

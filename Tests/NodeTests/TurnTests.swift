@@ -10,6 +10,7 @@ import Transport
 import Uplink
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

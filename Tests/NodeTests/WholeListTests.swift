@@ -2,6 +2,7 @@ import Contract
 import TestSupport
 import Testing
 
+@testable import Admin
 @testable import Law
 @testable import Node
 @testable import NodeBase

@@ -7,6 +7,7 @@ import TestSupport
 import Vault
 import Wire
 
+@testable import Admin
 @testable import Node
 @testable import NodeBase
 @testable import Replication

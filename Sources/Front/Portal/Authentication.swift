@@ -1,9 +1,9 @@
+import Admin
 import Contract
 import HTTPTypes
 import Hummingbird
 import NIOCore
 import NIOSSL
-import Node
 import NodeBase
 
 /// Identification of callers: sessions, agencies' tokens, client certificates and system accounts.

@@ -1,10 +1,10 @@
+import Admin
 import ArgumentParser
 import Client
 import ClientCommands
 import Contract
 import Foundation
 import Law
-import Node
 import Terminal
 
 struct JournalCommands: AsyncParsableCommand {

@@ -1,4 +1,5 @@
 import Accounts
+import Admin
 import CentreState
 import Contract
 import Law

@@ -1,3 +1,4 @@
+import Admin
 import CentreState
 import Logging
 import NodeBase

@@ -1,3 +1,4 @@
+import Admin
 import CentreState
 import Consensus
 import Contract

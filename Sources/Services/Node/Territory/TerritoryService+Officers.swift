@@ -1,3 +1,4 @@
+import Admin
 import Consensus
 import Contract
 import Logging

@@ -1,3 +1,4 @@
+import Admin
 import Contract
 import Foundation
 import Law

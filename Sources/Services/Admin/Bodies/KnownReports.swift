@@ -1,0 +1,154 @@
+package import Contract
+import Law
+package import NodeBase
+import Replication
+package import Reports
+package import Roles
+import Storage
+import Synchronization
+import Uplink
+package import Wire
+
+/// Last report of each territory's node, as this node of the centre knows it.
+///
+/// Territories report to the leader. The other nodes of the centre copy the leader's reports every half minute, and
+/// each node keeps them in a file. So the last values stay visible after a change of the leader, and while a territory
+/// is offline. They are no part of the replicated state, because no rule depends on them.
+package final class KnownReports: Sendable {
+    /// Report with the node that made it.
+    struct Known: PlainAnswer {
+        var territory: String
+        var node: String
+        var report: NodeReportAnswer
+        /// Refused cards, in the lines of `RefusedCards`.
+        @OptionalMember var refused: [String] = []
+    }
+
+    private struct State {
+        /// Newest report of each territory.
+        var known: [String: Known] = [:]
+        var isSaved = true
+    }
+
+    /// Question of a node of the centre to the leader. A forwarded request begins with `{`.
+    package static let question = Array("reports\n".utf8)
+    private static let fileLimit = 4 << 20
+    /// Time after which the release of a connected node with an older program is noted again.
+    private static let repeatMilliseconds: Int64 = 3_600_000
+
+    private let state: Mutex<State>
+    private let directory: NodeDirectory
+
+    package init(_ directory: NodeDirectory) {
+        self.directory = directory
+        // Without the file, territories report again when they next have a line.
+        let bytes = (try? SmallFile.read(directory.nodeReports, limit: Self.fileLimit)) ?? nil
+        let known = bytes.flatMap { Self.read($0) } ?? []
+        state = Mutex(State(known: Dictionary(known.map { ($0.territory, $0) }) { $1 }))
+    }
+
+    private static func read(_ bytes: [UInt8]) -> [Known]? {
+        guard let json = try? JSONReader.read(bytes) else { return nil }
+        return try? Known.list(json)
+    }
+
+    /// JSON of all reports, for the file and for the answer to `question`.
+    package var bytes: [UInt8] {
+        JSONValue.values(state.withLock { Array($0.known.values) }.sorted { $0.territory < $1.territory }).bytes()
+    }
+
+    /// Returns the last report of a territory's node; nil if the node has not reported.
+    package func report(of node: String, in territory: String) -> NodeReportAnswer? {
+        state.withLock { $0.known[territory] }.flatMap { $0.node == node ? $0.report : nil }
+    }
+
+    /// Notes what a message of a territory's node says about the condition of the node. Returns true if the message is
+    /// a report, so that nobody else needs it.
+    package func take(_ message: Message, of peer: CentrePeer, _ greeting: Greeting) -> Bool {
+        let now = SystemClock.wallMilliseconds
+        switch message {
+        case .nodeReport(let report):
+            note(
+                NodeReportAnswer(report, release: greeting.software, level: greeting.level, now: now), of: peer,
+                refused: report.refused.map(\.line))
+            return true
+        // An older program sends no report. Its keep-alive proves that the centre has welcomed the node.
+        case .uplink(.keepAlive(_, _, _)) where greeting.programLevel < .fourth:
+            let last = report(of: peer.name, in: peer.territory)
+            let isKnown = last?.release == greeting.software && last?.highestLevel == UInt64(greeting.level.number)
+            let noted = NodeReportAnswer.milliseconds(last?.at) ?? 0
+            if !isKnown || noted + Self.repeatMilliseconds < Int64(clamping: now) {
+                note(NodeReportAnswer(nil, release: greeting.software, level: greeting.level, now: now), of: peer)
+            }
+            return false
+        default: return false
+        }
+    }
+
+    private func note(_ report: NodeReportAnswer, of peer: CentrePeer, refused: [String] = []) {
+        state.withLock { state in
+            var report = report
+            // A node forgets its errors when it restarts.
+            if report.lastError == nil, let last = state.known[peer.territory], last.node == peer.name {
+                report.lastError = last.report.lastError
+            }
+            state.known[peer.territory] = Known(
+                territory: peer.territory, node: peer.name, report: report, refused: refused)
+            state.isSaved = false
+        }
+    }
+
+    /// Adds the cards that territories refused in a period to the counts of their senders.
+    ///
+    /// - Parameters:
+    ///   - territory: the only territory to count, or nil for all.
+    ///   - name: returns the name of a sender.
+    package func addRefused(
+        to counts: inout [PunctualityAnswer], in period: ReportPeriod, of territory: String?,
+        name: (String) -> String
+    ) {
+        let known = state.withLock { Array($0.known.values) }.sorted { $0.territory < $1.territory }
+        for one in known where territory == nil || territory == one.territory {
+            for row in one.refused.compactMap({ NodeReport.Refused(line: $0) }) {
+                guard let month = ReportPeriod(row.month), period.firstDay <= month.firstDay,
+                    month.lastDay <= period.lastDay
+                else { continue }
+                if let place = counts.firstIndex(where: { $0.territory == one.territory && $0.sender == row.sender }) {
+                    counts[place].refused += row.count
+                } else {
+                    counts.append(
+                        PunctualityAnswer(
+                            territory: one.territory, sender: row.sender, name: name(row.sender), cards: 0, late: 0,
+                            refused: row.count))
+                }
+            }
+        }
+    }
+
+    /// Takes over the reports of the leader that are newer than those known here.
+    func learn(_ bytes: [UInt8]) {
+        guard let others = Self.read(bytes) else { return }
+        state.withLock { state in
+            // All times are in UTC and have the same length.
+            for other in others where (state.known[other.territory]?.report.at ?? "") < other.report.at {
+                state.known[other.territory] = other
+                state.isSaved = false
+            }
+        }
+    }
+
+    /// Writes the file if there is something new.
+    func save() throws(StorageError) {
+        let isSaved = state.withLock { state in
+            defer { state.isSaved = true }
+            return state.isSaved
+        }
+        guard !isSaved else { return }
+        do throws(StorageError) {
+            try directory.write(bytes, to: directory.nodeReports)
+        } catch {
+            state.withLock { $0.isSaved = false }
+            throw error
+        }
+    }
+}

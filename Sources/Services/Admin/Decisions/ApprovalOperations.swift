@@ -1,0 +1,304 @@
+package import Contract
+import Law
+package import NodeBase
+import Records
+package import TerritoryShard
+
+/// Requests that need a second officer. The first officer's request is stored, and nothing else is done. It is carried
+/// out when a second officer of the same role agrees. `OfficerSecrets.tidy` deletes it when it no longer waits.
+package struct ApprovalOperations {
+    package let law: LawInForce
+    package let decisions: DecisionOperations
+    package let officers: OfficerOperations
+    package let secrets: OfficerSecrets
+    /// Returns what a request for a destruction concerns, without names.
+    package let concerned: @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member]
+    /// Answers a request at once, without asking a second officer.
+    let carryOut: Handlers.Handler
+
+    package init(
+        law: LawInForce, decisions: DecisionOperations, officers: OfficerOperations, secrets: OfficerSecrets,
+        concerned: @escaping @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member],
+        carryOut: @escaping Handlers.Handler
+    ) {
+        self.law = law
+        self.decisions = decisions
+        self.officers = officers
+        self.secrets = secrets
+        self.concerned = concerned
+        self.carryOut = carryOut
+    }
+
+    private var rules: ApprovalRules {
+        let law = law.current
+        return ApprovalRules(approvals: law.approvals, officers: law.officers, today: SystemClock.today)
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.listApprovals] = { call throws(NodeError) in .list(try list(call.caller)) }
+        handlers[.decideApproval] = { call throws(NodeError) in
+            let request: ApprovalRequest = try call.request()
+            let approval = try rules.waiting(call.name("approval"))
+            guard request.verb == "approve" else { return .value(try await withdraw(approval, call.caller)) }
+            return try await approve(approval, request, call.caller)
+        }
+    }
+
+    // MARK: Asking
+
+    /// Stores the request and throws `.needsSecondOfficer`, or returns if the request needs no consent now. In both
+    /// cases the change of an officer needs the caller's password.
+    package func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {
+        guard rules.needsConsent(to: call.operation, call.body, role: role, of: call.caller) else {
+            return try await requirePassword(for: call)
+        }
+        if call.operation == .issueToken {
+            guard try officers.tokens.opensPresentData(try call.request()) else { return }
+        }
+        let request = StoredRequest(call)
+        if let same = try waiting(like: request.bytes, of: call.caller) {
+            try await requirePassword(for: call)
+            throw try needsSecondOfficer(same, request)
+        }
+        try rules.checkAsker(call.caller, of: request, role: role)
+        try await checkPossible(call)
+        let id = try await secrets.keep(request: request.bytes)
+        let approval = try await ask(call, role, request: id)
+        throw try needsSecondOfficer(approval, request)
+    }
+
+    private func requirePassword(for call: ServiceCall) async throws(NodeError) {
+        guard call.operation == .changeOfficer else { return }
+        try await officers.requirePassword(of: call.caller, in: try call.request())
+    }
+
+    private func needsSecondOfficer(
+        _ approval: Approval, _ request: StoredRequest
+    ) throws(NodeError) -> NodeError {
+        let (rules, asker) = (rules, Caller(officer: approval.officer))
+        let end = rules.operatorOpenToObjection(in: request, of: asker).map { _ in rules.objectionEnd(of: approval) }
+        var half: String?
+        if let change = request.officerChange, rules.halvesSecret(request, approval) {
+            half = try officers.firstHalf(for: approval, in: change)
+        }
+        return .needsSecondOfficer(approval, firstHalf: half, consentEnds: end)
+    }
+
+    /// Returns the waiting request of this officer with the same content. The officer has repeated the command.
+    private func waiting(like request: [UInt8], of caller: Caller) throws(NodeError) -> Approval? {
+        for approval in rules.waiting where approval.officer == caller.officer {
+            if try secrets.request(approval.request) == request { return approval }
+        }
+        return nil
+    }
+
+    /// Throws if the request would be refused even with consent, as far as this can be known before.
+    private func checkPossible(_ call: ServiceCall) async throws(NodeError) {
+        switch call.operation {
+        case .changeOfficer: try await requirePassword(for: call)
+        case .changeConfig:
+            let request: ConfigRequest = try call.request()
+            try decisions.check(request, call.caller)
+        case .enactEdition:
+            let request: EditionEnactRequest = try call.request()
+            try decisions.check(request, call.caller)
+        case .issueCertificate:
+            let request: CertificateIssueRequest = try call.request()
+            _ = try ServerCertificates.hosts(request.names)
+        case .changeBody, .changeMembers, .changePersonal: _ = try await carryOut(call.asDryRun)
+        default: return
+        }
+    }
+
+    /// Attempts to get a number for a request. Each failure means that another request got the number.
+    private static let attempts = 10
+
+    /// Commits the question to the second officer. Another question can take the next number at the same moment.
+    private func ask(
+        _ call: ServiceCall, _ role: OfficerRole, request: [UInt8]
+    ) async throws(NodeError) -> Approval {
+        let today = SystemClock.today
+        for _ in 1...Self.attempts {
+            let approval = Approval(
+                number: law.current.approvals.next, operation: call.operation.id, role: role.rawValue,
+                officer: call.caller.officer, request: request, until: today.adding(days: ApprovalRules.days))
+            do throws(NodeError) {
+                try await decide(.asked(approval), approval, call.caller)
+                return approval
+            } catch {
+                guard error.isDefinite, law.current.approvals.next > approval.number else { throw error }
+            }
+        }
+        throw NodeError(
+            .busy, "Many requests for a second officer arrive at this moment. Nothing was changed.",
+            remedy: "Repeat the command in a few seconds.")
+    }
+
+    private func decide(_ step: ApprovalStep, _ approval: Approval, _ caller: Caller) async throws(NodeError) {
+        let act = ActRequest(
+            number: "request \(approval.number)", date: SystemClock.today,
+            basis: "\(approval.operation), requested by \(approval.officer)")
+        try await decisions.decide([.approval(step)], act, caller)
+    }
+
+    // MARK: Answering
+
+    private func approve(
+        _ approval: Approval, _ consent: ApprovalRequest, _ caller: Caller
+    ) async throws(NodeError) -> Answer {
+        let stored = try secrets.request(approval.request).flatMap { StoredRequest(bytes: $0) }
+        let rules = rules
+        if let stored, rules.isUndisputed(stored, approval, by: caller) {
+            try rules.checkUndisputed(approval, caller)
+        } else {
+            try rules.checkApprover(caller, of: approval)
+        }
+        guard let request = stored else {
+            throw NodeError(
+                .notFound, "This node does not hold the content of request \(approval.number). Nothing was changed.",
+                remedy: "Withdraw it with `esep approve withdraw \(approval.number)`, and repeat the original command.")
+        }
+        if request.operation == .changeOfficer { try await officers.requirePassword(of: caller, agreeingBy: consent) }
+        // Committed first, so that two officers who agree at the same moment do not carry out the request twice.
+        do throws(NodeError) {
+            try await decide(.given(number: approval.number), approval, caller)
+        } catch {
+            throw error.isDefinite ? error : .unknownApproval(approval)
+        }
+        do throws(NodeError) {
+            let call = request.call(of: approval.officer, approvedBy: caller)
+            guard rules.halvesSecret(request, approval) else { return try await carryOut(call) }
+            return .value(try await officers.change(call, halving: approval))
+        } catch {
+            var error = error
+            let note: Sentence =
+                "The approval of request \(approval.number) is used up: repeat the original command to ask again."
+            error.remedy = error.remedy.isEmpty ? note : "\(error.remedy) \(note)"
+            throw error
+        }
+    }
+
+    private func withdraw(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> ApprovalAnswer {
+        try rules.checkWithdrawer(caller, of: approval)
+        try await decide(.withdrawn(number: approval.number), approval, caller)
+        return try answer(law.current.approvals.approvals[approval.number] ?? approval, caller)
+    }
+
+    // MARK: Listing
+
+    /// Warnings for operators about requests that one person could carry out alone.
+    package var warnings: [String] {
+        guard rules.mayBeOnePerson else { return objectionWarnings }
+        let unknown = """
+            The centre knows the IIN of no officer, so two logins of one person can agree with each other. Give the \
+            IINs while officers are optional: `esep officer reset LOGIN --iin -`.
+            """
+        return [unknown] + objectionWarnings
+    }
+
+    /// Warnings about requests that change an operator if nobody objects.
+    private var objectionWarnings: [String] {
+        let rules = rules
+        return rules.waiting.compactMap { approval in
+            let asker = Caller(officer: approval.officer)
+            guard let request = (try? secrets.request(approval.request)).flatMap({ StoredRequest(bytes: $0) }),
+                let login = rules.operatorOpenToObjection(in: request, of: asker)
+            else { return nil }
+            let end = rules.objectionEnd(of: approval).text
+            guard request.officerChange?.verb == OfficerRules.Verb.disable.rawValue else {
+                return """
+                    request \(approval.number) gives the operator \(login) a new password without consent from \
+                    \(end) on: see `esep approve list`
+                    """
+            }
+            return """
+                request \(approval.number) disables the operator \(login) without consent from \(end) on: see \
+                `esep approve list`
+                """
+        }
+    }
+
+    /// Returns the waiting requests and the latest others.
+    private func list(_ caller: Caller) throws(NodeError) -> [ApprovalAnswer] {
+        let rules = rules
+        let oldest = Int(rules.approvals.next) - Limits.listLines
+        var answers: [ApprovalAnswer] = []
+        for approval in rules.approvals.list
+        where Int(approval.number) >= oldest || rules.state(of: approval) == "waiting" {
+            answers.append(try answer(approval, caller))
+        }
+        return answers
+    }
+
+    private func answer(_ approval: Approval, _ caller: Caller) throws(NodeError) -> ApprovalAnswer {
+        let rules = rules
+        let decidedBy =
+            switch approval.state {
+            case .waiting: ""
+            case .given(let officer), .withdrawn(let officer): officer
+            }
+        let bytes = try rules.shows(approval, to: caller) ? secrets.request(approval.request) : nil
+        let request = bytes.flatMap { StoredRequest(bytes: $0) }
+        var shown = request?.shown ?? .null
+        if case .object(let members) = shown, request?.operation == .changePersonal,
+            rules.state(of: approval) == "waiting",
+            let change = try? PersonalChangeRequest(bytes: request?.body ?? [])
+        {
+            // A matter can have ended since. Its request is then listed without these lines.
+            shown = .object(members + ((try? concerned(change)) ?? []))
+        }
+        return ApprovalAnswer(
+            number: UInt64(approval.number), operation: approval.operation, role: approval.role,
+            officer: approval.officer, until: approval.until.text, state: rules.state(of: approval),
+            decidedBy: decidedBy, request: shown)
+    }
+}
+
+extension NodeError {
+    /// The approval may be committed, but the request was not carried out.
+    fileprivate static func unknownApproval(_ approval: Approval) -> NodeError {
+        NodeError(
+            .noLeader,
+            "Request \(approval.number) was not carried out. It is not known whether your approval was stored.",
+            remedy: """
+                See `esep approve list`. If the request is still waiting, approve it again. If it is given, \
+                \(approval.officer) must repeat the original command.
+                """,
+            isDefinite: false)
+    }
+
+    /// - Parameters:
+    ///   - firstHalf: the asker's half of the new password or token; nil if nobody gets half of one.
+    ///   - consentEnds: first day on which the request needs no consent; nil if it always needs one.
+    fileprivate static func needsSecondOfficer(
+        _ approval: Approval, firstHalf: String?, consentEnds: Day?
+    ) -> NodeError {
+        let first: Sentence? = firstHalf.map {
+            "Write down \($0) as the first half of the new password or token: only you see it. "
+        }
+        let later: Sentence? = consentEnds.map {
+            " From \($0.text) on, you can run this command yourself, if nobody objects."
+        }
+        let isOfficers = Caller(officer: approval.officer).login != nil
+        let next: Sentence =
+            isOfficers
+            ? "Another \(approval.role) signs in and runs `esep approve \(approval.number)`."
+            : "If there is only one operator, this operator signs in and runs `esep approve \(approval.number)`."
+        return NodeError(
+            .needsSecondOfficer,
+            "This needs a second \(approval.role). Request \(approval.number) is stored until \(approval.until.text). "
+                + "Nothing else was done.",
+            remedy: (first ?? "") + next + (later ?? ""))
+    }
+}
+
+extension ServiceCall {
+    /// The same request with `dry_run`, which shows the consequences without a change.
+    fileprivate var asDryRun: ServiceCall {
+        guard case .object(let members)? = try? JSONReader.read(body) else { return self }
+        var call = self
+        call.body =
+            JSONValue.object(members.filter { $0.name != "dry_run" } + [.init("dry_run", .bool(true))]).bytes()
+        return call
+    }
+}

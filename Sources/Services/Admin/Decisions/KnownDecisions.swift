@@ -1,0 +1,104 @@
+import Contract
+import Law
+package import NodeBase
+package import Records
+package import Storage
+package import TerritoryShard
+import Wire
+
+/// Answers of any node about the decisions that it knows.
+extension LawInForce {
+    var senderAnswers: [SenderAnswer] {
+        let today = SystemClock.today
+        return current.senders.list.map { SenderAnswer($0, on: today) }
+    }
+
+    var configAnswer: ConfigAnswer { ConfigAnswer(isOn: current.isOn) }
+
+    var officerAnswers: [OfficerAnswer] {
+        let register = current.officers
+        return register.list.compactMap { officer in
+            register.acts[officer.login].map { OfficerAnswer(officer, $0) }
+        }
+    }
+
+    var editionAnswers: [EditionAnswer] {
+        let law = current
+        return law.catalogue.editions.map { edition in
+            let enacted = law.enacted.last { $0.from == edition.from }
+            return EditionAnswer(
+                from: edition.from.text, kinds: UInt64(edition.kinds.count), rules: UInt64(edition.rules.count),
+                act: enacted?.act.number, date: enacted?.act.date.text, changed: enacted?.kept ?? [])
+        }
+    }
+
+    func editionFiles(
+        on day: Day, decisions: [Decision], _ configuration: NodeConfiguration
+    ) -> EditionFilesAnswer {
+        let (from, level) = (catalogue.edition(on: day).from, current.level)
+        for decision in decisions {
+            if case .editionEnacted(let text) = decision.matter, text.from == from {
+                return EditionFilesAnswer(NationLaw.source(of: text, at: level).source)
+            }
+        }
+        let own = ReleasedLaw.sources(at: Int(level.number), of: configuration.beginning)
+        return EditionFilesAnswer(own.first { $0.from == from } ?? EditionSource(from: from, files: [:]))
+    }
+}
+
+/// Operations that show the decisions of the centre, as far as a node knows them.
+package struct KnownDecisions {
+    package typealias Failure = StorageError
+
+    package let law: LawInForce
+    package let configuration: NodeConfiguration
+    /// Returns the decisions in the node's store that are in force.
+    let stored: @Sendable () throws(Failure) -> [Decision]
+
+    package init(
+        law: LawInForce, configuration: NodeConfiguration, stored: @escaping @Sendable () throws(Failure) -> [Decision]
+    ) {
+        self.law = law
+        self.configuration = configuration
+        self.stored = stored
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.listSenders] = { _ throws(NodeError) in .list(law.senderAnswers) }
+        handlers[.listOfficers] = { _ throws(NodeError) in .list(law.officerAnswers) }
+        handlers[.showConfig] = { _ throws(NodeError) in .value(law.configAnswer) }
+        handlers[.listEditions] = { _ throws(NodeError) in .list(law.editionAnswers) }
+        handlers[.showEdition] = { call throws(NodeError) in
+            let day = try call.day("at") ?? SystemClock.today
+            let decisions = try NodeError.translated(stored())
+            return .value(law.editionFiles(on: day, decisions: decisions, configuration))
+        }
+    }
+}
+
+extension EditionFilesAnswer {
+    fileprivate init(_ source: EditionSource) {
+        let files = source.files.sorted { $0.key < $1.key }
+        self.init(from: source.from.text, files: files.map { EditionFile($0.key, $0.value) })
+    }
+}
+
+extension EditionFile {
+    fileprivate init(_ name: String, _ bytes: [UInt8]) {
+        self.init(name: name, text: String(decoding: bytes, as: UTF8.self))
+    }
+}
+
+extension SenderAnswer {
+    init(_ sender: SenderRegister.Sender, on day: Day) {
+        let duty = sender.duties.last { $0.from <= day } ?? sender.duties.last
+        self.init(
+            code: sender.code, name: sender.name,
+            certificates: sender.certificates.map { held in
+                Certificate(
+                    id: held.certificate.id, from: held.certificate.from.text, to: held.certificate.to.text,
+                    revoked: held.revoked?.number)
+            }, owes: duty?.kinds ?? [], territory: duty?.territory ?? "", before: sender.earlierUntil?.text,
+            act: sender.act.number, date: sender.act.date.text, basis: sender.act.basis)
+    }
+}

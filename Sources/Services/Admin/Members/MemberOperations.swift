@@ -1,0 +1,321 @@
+import Accounts
+package import CentreState
+package import Consensus
+package import Contract
+package import NodeBase
+import Records
+package import Replication
+import Roles
+import Storage
+import Wire
+
+/// Operations about the centre's group: status, and changes of the members.
+package struct MemberOperations {
+    package let store: CentreStore
+    package let node: CentreNode
+    package let acts: CentreActs
+    package let peers: Peers
+    package let copies: CopySender
+    package let overview: TerritoryOverview
+    package let decisions: DecisionOperations
+    package let secrets: OfficerSecrets
+    /// Returns warnings about what ends soon, and about requests that wait for a second officer.
+    package let warnings: @Sendable () -> [String]
+    /// Describes how the derived data of a member differ from those of others; nil if they do not.
+    package let difference: @Sendable (ReplicaID) -> String?
+
+    package init(
+        store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers, copies: CopySender,
+        overview: TerritoryOverview, decisions: DecisionOperations, secrets: OfficerSecrets,
+        warnings: @escaping @Sendable () -> [String], difference: @escaping @Sendable (ReplicaID) -> String?
+    ) {
+        self.store = store
+        self.node = node
+        self.acts = acts
+        self.peers = peers
+        self.copies = copies
+        self.overview = overview
+        self.decisions = decisions
+        self.secrets = secrets
+        self.warnings = warnings
+        self.difference = difference
+    }
+
+    var replica: ReplicaID { peers.own.replica }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.listMembers] = { _ throws(NodeError) in .list(try list()) }
+        handlers[.checkCluster] = { call throws(NodeError) in
+            .value(try await checkCluster(node: call.query["node"]))
+        }
+        handlers[.changeMembers] = { call throws(NodeError) in
+            let request: MemberChangeRequest = try call.request()
+            return .value(try await change(request, caller: call.caller))
+        }
+        handlers[.transferLead] = { call throws(NodeError) in
+            let request: TransferRequest = try call.request()
+            return .value(
+                try await transferLead(to: request.node, isDryRun: request.isDryRun, caller: call.caller))
+        }
+    }
+
+    package func status() throws(NodeError) -> ClusterStatusAnswer {
+        let published = node.published
+        let views = try list()
+        let isMember = published.membership?.isMember(replica) ?? false
+        let shown = views.filter { !["removed", "joined"].contains($0.role) || !isMember }
+        var status = CentreStatusAnswer(
+            leader: published.standing?.leader.flatMap { peers.name(of: $0) },
+            term: published.standing?.term.number ?? 0,
+            members: shown.map {
+                .init(
+                    name: $0.name, role: $0.role, state: $0.state, applied: $0.applied,
+                    highestLevel: published.supportedLevels[ReplicaID($0.number)].map { UInt64($0.number) },
+                    trouble: $0.trouble)
+            }, territories: try overview.list(), level: UInt64(store.levelInForce.current.number),
+            derivedPercent: try NodeError.translated(store.derivedPercent()))
+        status.lineFaults = peers.lineFaults
+        return .centre(status)
+    }
+
+    private func list() throws(NodeError) -> [GroupMemberAnswer] {
+        let published = node.published
+        let membership = published.membership ?? .empty
+        let stored = try NodeError.translated(store.members())
+        let all = Set(membership.members + stored.map(\.replica) + [replica]).sorted()
+        return all.map { one in
+            let follower = published.followers.first { $0.id == one }
+            return GroupMemberAnswer(
+                name: name(one, stored), number: one.number, address: peers.address(of: one) ?? "",
+                role: role(one, in: membership), state: state(one, published.standing),
+                applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
+                behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
+                trouble: peers.trouble(with: one) ?? copies.trouble(with: one) ?? difference(one))
+        }
+    }
+
+    private func name(_ one: ReplicaID, _ stored: [CentreStore.StoredMember]) -> String {
+        stored.first { $0.replica == one }?.name ?? peers.name(of: one) ?? "number \(one)"
+    }
+
+    private func role(_ one: ReplicaID, in membership: Membership) -> String {
+        if membership.voters.contains(one) { return "voter" }
+        if membership.learners.contains(one) { return "learner" }
+        if membership.isMember(one) { return "leaving" }
+        return membership.isRetired(one) ? "removed" : "joined"
+    }
+
+    private func state(_ one: ReplicaID, _ standing: Replica.RoleStatus?) -> String {
+        if one == replica {
+            switch standing?.role {
+            case .leader: return "leader"
+            case .candidate, .preCandidate: return "candidate"
+            default: return "follower"
+            }
+        }
+        guard let state = peers.lastState(of: one) else { return "unreachable" }
+        if standing?.leader == one { return "leader" }
+        // A node that is connected to the leader follows it after one heartbeat. Its last report can be older.
+        if standing?.role == .leader { return "follower" }
+        return state.leader == nil ? "candidate" : "follower"
+    }
+
+    // MARK: Changes
+
+    private func knowledge() throws(NodeError) -> MembershipPlan.Knowledge {
+        let published = node.published
+        guard let membership = published.membership, published.standing?.role == .leader else { throw .noLeader }
+        let stored = try NodeError.translated(store.members())
+        var names = Dictionary(uniqueKeysWithValues: stored.map { ($0.replica, $0.name) })
+        names[replica] = peers.own.name
+        let live = Set(membership.members.filter { $0 == replica || peers.lastState(of: $0) != nil })
+        let troubles = membership.members.compactMap { one in peers.trouble(with: one).map { (one, $0) } }
+        return MembershipPlan.Knowledge(
+            membership: membership, names: names, live: live, troubles: Dictionary(uniqueKeysWithValues: troubles)
+        ) {
+            published.caughtUp.contains($0)
+        }
+    }
+
+    func change(_ change: MemberChangeRequest, caller: Caller) async throws(NodeError) -> MemberChangeAnswer {
+        let known = try knowledge()
+        if change.verb == .goOn { return try await goOn(change, known, caller) }
+        if change.verb == .rekey { return try await replaceAuthority(change, known, caller) }
+        let plan = try MembershipPlan(change, known)
+        var outcome = MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
+        if change.isDryRun { return outcome }
+        guard plan.warning.isEmpty || change.force == MemberChangeRequest.sentence else {
+            throw NodeError(
+                .refused, "Refused: \(plan.warning).",
+                remedy: "To do it anyway, type --force-unsafe \"\(MemberChangeRequest.sentence)\".", field: "force")
+        }
+        if plan.before.live >= plan.before.quorum { try await journal(change, plan, known, caller) }
+        switch await node.change({ .change($0, plan.steps) }).value() {
+        case .done: break
+        case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
+        case .outdated(let node, let needed): throw .outdated(known.name(node), needed: needed)
+        case .indefinite: throw .movedOn
+        }
+        try await waitForJointPhase()
+        outcome.isDone = true
+        return outcome
+    }
+
+    /// Ends the wait for all territories. The wait ends when this entry is applied, so it ends at the same point of the
+    /// log on every voter.
+    func goOn(
+        _ change: MemberChangeRequest, _ known: MembershipPlan.Knowledge, _ caller: Caller
+    ) async throws(NodeError) -> MemberChangeAnswer {
+        let group = known.group(known.membership.voters, learners: known.membership.learners)
+        let awaited = try overview.seats().filter(\.isAwaited)
+        guard !awaited.isEmpty else {
+            throw NodeError(
+                .conflict,
+                "The centre waits for no territory: all have sent again what the centre lost, or it lost nothing.")
+        }
+        let names = awaited.map { "\($0.name) of \($0.territory)" }.joined(separator: ", ")
+        var outcome = MemberChangeAnswer(
+            before: group, after: group, isDone: false,
+            warning: """
+                confirmed numbers that \(names) received may go to other records, and their records then get new ones. \
+                Blocks and destructions of personal data that only they know are missing until they connect
+                """)
+        if change.isDryRun { return outcome }
+        guard change.force == MemberChangeRequest.sentence else {
+            throw NodeError(
+                .refused, "Refused: \(outcome.warning).",
+                remedy: "To continue all the same, add --force-unsafe \"\(MemberChangeRequest.sentence)\".",
+                field: "force")
+        }
+        let entry = ControlEntry.member(
+            action: MemberAction.goesOn, number: UInt64(replica.number), name: peers.own.name, address: "",
+            officer: caller.officer)
+        guard case .recorded? = try await acts.commit([.control(entry)]).first else { throw .movedOn }
+        outcome.isDone = true
+        return outcome
+    }
+
+    /// Writes the change and the officer to the journal before the change is made.
+    private func journal(
+        _ change: MemberChangeRequest, _ plan: MembershipPlan, _ known: MembershipPlan.Knowledge, _ caller: Caller
+    ) async throws(NodeError) {
+        let acts = plan.steps.map { step in
+            OwnAct.control(
+                .member(
+                    action: change.verb.rawValue, number: step.id.number, name: known.name(step.id),
+                    address: peers.address(of: step.id) ?? "", officer: caller.officer))
+        }
+        for outcome in try await self.acts.commit(acts) {
+            guard case .recorded = outcome else { throw .movedOn }
+        }
+    }
+
+    /// Waits until the joint phase of a change has ended, but at most 5 seconds. The phase ends without help.
+    private func waitForJointPhase() async throws(NodeError) {
+        for _ in 0..<100 where node.published.membership?.isJoint ?? false {
+            do {
+                try await Task.sleep(for: .milliseconds(50))
+            } catch {
+                throw .movedOn
+            }
+        }
+    }
+
+    func transferLead(
+        to wanted: String?, isDryRun: Bool, caller: Caller
+    ) async throws(NodeError) -> TransferAnswer {
+        let known = try knowledge()
+        var target: ReplicaID?
+        if let wanted { target = try known.replica(wanted) }
+        let followers = node.published.followers.map { (id: $0.id, match: $0.match) }
+        let successor = try known.successor(target, leader: replica, followers: followers)
+        let group = known.group(known.membership.voters, learners: known.membership.learners)
+        var outcome = TransferAnswer(
+            leader: known.name(successor), before: known.name(replica), quorum: group.quorum,
+            tolerated: group.tolerated)
+        if isDryRun { return outcome }
+        try await journal(successor, known, caller)
+        let begun = ContinuousClock.now
+        outcome.leader = try await transfer(to: successor, known)
+        outcome.milliseconds = UInt64((ContinuousClock.now - begun) / .milliseconds(1))
+        outcome.isDone = true
+        return outcome
+    }
+
+    private func journal(
+        _ successor: ReplicaID, _ known: MembershipPlan.Knowledge, _ caller: Caller
+    ) async throws(NodeError) {
+        let entry = ControlEntry.member(
+            action: "transfer", number: successor.number, name: known.name(successor),
+            address: peers.address(of: successor) ?? "", officer: caller.officer)
+        _ = try await acts.commit([.control(entry)])
+    }
+
+    /// Transfers the lead and returns the name of the node that leads afterwards.
+    private func transfer(
+        to successor: ReplicaID, _ known: MembershipPlan.Knowledge
+    ) async throws(NodeError) -> String {
+        switch await node.change({ .transfer($0, to: successor) }).value() {
+        case .done: break
+        case .refused(let refusal): throw NodeError(refusal: refusal) { known.name($0) }
+        case .outdated(let node, let needed): throw .outdated(known.name(node), needed: needed)
+        case .indefinite:
+            throw NodeError(
+                .timedOut, "No other node took the lead in time. This node still leads.",
+                remedy: "`esep centre member list` shows which nodes are behind.")
+        }
+        for _ in 0..<400 {
+            if let leader = node.published.standing?.leader, leader != replica { return known.name(leader) }
+            do {
+                try await Task.sleep(for: .milliseconds(5))
+            } catch {
+                throw .movedOn
+            }
+        }
+        throw .noLeader
+    }
+
+    func checkCluster(node wanted: String?) async throws(NodeError) -> ClusterCheckAnswer {
+        // A node that has lost the lead without noticing must not say what is safe.
+        _ = try await acts.vouched()
+        let known = try knowledge()
+        var check = ClusterCheckAnswer(known, leader: replica)
+        check.level = UInt64(store.levelInForce.current.number)
+        check.warnings = warnings()
+        let crowded = try NodeError.translating { () throws(StorageError) in try store.subjects.crowded() }
+        if let number = crowded.map({ ConfirmedNumber($0).text }) {
+            check.warnings.append(
+                """
+                More than \(Persons.maxUnlike) unlike cards are tied to record \(number), so only equal numbers join \
+                them. Often a sender's program repeats a value: see `esep record show \(number)`.
+                """)
+        }
+        let levels = node.published.supportedLevels
+        for (place, member) in known.membership.members.enumerated() {
+            check.verdicts[place].highestLevel = levels[member].map { UInt64($0.number) }
+        }
+        if let wanted {
+            let name = known.name(try known.replica(wanted))
+            check.verdicts = check.verdicts.filter { $0.node == name }
+            guard !check.verdicts.isEmpty else {
+                throw NodeError(
+                    .notFound, "\(name) is no member of the group.", remedy: "You can stop it at any time.")
+            }
+        }
+        return check
+    }
+}
+
+extension NodeError {
+    static func outdated(_ node: String, needed: Level) -> NodeError {
+        NodeError(
+            .refused, "\(node) does not support level \(needed.number), at which the group works.",
+            remedy: "Install \(Release.software) or a later release there and start the node without "
+                + "`--highest-level`, then try again.",
+            field: "nodes")
+    }
+
+    static let movedOn = NodeError(
+        .noLeader, "The centre got a new leader during the request, which may or may not have been carried out.",
+        remedy: "`esep centre member list` shows the present state.", isDefinite: false)
+}

@@ -1,0 +1,24 @@
+package import Contract
+package import Logging
+package import NodeBase
+
+/// Journal lines about requests that signed-in officers had no right to make.
+package struct RefusedRequests {
+    package let journal: any SignInJournal
+    package let logger: Logger
+
+    package init(journal: any SignInJournal, logger: Logger) {
+        self.journal = journal
+        self.logger = logger
+    }
+
+    package func note(_ operation: Contract.Operation, _ caller: Caller) async {
+        var caller = caller
+        caller.purpose = operation.id
+        do throws(NodeError) {
+            try await journal.write("access.refused", caller)
+        } catch {
+            logger.warning("a refused request of \(caller.officer) is not in the journal: \(error)")
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import Consensus
+package import NodeBase
+package import Replication
+import Roles
+
+/// Journal of a node, for lines about sign-ins. They concern no person of a record.
+package protocol SignInJournal: Sendable {
+    /// Writes a line. `caller.purpose` says what happened.
+    func write(_ action: String, _ caller: Caller) async throws(NodeError)
+}
+
+extension TerritoryJournal: SignInJournal {
+    package func write(_ action: String, _ caller: Caller) async throws(NodeError) {
+        try await write(action, caller.purpose, at: 0, caller)
+    }
+}
+
+/// Journal of the centre. Only the leader can write it, so another node of the centre sends the line to the leader.
+package struct CentreSignInJournal: SignInJournal {
+    package let acts: CentreActs
+    package let peers: Peers
+
+    package init(acts: CentreActs, peers: Peers) {
+        self.acts = acts
+        self.peers = peers
+    }
+
+    package func write(_ action: String, _ caller: Caller) async throws(NodeError) {
+        guard let standing = acts.node.published.standing else { throw .noLeader }
+        if standing.role == .leader {
+            let entry = try acts.access(action, [], at: 0, terms: "", caller)
+            guard case .recorded = try await acts.commit([.access(entry)])[0] else { throw .noLeader }
+            return
+        }
+        let line = OfficerQuestion.journal(action: action, caller)
+        guard let leader = standing.leader, await peers.ask(leader, line.bytes) == OfficerQuestion.done else {
+            throw .noLeader
+        }
+    }
+}
+
+/// Limit for journal lines about refused sign-ins. The journal is kept for ever, and anybody on the network can cause
+/// such lines.
+struct RefusalBudget {
+    /// Lines that can be written at once.
+    private static let most: UInt64 = 30
+    /// Time after which another line can be written, in milliseconds.
+    private static let interval: UInt64 = 10_000
+
+    private var left = most
+    private var refilledAt: UInt64 = 0
+    private var omitted = 0
+
+    /// Returns the number of refusals without a line since the last line. Returns nil if this one gets no line either.
+    mutating func take(at now: UInt64) -> Int? {
+        let refilled = now / Self.interval
+        left = min(Self.most, left + refilled - min(refilled, refilledAt))
+        refilledAt = refilled
+        guard left > 0 else {
+            omitted += 1
+            return nil
+        }
+        left -= 1
+        defer { omitted = 0 }
+        return omitted
+    }
+}

@@ -1,0 +1,65 @@
+import Consensus
+import Contract
+package import Logging
+package import NodeBase
+package import Replication
+import Roles
+package import Storage
+package import TerritoryShard
+package import Transport
+import Vault
+import Wire
+
+extension SignIns {
+    /// Desk of a node of the centre.
+    package convenience init(
+        centre files: OpenedFiles, _ authority: Authority, law: LawInForce, acts: CentreActs, peers: Peers,
+        _ logger: Logger
+    ) throws(NodeError) {
+        let keyring = files.keyring
+        let shared: [UInt8]?
+        do {
+            let later = try AuthorityKeys(of: authority.certificate) { try keyring.secret($0) }
+            shared = try later?.seed ?? keyring.secret(OpenedFiles.blindKeyName)
+        } catch {
+            throw NodeError(.damaged, "The key of officers' passes cannot be read: \(error).")
+        }
+        let clock = SystemClock()
+        self.init(
+            Parts(
+                law: law, territory: nil, secret: { name throws(StorageError) in try keyring.secret(name) },
+                passKey: shared.flatMap { Secret($0) }.map(OfficerPass.Key.init),
+                journal: CentreSignInJournal(acts: acts, peers: peers),
+                askCentre: nil,
+                claimCode: { code in
+                    guard let standing = acts.node.published.standing, standing.role != .leader,
+                        let leader = standing.leader
+                    else { return nil }
+                    switch await peers.ask(leader, OfficerQuestion.code(code).bytes) {
+                    case OfficerQuestion.done?: return true
+                    case OfficerQuestion.used?: return false
+                    default: return nil
+                    }
+                }, logger: logger, moment: { clock.moment }))
+    }
+
+    /// Desk of a territory's node.
+    package convenience init(
+        territory node: TerritoryNode, drafters: DrafterPool, level: LevelInForce, _ logger: Logger
+    ) {
+        let keyring = node.keyring
+        let clock = SystemClock()
+        self.init(
+            Parts(
+                law: node.law, territory: node.seat.territory,
+                secret: { name throws(StorageError) in try keyring.secret(name) }, passKey: nil,
+                journal: TerritoryJournal(node: node, drafters: drafters),
+                askCentre: { question throws(NodeError) in
+                    // Nodes of earlier releases do not know the message. Below level 4, a centre can also count a
+                    // question before its welcome as use of the node's next pass.
+                    if case .wrongCodes = question, level.current < .fourth { throw NodeError.noLine }
+                    return try await node.askCentre(question.bytes, patience: .seconds(10))
+                },
+                claimCode: nil, logger: logger, moment: { clock.moment }))
+    }
+}

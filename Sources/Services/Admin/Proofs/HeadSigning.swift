@@ -1,0 +1,39 @@
+package import Logging
+import NodeBase
+package import Replication
+
+/// Background task that signs the head of the tree over all logs.
+package struct HeadSigning {
+    package let node: CentreNode
+    package let lead: GroupLead
+    package let heads: HeadOperations
+    package let logger: Logger
+
+    package init(node: CentreNode, lead: GroupLead, heads: HeadOperations, logger: Logger) {
+        self.node = node
+        self.lead = lead
+        self.heads = heads
+        self.logger = logger
+    }
+
+    /// Time between two looks whether a head is due.
+    private static let headPause = Duration.seconds(300)
+
+    /// Signs a head every hour while this node leads, until the task is cancelled.
+    package func tendHeads() async {
+        while !Task.isCancelled {
+            do {
+                try await Task.sleep(for: Self.headPause)
+                guard node.published.openTerm != nil, lead.isOpen else { continue }
+                let last = try heads.lastSigned() ?? 0
+                if SystemClock.wallMilliseconds >= last + HeadOperations.periodMilliseconds {
+                    _ = try await heads.sign()
+                }
+            } catch is CancellationError {
+                return
+            } catch {
+                logger.error("the head of the tree over all logs was not signed: \(error)")
+            }
+        }
+    }
+}
