@@ -95,11 +95,12 @@ let package = Package(
         module("Cluster/TerritoryShard", rules + ["Storage"]),
         module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
         module("Cluster/NodeBase", stores + ["CFiles", "Transport", "Contract", logging, metrics]),
-        module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging, metrics]),
+        module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging]),
 
-        // Services: the operations of officers. `Node` joins them with the cluster.
+        // Services: the operations of officers. `Node` wires them to the cluster.
         module("Services/Admin", cluster + [logging]),
-        module("Services/Node", cluster + ["Admin", "CFiles", lifecycle, logging, metrics]),
+        module("Services/LegalServices", cluster + ["Admin", logging]),
+        module("Services/Node", cluster + ["Admin", "LegalServices", lifecycle, logging]),
 
         // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
         module("Front/Terminal", ["Contract"]),
@@ -110,7 +111,8 @@ let package = Package(
         module(
             "Front/Portal",
             [
-                "Contract", "Law", "Node", "Pages", crypto, hummingbird, nioCore, nioSSL, nioTLS, lifecycle, logging,
+                "Admin", "Contract", "Law", "Node", "NodeBase", "Pages", crypto, hummingbird, nioCore, nioSSL, nioTLS,
+                lifecycle, logging,
             ]),
 
         // Programs. Commands that only ask a node do not wait for `Node` to be built.
@@ -119,16 +121,12 @@ let package = Package(
             ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", argumentParser, nioCore]),
         module(
             "Programs/Bench",
-            [
-                "Accounts", "Client", "Contract", "Generator", "Law", "Node", "Records", "Roles", "Storage",
-                "TerritoryShard", "CentreState", "Terminal",
-                "Transport", "Uplink", "Vault", "Wire", lifecycle, logging, nioCore,
-            ]),
+            cluster + ["Client", "Generator", "LegalServices", "Node", "Terminal", lifecycle, logging, nioCore]),
         .executableTarget(
             name: "esep",
             dependencies: [
-                "Bench", "CFiles", "Client", "ClientCommands", "Contract", "Generator", "Law", "Node", "Portal",
-                "Terminal", argumentParser, lifecycle, signals, logging,
+                "Admin", "Bench", "CFiles", "Client", "ClientCommands", "Contract", "Generator", "Law", "Node",
+                "NodeBase", "Portal", "Replication", "Terminal", argumentParser, lifecycle, signals, logging,
             ],
             path: "Sources/Programs/esep", exclude: ["DESIGN.md"]),
 

@@ -2,6 +2,7 @@ import Admin
 import Contract
 import Foundation
 import Glibc
+import LegalServices
 import Node
 import NodeBase
 import Portal

@@ -1,5 +1,6 @@
 import Contract
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

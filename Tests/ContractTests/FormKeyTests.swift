@@ -3,6 +3,7 @@ import TestSupport
 import Testing
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Portal

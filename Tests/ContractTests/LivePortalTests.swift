@@ -4,6 +4,7 @@ import AsyncHTTPClient
 import Client
 import Contract
 import Foundation
+import LegalServices
 import NIOCore
 import NIOHTTP1
 import Node

@@ -1,5 +1,6 @@
 import Admin
 import Contract
+import LegalServices
 import Node
 import NodeBase
 import Portal

@@ -1,4 +1,5 @@
 import Admin
+import LegalServices
 import Logging
 import Node
 import NodeBase

@@ -2,6 +2,7 @@ import Admin
 import Client
 import Contract
 import Foundation
+import LegalServices
 import Logging
 import Node
 import NodeBase

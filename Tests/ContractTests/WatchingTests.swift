@@ -1,6 +1,7 @@
 import Admin
 import ClientCommands
 import Contract
+import LegalServices
 import Logging
 import Node
 import NodeBase

@@ -5,6 +5,7 @@ import Law
 import NIOCore
 import NIOHTTP1
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 import Pages
 @testable import NodeBase

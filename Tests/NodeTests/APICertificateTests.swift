@@ -9,6 +9,7 @@ import Testing
 import Transport
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

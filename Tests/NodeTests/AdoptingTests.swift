@@ -10,6 +10,7 @@ import Uplink
 import Vault
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

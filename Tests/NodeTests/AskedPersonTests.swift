@@ -2,6 +2,7 @@ import Law
 import Testing
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,6 +1,7 @@
 import Admin
 import CentreState
 import Foundation
+import LegalServices
 import Node
 import NodeBase
 import Records

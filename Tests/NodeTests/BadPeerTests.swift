@@ -4,6 +4,7 @@ import Contract
 import Foundation
 import Logging
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -4,6 +4,7 @@ import Testing
 import Wire
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -4,6 +4,7 @@ import Foundation
 import Law
 import Logging
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -8,6 +8,7 @@ import TerritoryShard
 import Testing
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,5 +1,6 @@
 import Law
 @testable import Admin
+@testable import LegalServices
 @testable import NodeBase
 @testable import Records
 import Testing

@@ -1,5 +1,6 @@
 import Admin
 import Foundation
+import LegalServices
 import Node
 import NodeBase
 import Replication

@@ -7,6 +7,7 @@ import TerritoryShard
 import Testing
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -4,6 +4,7 @@ import Records
 import Testing
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

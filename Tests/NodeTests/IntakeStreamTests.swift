@@ -1,6 +1,7 @@
 import CentreState
 import Law
 @testable import Admin
+@testable import LegalServices
 @testable import NodeBase
 @testable import Records
 import Roles

@@ -1,6 +1,7 @@
 import Contract
 import Metrics
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,5 +1,6 @@
 import Admin
 import Foundation
+import LegalServices
 import Logging
 import Node
 import NodeBase

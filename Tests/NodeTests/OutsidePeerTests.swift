@@ -2,6 +2,7 @@ import Consensus
 import Contract
 import Foundation
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

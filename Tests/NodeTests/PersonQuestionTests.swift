@@ -6,6 +6,7 @@ import Testing
 
 @testable import Admin
 @testable import CentreState
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -10,6 +10,7 @@ import Testing
 import Wire
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

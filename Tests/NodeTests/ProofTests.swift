@@ -12,6 +12,7 @@ import Transport
 import Vault
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -6,6 +6,7 @@ import Testing
 @testable import Accounts
 @testable import Admin
 @testable import Law
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

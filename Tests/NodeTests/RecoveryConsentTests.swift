@@ -1,6 +1,7 @@
 import Admin
 import Contract
 import Law
+import LegalServices
 import Node
 import NodeBase
 import Records

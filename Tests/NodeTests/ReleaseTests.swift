@@ -1,4 +1,5 @@
 import Admin
+import LegalServices
 import Node
 import NodeBase
 import Replication

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Admin
 @testable import Law
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -11,6 +11,7 @@ import Uplink
 import Wire
 
 @testable import Admin
+@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

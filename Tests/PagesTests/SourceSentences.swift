@@ -13,9 +13,10 @@ struct SourceSentences {
 
     /// Folders whose sentences appear only at a start, in a log, or in commands without `--language`.
     private static let englishOnly = [
-        "Engine/Roles/Centre", "Engine/Transport", "Engine/Uplink", "Law/Generator", "Law/Law", "Programs/Bench",
-        "Programs/esep", "Services/Node/Backup", "Services/Node/Bundles", "Services/Node/House", "Services/Node/Links",
-        "Services/Node/Proofs", "Services/Node/Recovery",
+        "Cluster/NodeBase/Directory", "Cluster/Replication/Backup", "Cluster/Replication/Bundles",
+        "Cluster/Replication/Links", "Cluster/Replication/Recovery", "Engine/Roles/Centre", "Engine/Transport",
+        "Engine/Uplink", "Law/Generator", "Law/Law", "Programs/Bench", "Programs/esep", "Services/Admin/Proofs",
+        "Services/Node/Factory",
     ].map { "Sources/\($0)/" }
 
     static func all() throws -> [Found] {

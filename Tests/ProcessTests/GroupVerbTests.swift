@@ -1,6 +1,7 @@
 import Admin
 import Contract
 import Foundation
+import LegalServices
 import Node
 import NodeBase
 import Replication

@@ -2,7 +2,7 @@ import Client
 import Contract
 import Foundation
 import Law
-import Node
+import LegalServices
 import NodeBase
 import Records
 import Replication

@@ -12,7 +12,7 @@ package import Storage
 /// (`LocalNodeFactory.declareMoved`).
 package struct CentreDirectoryTrust {
     package let directory: NodeDirectory
-    package let configuration: NodeConfiguration
+    let configuration: NodeConfiguration
 
     package init(directory: NodeDirectory, configuration: NodeConfiguration) {
         self.directory = directory

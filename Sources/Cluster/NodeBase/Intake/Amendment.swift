@@ -8,9 +8,9 @@ package import Records
 package struct Amendment {
     package let record: ReadRecord
     /// Body of the officer: the code of the territory, or `centre`.
-    package let body: String
-    package let officer: String
-    package let today: Day
+    let body: String
+    let officer: String
+    let today: Day
 
     package init(record: ReadRecord, body: String, officer: String, today: Day) {
         self.record = record

@@ -3,15 +3,15 @@ import Contract
 /// Commands that replace a node of the centre that is lost or must not vote again.
 package struct Replacement {
     /// Name of the node that leaves.
-    package var former: String
+    var former: String
     /// True if the former node votes. The new node then replaces it in one change of the group.
-    package var isVoter = true
+    var isVoter = true
     /// Address at which the new node listens.
     package var address: String
     /// Parent folder of the new directory; nil if only the operator knows it.
     var folder: String?
     /// Names that the new node cannot have.
-    package var taken: Set<String> = []
+    var taken: Set<String> = []
 
     package init(former: String, isVoter: Bool = true, address: String, folder: String? = nil, taken: Set<String> = [])
     {

@@ -12,7 +12,7 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
     package var mark: String
     /// End of the rehearsal, and the moment that the backup shows.
     package var moment: UInt64
-    package var shows: UInt64
+    var shows: UInt64
     package var position: UInt64
     package var seconds: UInt64
     /// Fault that the rehearsal found; nil if the backup can be restored.

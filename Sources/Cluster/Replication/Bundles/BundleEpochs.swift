@@ -10,11 +10,11 @@ import Vault
 /// Keys to which territories seal their bundles. Each epoch has one. A quorum stores its private key before the epoch
 /// begins.
 package struct BundleEpochs {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let keys: CentreKeys
-    package let peers: Peers
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+    let keys: CentreKeys
+    let peers: Peers
 
     package init(store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, peers: Peers) {
         self.store = store

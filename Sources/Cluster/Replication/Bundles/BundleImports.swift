@@ -14,18 +14,18 @@ import Wire
 /// Import of bundles and export of receipts at the centre. Entries from a bundle are checked, staged, and proposed in
 /// the same way as batches from a line.
 package struct BundleImports {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let keys: CentreKeys
-    package let epochs: BundleEpochs
-    package let desk: BundleStore
-    package let own: OwnCertificate
-    package let authority: Authority
-    package let renewal: CertificateRenewal
-    package let law: LawInForce
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+    let keys: CentreKeys
+    let epochs: BundleEpochs
+    let desk: BundleStore
+    let own: OwnCertificate
+    let authority: Authority
+    let renewal: CertificateRenewal
+    let law: LawInForce
     /// Notes that a node uses a certificate of the present authority.
-    package let noteRenewal: @Sendable (PeerCertificate) -> Void
+    let noteRenewal: @Sendable (PeerCertificate) -> Void
 
     package init(
         store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, epochs: BundleEpochs,

@@ -8,12 +8,12 @@ import Wire
 
 /// Background task of a node of the centre for bundles and for the lines of territories.
 package struct BundleRounds {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let keys: CentreKeys
-    package let desk: BundleStore
-    package let imports: BundleImports
-    package let logger: Logger
+    let store: CentreStore
+    let node: CentreNode
+    let keys: CentreKeys
+    let desk: BundleStore
+    let imports: BundleImports
+    let logger: Logger
     /// Transfers the records of closed bodies to their successors.
     let handOverClosed: @Sendable () async throws -> Void
 

@@ -12,15 +12,15 @@ package enum BundleSealing {
 
     /// Fields in the head of a frame, without the lengths.
     package struct Head {
-        package var what: BundleFrame.What
+        var what: BundleFrame.What
         package var cluster: [UInt8]
         package var author: UInt32
         package var first: UInt64
         package var last: UInt64
         package var keyNumber: UInt32
         package var wallMilliseconds: UInt64
-        package var reply = BundleFrame.Reply.none
-        package var certificate: [UInt8] = []
+        var reply = BundleFrame.Reply.none
+        var certificate: [UInt8] = []
 
         package init(
             what: BundleFrame.What, cluster: [UInt8], author: UInt32, first: UInt64, last: UInt64, keyNumber: UInt32,

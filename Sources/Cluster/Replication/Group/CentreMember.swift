@@ -11,21 +11,21 @@ import Wire
 
 /// This node as a member of the centre's Raft group. It listens, dials the other members, ticks, and keeps its files.
 package struct CentreMember {
-    package let files: OpenedFiles
-    package let own: OwnCertificate
-    package let store: CentreStore
-    package let node: CentreNode
-    package let peers: Peers
-    package let renewal: CertificateRenewal
-    package let messages: GroupMessages
-    package let sessions: Sessions
-    package let repair: StoreRepair
-    package let rivals: RivalCentres
-    package let adoption: AuthorityAdoption
-    package let erasure: KeyErasure
-    package let bundles: BundleRounds
-    package let stopping: StopSignal
-    package let logger: Logger
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let renewal: CertificateRenewal
+    let messages: GroupMessages
+    let sessions: Sessions
+    let repair: StoreRepair
+    let rivals: RivalCentres
+    let adoption: AuthorityAdoption
+    let erasure: KeyErasure
+    let bundles: BundleRounds
+    let stopping: StopSignal
+    let logger: Logger
 
     package init(
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,

@@ -10,10 +10,10 @@ import Wire
 /// Checks whether the programs of other nodes support the level of the centre's group.
 package struct GroupLevel {
     package let levelInForce: LevelInForce
-    package let node: CentreNode
-    package let peers: Peers
-    package let sender: CopySender
-    package let stopping: StopSignal
+    let node: CentreNode
+    let peers: Peers
+    let sender: CopySender
+    let stopping: StopSignal
 
     package init(levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: CopySender, stopping: StopSignal) {
         self.levelInForce = levelInForce

@@ -174,12 +174,12 @@ extension CentreKeys {
 
 /// Background task that carries out the orders to delete keys at a node of the centre.
 package struct KeyErasure {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let peers: Peers
-    package let keys: CentreKeys
-    package let sender: CopySender
-    package let logger: Logger
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let keys: CentreKeys
+    let sender: CopySender
+    let logger: Logger
 
     package init(
         store: CentreStore, node: CentreNode, peers: Peers, keys: CentreKeys, sender: CopySender, logger: Logger

@@ -19,7 +19,7 @@ package struct MembershipPlan {
         /// Members that are connected to the leader, and the leader.
         package var live: Set<ReplicaID>
         /// Members that run on copied or older files, each with the message for the operator.
-        package var troubles: [ReplicaID: String] = [:]
+        var troubles: [ReplicaID: String] = [:]
         var isCaughtUp: (ReplicaID) -> Bool
 
         package init(

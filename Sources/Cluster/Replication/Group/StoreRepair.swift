@@ -13,16 +13,16 @@ import Wire
 /// look. The exception is an upgrade from below level 4: voters that had stopped at different entries number persons
 /// differently, each in a right way, and the leader's way counts.
 package struct StoreRepair {
-    package let directory: NodeDirectory
-    package let store: CentreStore
-    package let node: CentreNode
-    package let peers: Peers
-    package let sender: CopySender
-    package let receiver: CopyReceiver
-    package let states: StateWatch
-    package let level: GroupLevel
-    package let restart: CentreRestart
-    package let logger: Logger
+    let directory: NodeDirectory
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let sender: CopySender
+    let receiver: CopyReceiver
+    let states: StateWatch
+    let level: GroupLevel
+    let restart: CentreRestart
+    let logger: Logger
 
     package init(
         directory: NodeDirectory, store: CentreStore, node: CentreNode, peers: Peers, sender: CopySender,

@@ -13,15 +13,15 @@ package import Wire
 ///
 /// Only one connection is open at a time. The addresses of the centre's nodes are tried in turn.
 package struct CentreLink: Sendable {
-    package let node: TerritoryNode
-    package let certificate: OwnCertificate
+    let node: TerritoryNode
+    let certificate: OwnCertificate
     package let credentials: ReceivedCredentials
     package let addresses: CentreAddresses
     package let faults: LineFaults
-    package let level: LevelInForce
+    let level: LevelInForce
     package let reporting: NodeReporting
-    package let reseating: TerritoryReseating
-    package let logger: Logger
+    let reseating: TerritoryReseating
+    let logger: Logger
 
     package init(
         node: TerritoryNode, certificate: OwnCertificate, credentials: ReceivedCredentials, addresses: CentreAddresses,

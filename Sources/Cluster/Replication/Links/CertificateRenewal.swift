@@ -16,17 +16,17 @@ import Wire
 /// the next certificate. A territory whose certificate has ended, or whose authority was replaced, can still connect,
 /// but only to receive the next one.
 package struct CertificateRenewal {
-    package let own: OwnCertificate
+    let own: OwnCertificate
     /// Certificate of this node's network API; nil if the node signs none.
-    package let api: APICertificate?
-    package let authority: Authority
-    package let keys: CentreKeys
-    package let store: CentreStore
-    package let node: CentreNode
-    package let peers: Peers
+    let api: APICertificate?
+    let authority: Authority
+    let keys: CentreKeys
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
     /// True if this node has no key of the authority yet.
-    package let awaitsKeys: Bool
-    package let logger: Logger
+    let awaitsKeys: Bool
+    let logger: Logger
 
     package init(
         own: OwnCertificate, api: APICertificate?, authority: Authority, keys: CentreKeys, store: CentreStore,

@@ -15,26 +15,26 @@ import Wire
 /// The Raft log makes sure that a token is used once. The seed of the new key tree is on a quorum before the log
 /// assigns the author number.
 package struct Joining {
-    package let files: OpenedFiles
-    package let own: OwnCertificate
-    package let authority: Authority
-    package let store: CentreStore
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let peers: Peers
-    package let keys: CentreKeys
-    package let addresses: GroupAddresses
-    package let epochs: BundleEpochs
-    package let lead: GroupLead
-    package let logger: Logger
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let authority: Authority
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+    let peers: Peers
+    let keys: CentreKeys
+    let addresses: GroupAddresses
+    let epochs: BundleEpochs
+    let lead: GroupLead
+    let logger: Logger
     /// Throws if the officer who issued a token has been disabled since.
-    package let requireIssuer: @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void
+    let requireIssuer: @Sendable (StoredToken, _ hash: [UInt8]) throws -> Void
     /// Returns the names of a territory's nodes.
-    package let nodesOfTerritory: @Sendable (String) throws -> (all: [String], connected: [String])
+    let nodesOfTerritory: @Sendable (String) throws -> (all: [String], connected: [String])
     /// Stores the seed of a new key tree on a quorum. Returns nil if too few nodes are reachable.
-    package let spreadSeed: @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?
+    let spreadSeed: @Sendable (Secret, _ hash: [UInt8]) async throws -> SeedName?
     /// Binds a new author to the key of its certificate.
-    package let certify: @Sendable (AuthorNumber, _ name: String, _ key: Digest) -> Void
+    let certify: @Sendable (AuthorNumber, _ name: String, _ key: Digest) -> Void
 
     package init(
         files: OpenedFiles, own: OwnCertificate, authority: Authority, store: CentreStore, node: CentreNode,

@@ -8,10 +8,10 @@ package import Wire
 /// Sends the condition of a territory's node to the centre: at the beginning of a session, and then after each
 /// noticeable change.
 package struct NodeReporting: Sendable {
-    package let files: OpenedFiles
-    package let certificate: OwnCertificate
-    package let backups: Backups
-    package let refused: RefusedCards
+    let files: OpenedFiles
+    let certificate: OwnCertificate
+    let backups: Backups
+    let refused: RefusedCards
 
     package init(files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards) {
         self.files = files

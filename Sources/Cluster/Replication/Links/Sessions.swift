@@ -13,21 +13,21 @@ package import Wire
 /// Server for incoming connections of a centre's node. The certificate of the peer decides what the peer may do. A peer
 /// without a certificate may only join, and one whose certificate has ended may only renew it.
 package struct Sessions {
-    package let law: LawInForce
+    let law: LawInForce
     package let levelInForce: LevelInForce
-    package let node: CentreNode
-    package let peers: Peers
-    package let addresses: GroupAddresses
-    package let renewal: CertificateRenewal
-    package let rivals: RivalCentres
-    package let joining: Joining
-    package let logger: Logger
+    let node: CentreNode
+    let peers: Peers
+    let addresses: GroupAddresses
+    let renewal: CertificateRenewal
+    let rivals: RivalCentres
+    let joining: Joining
+    let logger: Logger
     /// Notes that a node uses a certificate of the present authority.
-    package let noteRenewal: @Sendable (PeerCertificate) -> Void
+    let noteRenewal: @Sendable (PeerCertificate) -> Void
     /// Returns the cap of a territory's line; nil if it has none.
-    package let lineCap: @Sendable (_ territory: String) -> LineCap?
+    let lineCap: @Sendable (_ territory: String) -> LineCap?
     /// Stores a territory's report about its node. Returns false for any other message.
-    package let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
+    let takeReport: @Sendable (Message, CentrePeer, Greeting) -> Bool
 
     package init(
         law: LawInForce, levelInForce: LevelInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,

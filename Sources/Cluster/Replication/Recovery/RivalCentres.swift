@@ -10,15 +10,15 @@ import Wire
 
 /// Choice between this node's centre and one that was recovered without it.
 package struct RivalCentres {
-    package let files: OpenedFiles
-    package let own: OwnCertificate
-    package let store: CentreStore
-    package let node: CentreNode
-    package let peers: Peers
-    package let addresses: GroupAddresses
-    package let outside: OutsideNodes
-    package let stopping: StopSignal
-    package let logger: Logger
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let addresses: GroupAddresses
+    let outside: OutsideNodes
+    let stopping: StopSignal
+    let logger: Logger
 
     package init(
         files: OpenedFiles, own: OwnCertificate, store: CentreStore, node: CentreNode, peers: Peers,

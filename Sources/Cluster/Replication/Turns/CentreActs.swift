@@ -12,7 +12,7 @@ import Synchronization
 /// applied state, commit an access entry that names the subjects, then answer.
 package struct CentreActs {
     package let node: CentreNode
-    package let drafters: DrafterPool
+    let drafters: DrafterPool
 
     package init(node: CentreNode, drafters: DrafterPool) {
         self.node = node

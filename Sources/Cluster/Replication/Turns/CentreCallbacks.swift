@@ -9,19 +9,19 @@ package import Uplink
 package struct CentreCallbacks: Sendable {
     package typealias Failure = StorageError
 
-    package var send: @Sendable (RaftMessage) -> Void
-    package var refused: @Sendable (ReplicaID, String) -> Void
-    package var copyNeeded: @Sendable (ReplicaID) -> Void
+    var send: @Sendable (RaftMessage) -> Void
+    var refused: @Sendable (ReplicaID, String) -> Void
+    var copyNeeded: @Sendable (ReplicaID) -> Void
     /// Replaces the store by the complete copy of the leader's store in the node's directory, as the write describes.
-    package var install: @Sendable (LogWrite) -> Void
+    var install: @Sendable (LogWrite) -> Void
     /// Derives and stores the keys of an author that was just seated.
-    package var plant: @Sendable (AuthorNumber) throws(Failure) -> Void
+    var plant: @Sendable (AuthorNumber) throws(Failure) -> Void
     /// Assigns a new seat to the node of a territory and gives the answer to the role.
-    package var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
-    package var became: @Sendable (Replica.RoleStatus) -> Void
+    var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
+    var became: @Sendable (Replica.RoleStatus) -> Void
     /// Tells that the start entry of this lead is applied. From now on every node of the centre can open what this one
     /// seals.
-    package var opened: @Sendable () -> Void
+    var opened: @Sendable () -> Void
 
     package init(
         send: @escaping @Sendable (RaftMessage) -> Void, refused: @escaping @Sendable (ReplicaID, String) -> Void,

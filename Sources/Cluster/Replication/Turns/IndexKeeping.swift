@@ -32,7 +32,7 @@ extension NodeIndex {
 /// Merges the parts of the search index in short slices while the node runs.
 package struct IndexKeeping {
     package let index: NodeIndex
-    package let stopping: StopSignal
+    let stopping: StopSignal
     /// Runs a slice of other work while the index has none. True if more is left.
     var spare: @Sendable () throws(StorageError) -> Bool = { false }
 

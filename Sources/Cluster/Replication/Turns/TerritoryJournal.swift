@@ -10,8 +10,8 @@ import Wire
 /// Access and control entries in the log of a territory's node. Records are shown only after their access entries are
 /// durable.
 package struct TerritoryJournal: Sendable {
-    package let node: TerritoryNode
-    package let drafters: DrafterPool
+    let node: TerritoryNode
+    let drafters: DrafterPool
 
     package init(node: TerritoryNode, drafters: DrafterPool) {
         self.node = node

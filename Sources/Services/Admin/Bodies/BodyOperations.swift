@@ -14,16 +14,16 @@ package import Uplink
 
 /// Operations about bodies: opening, closing, a new node, a cap for the line, and the transfer of records.
 package struct BodyOperations {
-    package let store: CentreStore
-    package let law: LawInForce
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let decisions: DecisionOperations
-    package let tokens: TokenOperations
-    package let overview: TerritoryOverview
+    let store: CentreStore
+    let law: LawInForce
+    let node: CentreNode
+    let acts: CentreActs
+    let decisions: DecisionOperations
+    let tokens: TokenOperations
+    let overview: TerritoryOverview
     /// Name of this node. The journal names the node as officer of acts that it does on its own.
     package let name: String
-    package let logger: Logger
+    let logger: Logger
 
     package init(
         store: CentreStore, law: LawInForce, node: CentreNode, acts: CentreActs, decisions: DecisionOperations,

@@ -9,7 +9,7 @@ import Roles
 
 /// Territory of a caller as the centre sees it: its line, and the cards that its senders owe.
 package struct OwnTerritory {
-    package let overview: TerritoryOverview
+    let overview: TerritoryOverview
 
     package init(overview: TerritoryOverview) {
         self.overview = overview

@@ -6,11 +6,11 @@ import Storage
 
 /// Background task that keeps the last reports of the territories at each node of the centre.
 package struct ReportCopying {
-    package let files: OpenedFiles
-    package let node: CentreNode
-    package let peers: Peers
-    package let nodeReports: KnownReports
-    package let logger: Logger
+    let files: OpenedFiles
+    let node: CentreNode
+    let peers: Peers
+    let nodeReports: KnownReports
+    let logger: Logger
 
     package init(files: OpenedFiles, node: CentreNode, peers: Peers, nodeReports: KnownReports, logger: Logger) {
         self.files = files

@@ -10,12 +10,12 @@ package import Vault
 /// Assignment of a new seat to a territory's node (design §7). As in a join, a quorum stores the seed of the key tree
 /// before the author exists. The node keeps its certificate.
 package struct SeatAssignment {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let keys: CentreKeys
-    package let peers: Peers
-    package let logger: Logger
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+    let keys: CentreKeys
+    let peers: Peers
+    let logger: Logger
 
     package init(store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, peers: Peers, logger: Logger)
     {

@@ -8,8 +8,8 @@ import Uplink
 
 /// Territories as the centre sees them: newest seat, connection, and what is missing after a restore or a data loss.
 package struct TerritoryOverview {
-    package let store: CentreStore
-    package let node: CentreNode
+    let store: CentreStore
+    let node: CentreNode
     package let reports: KnownReports
 
     package init(store: CentreStore, node: CentreNode, reports: KnownReports) {

@@ -7,12 +7,12 @@ package import TerritoryShard
 /// Requests that need a second officer. The first officer's request is stored, and nothing else is done. It is carried
 /// out when a second officer of the same role agrees. `OfficerSecrets.tidy` deletes it when it no longer waits.
 package struct ApprovalOperations {
-    package let law: LawInForce
-    package let decisions: DecisionOperations
-    package let officers: OfficerOperations
-    package let secrets: OfficerSecrets
+    let law: LawInForce
+    let decisions: DecisionOperations
+    let officers: OfficerOperations
+    let secrets: OfficerSecrets
     /// Returns what a request for a destruction concerns, without names.
-    package let concerned: @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member]
+    let concerned: @Sendable (PersonalChangeRequest) throws(NodeError) -> [JSONValue.Member]
     /// Answers a request at once, without asking a second officer.
     let carryOut: Handlers.Handler
 

@@ -16,10 +16,10 @@ import Wire
 /// Operations that decide for the nation. A decision is checked, signed by the authority, committed, and sent to the
 /// territories.
 package struct DecisionOperations {
-    package let store: CentreStore
-    package let law: LawInForce
-    package let acts: CentreActs
-    package let authority: Authority
+    let store: CentreStore
+    let law: LawInForce
+    let acts: CentreActs
+    let authority: Authority
 
     package init(store: CentreStore, law: LawInForce, acts: CentreActs, authority: Authority) {
         self.store = store

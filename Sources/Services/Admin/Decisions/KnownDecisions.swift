@@ -50,8 +50,8 @@ extension LawInForce {
 package struct KnownDecisions {
     package typealias Failure = StorageError
 
-    package let law: LawInForce
-    package let configuration: NodeConfiguration
+    let law: LawInForce
+    let configuration: NodeConfiguration
     /// Returns the decisions in the node's store that are in force.
     let stored: @Sendable () throws(Failure) -> [Decision]
 

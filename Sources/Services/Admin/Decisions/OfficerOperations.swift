@@ -12,12 +12,12 @@ import Wire
 
 /// Operations that add and change officers. Each change is a decision of the centre, so every node learns it.
 package struct OfficerOperations {
-    package let law: LawInForce
-    package let decisions: DecisionOperations
-    package let secrets: OfficerSecrets
-    package let desk: SignIns
-    package let tokens: TokenOperations
-    package let lines: OpenConnections
+    let law: LawInForce
+    let decisions: DecisionOperations
+    let secrets: OfficerSecrets
+    let desk: SignIns
+    let tokens: TokenOperations
+    let lines: OpenConnections
 
     package init(
         law: LawInForce, decisions: DecisionOperations, secrets: OfficerSecrets, desk: SignIns, tokens: TokenOperations,

@@ -8,10 +8,10 @@ import Vault
 
 /// Decisions that a territory's node has changed to a new authority.
 package struct RenewedCertificates {
-    package let law: LawInForce
-    package let authority: Authority
-    package let decisions: DecisionOperations
-    package let logger: Logger
+    let law: LawInForce
+    let authority: Authority
+    let decisions: DecisionOperations
+    let logger: Logger
 
     package init(law: LawInForce, authority: Authority, decisions: DecisionOperations, logger: Logger) {
         self.law = law

@@ -11,18 +11,18 @@ import Wire
 
 /// Operations about the centre's group: status, and changes of the members.
 package struct MemberOperations {
-    package let store: CentreStore
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let peers: Peers
-    package let copies: CopySender
-    package let overview: TerritoryOverview
-    package let decisions: DecisionOperations
-    package let secrets: OfficerSecrets
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+    let peers: Peers
+    let copies: CopySender
+    let overview: TerritoryOverview
+    let decisions: DecisionOperations
+    let secrets: OfficerSecrets
     /// Returns warnings about what ends soon, and about requests that wait for a second officer.
     package let warnings: @Sendable () -> [String]
     /// Describes how the derived data of a member differ from those of others; nil if they do not.
-    package let difference: @Sendable (ReplicaID) -> String?
+    let difference: @Sendable (ReplicaID) -> String?
 
     package init(
         store: CentreStore, node: CentreNode, acts: CentreActs, peers: Peers, copies: CopySender,

@@ -13,13 +13,13 @@ import Wire
 
 /// Issue of tokens, with which new nodes join.
 package struct TokenOperations {
-    package let store: CentreStore
-    package let law: LawInForce
-    package let node: CentreNode
-    package let acts: CentreActs
-    package let addresses: GroupAddresses
-    package let authority: Authority
-    package let overview: TerritoryOverview
+    let store: CentreStore
+    let law: LawInForce
+    let node: CentreNode
+    let acts: CentreActs
+    let addresses: GroupAddresses
+    let authority: Authority
+    let overview: TerritoryOverview
 
     package init(
         store: CentreStore, law: LawInForce, node: CentreNode, acts: CentreActs, addresses: GroupAddresses,

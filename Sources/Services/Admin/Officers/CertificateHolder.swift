@@ -13,7 +13,8 @@ extension OfficerService {
         try officer(withCertificate: certificate, atSeconds: SystemClock.wallMilliseconds / 1000)
     }
 
-    func officer(withCertificate certificate: [UInt8], atSeconds now: UInt64) throws(NodeError) -> KnownOfficer? {
+    package func officer(withCertificate certificate: [UInt8], atSeconds now: UInt64) throws(NodeError) -> KnownOfficer?
+    {
         // TLS checks these times only if the node requires certificates of a known authority.
         guard let file = try? X509File(der: certificate), file.notBefore <= now,
             var known = officer(withCertificateKey: Digest.of(file.key).bytes)

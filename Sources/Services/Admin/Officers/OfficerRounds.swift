@@ -8,15 +8,15 @@ package import TerritoryShard
 
 /// Background tasks of a node of the centre for the sign-in of officers at other nodes.
 package struct OfficerRounds {
-    package let files: OpenedFiles
-    package let law: LawInForce
-    package let node: CentreNode
-    package let peers: Peers
-    package let keys: CentreKeys
-    package let secrets: OfficerSecrets
-    package let signIns: SignIns
-    package let delivery: CredentialDelivery
-    package let logger: Logger
+    let files: OpenedFiles
+    let law: LawInForce
+    let node: CentreNode
+    let peers: Peers
+    let keys: CentreKeys
+    let secrets: OfficerSecrets
+    let signIns: SignIns
+    let delivery: CredentialDelivery
+    let logger: Logger
 
     package init(
         files: OpenedFiles, law: LawInForce, node: CentreNode, peers: Peers, keys: CentreKeys, secrets: OfficerSecrets,

@@ -21,10 +21,10 @@ struct IssuedCredential: Sendable {
 /// Passwords, one-time secrets, and requests that wait for a second officer. They are secrets of the keyring and never
 /// part of a log. A quorum stores each one before a decision names its id.
 package struct OfficerSecrets {
-    package let keys: CentreKeys
-    package let law: LawInForce
-    package let node: CentreNode
-    package let peers: Peers
+    let keys: CentreKeys
+    let law: LawInForce
+    let node: CentreNode
+    let peers: Peers
     var cost = EpochSlot.Cost.standard
 
     package init(

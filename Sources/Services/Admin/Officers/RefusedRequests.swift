@@ -4,8 +4,8 @@ package import NodeBase
 
 /// Journal lines about requests that signed-in officers had no right to make.
 package struct RefusedRequests {
-    package let journal: any SignInJournal
-    package let logger: Logger
+    let journal: any SignInJournal
+    let logger: Logger
 
     package init(journal: any SignInJournal, logger: Logger) {
         self.journal = journal

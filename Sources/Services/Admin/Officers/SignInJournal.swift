@@ -17,8 +17,8 @@ extension TerritoryJournal: SignInJournal {
 
 /// Journal of the centre. Only the leader can write it, so another node of the centre sends the line to the leader.
 package struct CentreSignInJournal: SignInJournal {
-    package let acts: CentreActs
-    package let peers: Peers
+    let acts: CentreActs
+    let peers: Peers
 
     package init(acts: CentreActs, peers: Peers) {
         self.acts = acts

@@ -11,10 +11,10 @@ import Vault
 
 /// Signs heads of the tree over all logs, and proves that entries are in it. Only the centre's leader does this.
 package struct HeadOperations {
-    package let store: CentreStore
-    package let acts: CentreActs
-    package let authority: Authority
-    package let cluster: String
+    let store: CentreStore
+    let acts: CentreActs
+    let authority: Authority
+    let cluster: String
 
     package init(store: CentreStore, acts: CentreActs, authority: Authority, cluster: String) {
         self.store = store

@@ -4,10 +4,10 @@ package import Replication
 
 /// Background task that signs the head of the tree over all logs.
 package struct HeadSigning {
-    package let node: CentreNode
-    package let lead: GroupLead
-    package let heads: HeadOperations
-    package let logger: Logger
+    let node: CentreNode
+    let lead: GroupLead
+    let heads: HeadOperations
+    let logger: Logger
 
     package init(node: CentreNode, lead: GroupLead, heads: HeadOperations, logger: Logger) {
         self.node = node

@@ -16,12 +16,12 @@ import Wire
 /// has rewritten its logs, or shows different ones to different nodes. The witness then keeps the evidence, reports it
 /// and countersigns nothing more.
 package struct HeadWitness: Sendable {
-    package let node: TerritoryNode
-    package let journal: TerritoryJournal
-    package let files: OpenedFiles
-    package let own: OwnCertificate
-    package let level: LevelInForce
-    package let logger: Logger
+    let node: TerritoryNode
+    let journal: TerritoryJournal
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let level: LevelInForce
+    let logger: Logger
 
     package init(
         node: TerritoryNode, journal: TerritoryJournal, files: OpenedFiles, own: OwnCertificate, level: LevelInForce,

@@ -7,7 +7,7 @@ import Vault
 /// Compares the tree over all logs with the heads that the centre has signed. Whoever rewrites a log and all digests
 /// after it cannot sign other heads, so this comparison shows what the digests do not.
 package struct SignedHeads {
-    package let store: CentreStore
+    let store: CentreStore
 
     package init(store: CentreStore) {
         self.store = store

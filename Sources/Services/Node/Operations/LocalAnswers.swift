@@ -1,13 +1,7 @@
-import Consensus
 package import Contract
 import Foundation
 package import Law
 package import NodeBase
-import Records
-import Roles
-import Synchronization
-import Transport
-import Wire
 
 /// Answers that both roles of node give from their own files. The handlers in `localHandlers` call them.
 package protocol LocalAnswers: NodeService {

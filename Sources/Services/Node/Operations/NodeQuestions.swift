@@ -1,12 +1,8 @@
 import Admin
-import Consensus
-import Contract
 import NodeBase
 import Replication
 import Roles
-import Transport
 import Uplink
-import Wire
 
 /// Answers of a node of the centre to the questions of other nodes.
 struct NodeQuestions {

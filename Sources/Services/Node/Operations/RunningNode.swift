@@ -1,8 +1,5 @@
-import Contract
-import Law
 import NodeBase
 package import ServiceLifecycle
-import Synchronization
 
 /// Node that runs as a `Service` of the program's group until a graceful shutdown.
 package protocol RunningNode: LocalAnswers, Service {

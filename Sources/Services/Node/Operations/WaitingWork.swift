@@ -3,6 +3,7 @@ import Admin
 import CentreState
 import Contract
 import Law
+import LegalServices
 import NodeBase
 import Records
 import TerritoryShard

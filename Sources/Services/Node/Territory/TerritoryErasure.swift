@@ -1,10 +1,10 @@
 import Contract
 import Law
+import LegalServices
 import Logging
 import NodeBase
 import Records
 import Replication
-import Roles
 import Storage
 import Synchronization
 import TerritoryShard

@@ -1,14 +1,9 @@
-import Consensus
 import Contract
 import Foundation
-import Law
 import NodeBase
-import Records
 import Replication
 import Roles
 import Synchronization
-import Transport
-import Wire
 
 extension TerritoryService {
     var condition: NodeCondition {

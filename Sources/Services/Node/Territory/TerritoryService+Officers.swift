@@ -1,13 +1,7 @@
 import Admin
-import Consensus
 import Contract
 import Logging
 import NodeBase
-import Roles
-import Synchronization
-import Transport
-import Vault
-import Wire
 
 extension TerritoryService {
     /// Tells the centre of wrong one-time codes, within a second or as soon as there is a line, until the task is

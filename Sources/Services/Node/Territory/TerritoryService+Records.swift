@@ -1,5 +1,6 @@
 import Contract
 import Law
+import LegalServices
 import NodeBase
 import Records
 import Replication

@@ -2,6 +2,7 @@ import Admin
 import Contract
 import Foundation
 import Law
+import LegalServices
 import Logging
 import NodeBase
 import Records

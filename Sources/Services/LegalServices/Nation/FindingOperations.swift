@@ -1,0 +1,125 @@
+package import Admin
+package import CentreState
+import Contract
+import Law
+package import NodeBase
+import Records
+package import Replication
+import Reports
+import Roles
+import Storage
+package import TerritoryShard
+import Vault
+
+/// Operations that list findings, missing and overdue cards, and what one territory owes.
+package struct FindingOperations {
+    let store: CentreStore
+    let law: LawInForce
+    let acts: CentreActs
+    let overview: TerritoryOverview
+
+    package init(store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview) {
+        self.store = store
+        self.law = law
+        self.acts = acts
+        self.overview = overview
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.listFindings] = list
+        handlers[.listReconciliation] = list
+        handlers[.listPunctuality] = punctuality
+        handlers[.sampleRecords] = sample
+        handlers[.showTerritory] = { call throws(NodeError) in
+            .value(try await OwnTerritory(overview: overview).answer(call.caller))
+        }
+    }
+
+    private func list(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let skip = try call.skip()
+        let filter = FindingFilter(
+            territory: try call.caller.territory(asking: call.query["territory"]), body: call.query["body"],
+            code: call.query["code"],
+            kind: call.kind, isOpen: call.query["open"] == "true",
+            isReconciliation: call.operation == .listReconciliation, limit: try skip + call.limit())
+        return .list(try await findings(filter, skipping: skip))
+    }
+
+    private func findings(
+        _ filter: FindingFilter, skipping skip: Int
+    ) async throws(NodeError) -> [FindingAnswer] {
+        _ = try await acts.vouched(.cards)
+        let today = SystemClock.today
+        let lines = try NodeError.translating { () throws(StorageError) in try ordered(filter) }
+        let edition = law.catalogue.edition(on: today)
+        return lines.dropFirst(skip).map { line in
+            var answer = FindingAnswer(
+                code: line.finding.code, severity: line.finding.severity == .error ? "error" : "warning",
+                message: edition.problem(line.finding.code, path: line.finding.path).message.en,
+                territory: line.territory, body: line.body, kind: line.kind, number: ConfirmedNumber(line.number).text,
+                field: line.finding.path, other: RecordName.plain(line.finding.other), raised: line.raised.text,
+                withdrawn: line.withdrawn?.text,
+                days: UInt64(max(0, (line.withdrawn ?? today).number - line.raised.number)),
+                isNote: edition.rule(line.finding.code)?.isNote == true)
+            if line.finding.code == Edition.damageCode {
+                answer.command = edition.kind(line.kind)?.correction(of: line.finding.path, answer.number)
+            }
+            return answer
+        }
+    }
+
+    private static func period(of call: ServiceCall) throws(NodeError) -> ReportPeriod {
+        try ReportPeriod(call.required("period", "a period: 2026-03, 2026-Q1, 2026-H1 or 2026"), of: "period")
+    }
+
+    /// Draws cards of a sender by lot, so that the sender cannot know which ones are checked.
+    private func sample(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let (period, limit) = (try Self.period(of: call), try call.limit())
+        _ = try await acts.vouched(.cards)
+        let all = try NodeError.translated(store.punctuality.records(of: call.name("code"), in: period))
+        let drawn = all.shuffled().prefix(limit).sorted()
+        let queries = RecordQueries(store: store, law: law, acts: acts)
+        return .value(RecordListAnswer(records: try queries.lines(at: drawn), next: nil))
+    }
+
+    private func punctuality(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let period = try Self.period(of: call)
+        let territory = try call.caller.territory(asking: call.query["territory"])
+        _ = try await acts.vouched(.cards)
+        let senders = law.current.senders
+        let lines = try NodeError.translated(store.punctuality.list(in: period, of: territory))
+        func name(_ sender: String) -> String { senders.sender(sender)?.name ?? "" }
+        var counts = lines.map { line in
+            PunctualityAnswer(
+                territory: line.territory, sender: line.sender, name: name(line.sender), cards: UInt64(line.cards),
+                late: UInt64(line.late))
+        }
+        overview.reports.addRefused(to: &counts, in: period, of: territory, name: name)
+        return .list(counts)
+    }
+
+    /// Lists damaged values first, then findings of national rules, then warnings of accepted cards, and late cards
+    /// last.
+    private func ordered(_ filter: FindingFilter) throws(StorageError) -> [FindingLine] {
+        if filter.isReconciliation { return try store.findings.list(filter) }
+        var rest = filter
+        var lines = try store.doubts.list(rest, isOfDamage: true)
+        rest.limit = filter.limit - lines.count
+        lines += try store.findings.list(rest)
+        rest.limit = filter.limit - lines.count
+        lines += try store.doubts.list(rest, isOfDamage: false)
+        let isNote = store.catalogue.newest.rule(Edition.lateCode)?.isNote == true
+        if filter.leavesOutNotes && isNote { return lines }
+        rest.limit = filter.limit - lines.count
+        return lines + (try store.findings.lateCards(rest))
+    }
+}
+
+extension CardKind {
+    /// Returns the command that corrects a field. For a member of a set, the command replaces the element.
+    fileprivate func correction(of path: String, _ number: String) -> String? {
+        if field(path: path) != nil { return "esep record correct \(number) --set \(path)=VALUE --reason ERR" }
+        guard let set = fields.first(where: { $0.isSet && path.hasPrefix($0.path + ".") }) else { return nil }
+        return "esep record correct \(number) --set '\(set.path)={\"remove\":[OLD],\"add\":[NEW]}' --reason ERR"
+    }
+}

@@ -1,0 +1,130 @@
+import Accounts
+package import CentreState
+import Consensus
+package import Contract
+import Law
+package import NodeBase
+import Records
+package import Replication
+import Roles
+package import Storage
+
+/// The journal as the centre shows it: lines of the centre and of all territories.
+package struct JournalQueries {
+    let store: CentreStore
+    let node: CentreNode
+    let acts: CentreActs
+
+    package init(store: CentreStore, node: CentreNode, acts: CentreActs) {
+        self.store = store
+        self.node = node
+        self.acts = acts
+    }
+
+    package func journal(_ filter: JournalFilter, caller: Caller) async throws(NodeError) -> [JournalAnswer] {
+        let part = try CentreJournal.Part(filter, caller)
+        // Waits until this node has applied all committed entries. Otherwise the journal could lack the most recent
+        // queries.
+        let position = await node.readable(.journal)
+        if let number = filter.iin { try await noteSearch(for: number, at: position?.number ?? 0, caller) }
+        return try NodeError.translating { () throws(StorageError) in
+            var lines: [JournalLine]
+            if let number = filter.iin {
+                let found = try store.subjects.find(.iin(number)) + store.subjects.find(.bin(number))
+                lines = try journal(about: found, filter, part)
+                let isBlocked = try !store.personalData.blocks(of: found.flatMap(\.members)).isEmpty
+                if isBlocked, !caller.decidesAboutBlockedData {
+                    // A number such as KZ-39/2026/WN-1/000001-P tells that the person is wanted.
+                    for place in lines.indices { lines[place].records = [] }
+                }
+            } else {
+                lines = try rows(filter, part).map(JournalLine.init)
+            }
+            let unusual = try unusualLooks(in: lines)
+            return lines.marked { unusual[$1]?.contains($0) ?? false }
+        }.map(\.answer)
+    }
+
+    /// Returns the officers of the lines who looked unusually often, by day. Days without a line are counted only for
+    /// officers who looked often on a day of the lines, because the journal can have millions of entries in a month.
+    private func unusualLooks(in lines: [JournalLine]) throws(StorageError) -> [Day: Set<JournalName>] {
+        var unusual: [Day: Set<JournalName>] = [:]
+        for (day, looks) in Dictionary(grouping: lines.filter(\.isLook), by: \.day) {
+            let counts = try store.journal.lookCounts(on: day...day)
+            let first = day.adding(days: -Int(LookCounts.comparedDays))
+            for officer in Set(looks.map(\.person)) where counts.exceedUsual(by: officer, on: day) {
+                let own = try store.journal.lookCounts(on: first...day, by: officer.officer)
+                if own.areUnusual(by: officer, on: day) { unusual[day, default: []].insert(officer) }
+            }
+        }
+        return unusual
+    }
+
+    /// Writes to the journal that the caller searches it for a person. The answer reveals the interest in this person.
+    private func noteSearch(for number: String, at position: UInt64, _ caller: Caller) async throws(NodeError) {
+        let found = try NodeError.translating { () throws(StorageError) in
+            try store.subjects.find(.iin(number)) + store.subjects.find(.bin(number))
+        }
+        // The centre may know no such person. The terms then say whom the caller searched for.
+        try await acts.journal("journal.show", found.flatMap(\.members), at: position, terms: "iin \(number)", caller)
+    }
+
+    /// - Parameter subjects: subjects of whom the entries must name one; nil for all entries.
+    private func rows(
+        _ filter: JournalFilter, _ part: CentreJournal.Part, about subjects: [SubjectNumber]? = nil
+    ) throws(StorageError) -> [CentreJournal.Row] {
+        let marks = filter.action == CentreJournal.namingActs ? PersonMarks(inActAbout: []) : nil
+        return try store.journal.rows(
+            officer: filter.officer, action: filter.action, subjects: subjects, in: part, limit: filter.limit
+        ) { row in
+            if let marks, ![row.act?.number, row.act?.basis].contains(where: { marks.isAnybodyNamed(in: $0 ?? "") }) {
+                return false
+            }
+            return filter.basis == nil || filter.admits(basis: JournalLine(row).basis)
+        }
+    }
+
+    /// Returns the journal lines about persons. The centre's lines name subjects. A territory knows no subjects: its
+    /// lines name records, in sealed blocks.
+    package func journal(
+        about found: [StoredSubject], _ filter: JournalFilter, _ part: CentreJournal.Part
+    ) throws(StorageError) -> [JournalLine] {
+        let named = try rows(filter, part, about: found.flatMap(\.members))
+        let known = try store.journal.knownAtTerritories(found.flatMap(\.records).map(\.anchor))
+        let looks = try store.journal.looks(
+            at: known.territories, officer: filter.officer, action: filter.action, in: part, limit: filter.limit
+        ) { row in
+            AccessNote.records(of: row.action, in: row.opened).contains { known.numbers.contains($0) }
+                && filter.admits(basis: JournalLine(row).basis)
+        }
+        return (named + looks).sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }.suffix(filter.limit)
+            .map(JournalLine.init)
+    }
+}
+
+extension CentreJournal.Part {
+    /// - Throws: If the caller may see no journal.
+    fileprivate init(_ filter: JournalFilter, _ caller: Caller) throws(NodeError) {
+        if caller.reach == .found { try caller.requireNation() }
+        // An officer without a territory belongs to the centre.
+        let territory = caller.reach.holder.map { $0.isEmpty ? AuthorName.centre.place : $0 }
+        self.init(
+            from: filter.from?.firstMillisecond ?? 0, to: filter.to?.adding(days: 1).firstMillisecond ?? .max,
+            territory: territory)
+    }
+}
+
+extension JournalLine {
+    fileprivate init(_ row: CentreJournal.Row) {
+        let notes = row.isDestroyed ? AccessNote.destroyedNotes : row.opened
+        self.init(
+            author: row.author?.territory ?? "author \(row.at.author.number)", index: row.at.index,
+            atMilliseconds: row.stamp.milliseconds, officer: row.officer, action: row.action,
+            subjects: row.subjects,
+            basis: row.act?.basis ?? AccessNote.text(AccessNote.basis, in: notes),
+            purpose: row.act.map { "act \($0.number) of \($0.date.text)" }
+                ?? AccessNote.text(AccessNote.purpose, in: notes), position: row.position)
+        records = AccessNote.records(of: row.action, in: row.opened)
+        ground = AccessNote.text(AccessNote.ground, in: row.opened)
+    }
+}

@@ -1,0 +1,191 @@
+import Accounts
+import CentreState
+import Contract
+import Law
+import NodeBase
+import Records
+import Replication
+import Roles
+import Storage
+
+/// Decisions of officials about subjects and records.
+extension PersonOperations {
+    func addDecisions(to handlers: inout Handlers) {
+        handlers[.decidePersons] = national { call throws(NodeError) in
+            let request: PersonDecisionRequest = try call.request()
+            let decision = PersonDecision(
+                first: request.first, second: request.second, isOne: request.decision == "link")
+            return .value(try await decide(decision, caller: call.caller.giving(request.basis)))
+        }
+        handlers[.reviewCandidate] = national { call throws(NodeError) in
+            let request: CandidateReviewRequest = try call.request()
+            try await review(
+                request.first, request.second, isRejected: request.verdict == "rejected",
+                caller: call.caller.giving(request.basis))
+            return .value(DecisionAnswer())
+        }
+        handlers[.joinRecords] = national { call throws(NodeError) in
+            let request: RecordJoinRequest = try call.request()
+            try await join(request.number, request.other, caller: call.caller.giving(request.basis))
+            return .value(DecisionAnswer())
+        }
+        handlers[.sortPersons] = national { call throws(NodeError) in
+            let request: PersonSortRequest = try call.request()
+            try await sort(request.persons, caller: call.caller.giving(request.basis))
+            return .value(DecisionAnswer())
+        }
+        handlers[.partCards] = national { call throws(NodeError) in
+            let request: CardPartRequest = try call.request()
+            try await part(request, caller: call.caller.giving(request.basis))
+            return .value(DecisionAnswer())
+        }
+    }
+
+    func decide(_ decision: PersonDecision, caller: Caller) async throws(NodeError) -> DecisionAnswer {
+        guard decision.first != decision.second else {
+            throw NodeError(
+                .invalid, "Both numbers name the same subject. Nothing was changed.",
+                remedy: "Name two different subjects.", field: "second")
+        }
+        let bond = SubjectBonds.Bond(SubjectNumber(decision.first), SubjectNumber(decision.second))
+        try await act(decision.isOne ? .link(bond) : .unlink(bond), caller)
+        let joining = try NodeError.translating { () throws(StorageError) in try store.subjects.bonds(joining: bond) }
+        return DecisionAnswer(joinedBy: decision.isOne ? [] : joining.map(SubjectPair.init))
+    }
+
+    func candidates(of number: String?, limit: Int, caller: Caller) async throws(NodeError) -> [CandidateAnswer] {
+        let position = try await acts.vouched(.cards)
+        let wanted = try number.map { text throws(NodeError) in try serial(text) }
+        let found = try NodeError.translating { () throws(StorageError) in
+            try store.candidates(of: wanted, limit: limit)
+        }
+        // The answer names records, but no subjects.
+        try await acts.journal(
+            "person.candidates", [], at: position, terms: number ?? "pairs that wait", caller)
+        var pairs: [CandidateAnswer] = []
+        for pair in found where try !isBlocked(pair) {
+            pairs.append(
+                CandidateAnswer(
+                    sides: zip(pair.numbers, pair.kinds).map { .init(number: ConfirmedNumber($0).text, kind: $1) },
+                    likeness: UInt64(max(0, pair.likeness)), day: pair.day.text, isReviewed: pair.verdict != nil))
+        }
+        return pairs
+    }
+
+    private func isBlocked(_ pair: CentreStore.CandidatePair) throws(NodeError) -> Bool {
+        let subjects = try NodeError.translating { () throws(StorageError) in
+            var subjects: [SubjectNumber] = []
+            for number in pair.numbers {
+                let record = try store.records.find(ConfirmedNumber(number).text)
+                if let record { subjects += try store.records.subjects(of: record.anchor) }
+            }
+            return subjects
+        }
+        return try !blocks(of: subjects).isEmpty
+    }
+
+    func review(_ first: String, _ second: String, isRejected: Bool, caller: Caller) async throws(NodeError) {
+        try await act(
+            .judge(try serial(first), try serial(second), isRejected ? .rejected : .reviewed), caller)
+    }
+
+    private func join(_ number: String, _ other: String, caller: Caller) async throws(NodeError) {
+        try await act(.join(try serial(number), try serial(other)), caller)
+    }
+
+    private func serial(_ text: String) throws(NodeError) -> Serial {
+        guard let number = ConfirmedNumber(text) else {
+            throw NodeError(
+                .invalid, "\(text) is not a confirmed number.", remedy: "Give one like 2026/00000123.", field: "number")
+        }
+        // The number on a paper can be one that the record had before.
+        let present = try NodeError.translating { () throws(StorageError) in try store.records.presentNumber(of: text) }
+        return present ?? number.number
+    }
+
+    /// Commits an act about subjects. The access entry in the journal is itself the act.
+    func act(_ act: SubjectAct, _ caller: Caller) async throws(NodeError) {
+        try requireNameless(caller.basis, about: act.subjects)
+        let entry = try acts.access(act.action, act.subjects, at: 0, terms: "", caller)
+        switch try await acts.commit([.access(entry)])[0] {
+        case .recorded: return
+        case .refused(_, let reason):
+            throw NodeError(.conflict, "Refused: \(reason).", remedy: "See `esep person find`.")
+        default:
+            throw .unknownAct
+        }
+    }
+
+    private func requireNameless(_ basis: String, about subjects: [SubjectNumber]) throws(NodeError) {
+        let persons = try NodeError.translated(store.subjects.identities(of: Set(subjects)))
+        try JournalWords.requireNameless([basis], about: persons)
+    }
+
+    // MARK: Several persons at once
+
+    /// Decides about every pair of a question, so that it cannot come back in parts.
+    ///
+    /// - Parameter persons: subjects of each person.
+    private func sort(_ persons: [[UInt64]], caller: Caller) async throws(NodeError) {
+        let persons = persons.map { $0.map { SubjectNumber($0) } }
+        try requireNameless(caller.basis, about: Array(persons.joined()))
+        var decisions: [SubjectAct] = []
+        for subjects in persons {
+            for other in subjects.dropFirst() { decisions.append(.link(SubjectBonds.Bond(subjects[0], other))) }
+        }
+        // An answer about two persons holds for all their subjects.
+        for (place, subjects) in persons.enumerated() {
+            for other in persons[(place + 1)...] {
+                decisions.append(.unlink(SubjectBonds.Bond(subjects[0], other[0])))
+            }
+        }
+        var entries: [OwnAct] = []
+        for decision in decisions {
+            entries.append(.access(try acts.access(decision.action, decision.subjects, at: 0, terms: "", caller)))
+        }
+        for outcome in try await acts.commit(entries) {
+            switch outcome {
+            // An official can have answered a part of the question before.
+            case .recorded, .refused("linked", _), .refused("not-linked", _): continue
+            case .refused(_, let reason): throw .partlyRefused(reason)
+            default: throw .unknownAct
+            }
+        }
+        for case .unlink(let pair) in decisions {
+            let joining = try NodeError.translating { () throws(StorageError) in
+                try store.subjects.bonds(joining: pair)
+            }
+            guard joining.isEmpty else {
+                throw .partlyRefused("links to others still join \(pair.first.number) and \(pair.second.number)")
+            }
+        }
+    }
+
+    /// Decides that cards are about somebody else than they say, or takes this back.
+    private func part(_ request: CardPartRequest, caller: Caller) async throws(NodeError) {
+        let cards = try request.records.map { text throws(NodeError) in try serial(text) }
+        guard let subject = request.subject else { return try await act(.restore(cards), caller) }
+        try await act(.part(cards, of: SubjectNumber(subject), to: request.about.map { SubjectNumber($0) }), caller)
+    }
+}
+
+extension NodeError {
+    fileprivate static func partlyRefused(_ reason: String) -> NodeError {
+        NodeError(
+            .conflict, "A part of the decision was refused: \(reason). The other parts are recorded.",
+            remedy: "See `esep person conflicts`.", isDefinite: false)
+    }
+
+    fileprivate static let unknownAct = NodeError(
+        .noLeader, "It is not known whether the act was committed.",
+        remedy: "Check with `esep journal show` before you repeat it.", isDefinite: false)
+}
+
+extension Caller {
+    /// The same caller with the basis that a request gives.
+    fileprivate func giving(_ basis: String) -> Caller {
+        var caller = self
+        caller.basis = basis
+        return caller
+    }
+}

@@ -1,0 +1,396 @@
+import Accounts
+package import Admin
+package import CentreState
+import Consensus
+import Contract
+import Law
+package import NodeBase
+import Records
+package import Replication
+import Roles
+import Storage
+package import TerritoryShard
+
+/// Operations about persons and their special accounts, and decisions of officials about subjects.
+package struct PersonOperations {
+    let store: CentreStore
+    let law: LawInForce
+    let acts: CentreActs
+    let overview: TerritoryOverview
+    let check: AccountsCheck
+
+    package init(
+        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck
+    ) {
+        self.store = store
+        self.law = law
+        self.acts = acts
+        self.overview = overview
+        self.check = check
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.findPersons] = national { call throws(NodeError) in
+            let request: PersonFindRequest = try call.request()
+            var caller = call.caller
+            (caller.basis, caller.purpose) = (request.basis, request.purpose)
+            return .value(try await findPersons(try PersonQuery(request), caller: caller))
+        }
+        handlers[.listConflicts] = national { call throws(NodeError) in
+            .list(
+                try await conflicts(
+                    limit: try call.limit(), areDivided: call.query["divided"] == "true", caller: call.caller))
+        }
+        handlers[.listCandidates] = national { call throws(NodeError) in
+            .list(try await candidates(of: call.query["number"], limit: try call.limit(), caller: call.caller))
+        }
+        handlers[.listAccounts] = national { call throws(NodeError) in
+            let filter = AccountFilter(type: call.query["type"], state: call.query["state"], limit: try call.limit())
+            return .list(
+                call.query["changed"] == "true"
+                    ? try await changedAccounts(filter, caller: call.caller)
+                    : try await accounts(filter, caller: call.caller))
+        }
+        handlers[.countAccounts] = national { call throws(NodeError) in
+            let percent = call.query["derivation"] == "true" ? try derivedPercent() : nil
+            return .value(AccountCountAnswer(counts: try await accountCounts(), derivedPercent: percent))
+        }
+        handlers[.showAccount] = { call throws(NodeError) in
+            .value(try await account(type: call.name("type"), number: call.name("number"), caller: call.caller))
+        }
+        handlers[.startAccountsCheck] = { _ throws(NodeError) in
+            check.begin(store)
+            return .value(check.view.answer)
+        }
+        handlers[.showAccountsCheck] = { _ throws(NodeError) in .value(check.view.answer) }
+        addDecisions(to: &handlers)
+    }
+
+    /// Handler of an operation that shows or changes persons and accounts of the whole nation.
+    func national(_ handler: @escaping Handlers.Handler) -> Handlers.Handler {
+        { call throws(NodeError) in
+            try call.caller.requireNation()
+            return try await handler(call)
+        }
+    }
+
+    // MARK: Persons and accounts
+
+    func findPersons(_ query: PersonQuery, caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+        let (position, term) = try await acts.leaderPosition()
+        let asked = SubjectQuery(query)
+        let percent = try derivedPercent()
+        let (found, perhaps) = try NodeError.translating { () throws(StorageError) in
+            let found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
+            let perhaps = try found.subjects.map { subject throws(StorageError) in
+                try store.subjects.perhaps(subject.number)
+            }
+            return (found, perhaps)
+        }
+        // The journal names everybody who is shown.
+        let shown = found.subjects.flatMap(\.members) + perhaps.flatMap(\.shown).flatMap(\.members)
+        try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
+        try acts.requireLead(in: term)
+        let day = try NodeError.translating { () throws(StorageError) in try store.day() }
+        var subjects: [SubjectAnswer] = []
+        for (subject, others) in zip(found.subjects, perhaps) {
+            var answer = try answer(about: subject, others, on: day)
+            answer.isOtherSpelling = asked.isOtherSpelling(of: subject)
+            answer.foundBy = ComparedFacts(subject.facts)
+            subjects.append(answer)
+        }
+        return PersonFindAnswer(
+            freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
+            leftOut: UInt64(found.leftOut), derivedPercent: percent)
+    }
+
+    /// Returns what a search shows of a person: only the acts while the person is blocked.
+    ///
+    /// - Parameter others: persons who are perhaps the same.
+    private func answer(
+        about subject: StoredSubject, _ others: PossiblePersons, on day: Day
+    ) throws(NodeError) -> SubjectAnswer {
+        let blocks = try blocks(of: subject.members)
+        guard blocks.isEmpty else { return SubjectAnswer(subject: String(subject.number.number), blockedBy: blocks) }
+        var answer = view(subject, on: day)
+        answer.accounts = try described(subject.accounts, on: day)
+        // Common facts would tell who the blocked person is.
+        for other in others.shown where try self.blocks(of: other.members).isEmpty {
+            answer.perhaps.append(
+                .init(
+                    subject: String(other.number.number), facts: ComparedFacts(other.facts),
+                    accounts: try described(other.accounts, on: day)))
+        }
+        answer.hasTooManyNamesakes = others.areTooMany
+        return answer
+    }
+
+    /// Returns account entries with what they are about and what stands against them.
+    private func described(
+        _ accounts: [StoredAccount], on day: Day
+    ) throws(NodeError) -> [SubjectAnswer.Account] {
+        var answers: [SubjectAnswer.Account] = []
+        for account in accounts {
+            var answer = view(account, on: day)
+            answer.remarks = try remarks(of: account, on: day)
+            if let entry = try entry(of: account) { answer.substance = try substances.answer(about: entry) }
+            answers.append(answer)
+        }
+        return answers
+    }
+
+    /// Returns the acts that block these persons. Until they are lifted, no answer tells anything else about them.
+    func blocks(of subjects: [SubjectNumber]) throws(NodeError) -> [RestrictionAnswer] {
+        try NodeError.translating { () throws(StorageError) in try store.personalData.blocks(of: subjects) }
+            .map(RestrictionAnswer.init)
+    }
+
+    /// Returns the acts that block somebody who is perhaps the same person. A search leaves such persons out.
+    func blocks(besides subject: SubjectNumber) throws(NodeError) -> [RestrictionAnswer] {
+        let others = try NodeError.translated(store.subjects.perhaps(subject))
+        return try blocks(of: others.shown.flatMap(\.members))
+    }
+
+    /// Returns how far the centre has derived the accounts again; nil if no work is left. Call this before the accounts
+    /// are read, because the work can end in between.
+    private func derivedPercent() throws(NodeError) -> UInt64? {
+        try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
+    }
+
+    func accounts(_ filter: AccountFilter, caller: Caller) async throws(NodeError) -> [AccountAnswer] {
+        let position = try await acts.vouched(.cards)
+        let percent = try derivedPercent()
+        let found = try visibleAccounts(filter)
+        let subjects = Array(Set(found.compactMap(\.subject))).sorted()
+        let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
+        try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
+        let day = try NodeError.translating { () throws(StorageError) in try store.day() }
+        var views: [AccountAnswer] = []
+        for account in found {
+            var answer = try view(account, entry: try entry(of: account), on: day)
+            answer.derivedPercent = percent
+            views.append(answer)
+        }
+        return withBlocks(views, filter)
+    }
+
+    /// Returns entries of persons who are not blocked.
+    private func visibleAccounts(_ filter: AccountFilter) throws(NodeError) -> [StoredAccount] {
+        var limit = filter.limit
+        while true {
+            let found = try NodeError.translating { () throws(StorageError) in
+                try store.accounts.list(type: filter.type, state: filter.state, limit: limit)
+            }
+            var visible: [StoredAccount] = []
+            for account in found where try blocks(of: account.subject.map { [$0] } ?? []).isEmpty {
+                visible.append(account)
+            }
+            if found.count < limit || visible.count >= filter.limit { return Array(visible.prefix(filter.limit)) }
+            limit = filter.limit + found.count - visible.count
+        }
+    }
+
+    /// Returns a list whose last element names the blocks in force. It is the same whatever the filter: a list must not
+    /// tell in which account or state a blocked person is.
+    private func withBlocks(_ views: [AccountAnswer], _ filter: AccountFilter) -> [AccountAnswer] {
+        let blocks = law.current.personal.list.filter { block in
+            block.state == .blocked && block.parts.contains { $0.slot > 0 }
+        }
+        let last = blocks.isEmpty ? [] : [AccountAnswer(blockedBy: blocks.map(RestrictionAnswer.init))]
+        return views.prefix(filter.limit - last.count) + last
+    }
+
+    /// Returns the entries that new rules have changed, with their states before.
+    private func changedAccounts(_ filter: AccountFilter, caller: Caller) async throws(NodeError) -> [AccountAnswer] {
+        let position = try await acts.vouched(.cards)
+        let (day, changes) = try NodeError.translating { () throws(StorageError) in
+            (try store.day(), try store.accounts.changes(type: filter.type, limit: filter.limit))
+        }
+        let subjects = Set(changes.compactMap { ($0.present ?? $0.former)?.subject }).sorted()
+        let terms = "type \(filter.type ?? "any"), changed by new rules"
+        try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
+        var views: [AccountAnswer] = []
+        for change in changes {
+            guard let shown = change.present ?? change.former,
+                try blocks(of: shown.subject.map { [$0] } ?? []).isEmpty
+            else { continue }
+            var answer = try view(shown, entry: nil, on: day)
+            if change.present == nil { answer.state = "" }
+            answer.formerState = change.former.map { store.accounts.state(of: $0, on: day) } ?? ""
+            if let state = filter.state, ![answer.state, answer.formerState].contains(state) { continue }
+            views.append(answer)
+        }
+        return withBlocks(views, filter)
+    }
+
+    func account(type: String, number: String, caller: Caller) async throws(NodeError) -> AccountAnswer {
+        let position = try await acts.vouched(.cards)
+        let percent = try derivedPercent()
+        let found = try NodeError.translating { () throws(StorageError) in
+            try store.accounts.entry(type: type, number: number)
+        }
+        guard let entry = found, try await isVisible(entry, to: caller) else {
+            throw NodeError(
+                .notFound, "Account \(type) has no entry \(number).",
+                remedy: "Give type and number as `esep account list` prints them.", field: "number")
+        }
+        let subjects = entry.subject.map { [$0] } ?? []
+        try await acts.journal("account.show", subjects, at: position, terms: number, caller)
+        let blocks = try blocks(of: subjects)
+        guard blocks.isEmpty else { return AccountAnswer(type: type, number: number, blockedBy: blocks) }
+        let day = try NodeError.translating { () throws(StorageError) in try store.day() }
+        var answer = try view(StoredAccount(entry), entry: entry, on: day)
+        answer.derivedPercent = percent
+        return answer
+    }
+
+    /// An account that the caller may not see is answered like one that does not exist.
+    private func isVisible(_ entry: AccountEntry, to caller: Caller) async throws(NodeError) -> Bool {
+        switch caller.reach {
+        case .nation: return true
+        case .territory, .decided: return false
+        case .found:
+            guard let subject = entry.subject else { return false }
+            return try await PersonSearches(store: store, acts: acts).include([subject], of: caller)
+        }
+    }
+
+    func accountCounts() async throws(NodeError) -> [AccountCountAnswer.Count] {
+        _ = try await acts.vouched(.cards)
+        let (today, counts) = try NodeError.translating { () throws(StorageError) in
+            (try store.day(), try store.accounts.openCounts())
+        }
+        return law.catalogue.edition(on: today).accountTypes
+            .filter { $0.status == .active }
+            .map { AccountCountAnswer.Count(type: $0.code, count: counts[$0.code] ?? 0) }
+    }
+
+    func view(_ subject: StoredSubject, on day: Day) -> SubjectAnswer {
+        let identities = subject.identities
+        var names: [String] = []
+        for identity in identities {
+            let own = identity.name.map { [$0] } ?? []
+            for name in own.map(\.text) + identity.previousNames.map(\.text) + identity.entityNames
+            where !name.isEmpty && !names.contains(name) {
+                names.append(name)
+            }
+        }
+        let matters = law.current.personal.matters
+        return SubjectAnswer(
+            subject: String(subject.number.number),
+            linked: Set(subject.bonds.flatMap { [$0.first, $0.second] }).subtracting([subject.number]).sorted()
+                .map { String($0.number) },
+            bonds: subject.bonds.map(SubjectPair.init),
+            iin: identities.lazy.compactMap(\.iin).first, bin: identities.lazy.compactMap(\.bin).first, names: names,
+            birth: identities.lazy.compactMap(\.birthDay).first?.text,
+            records: subject.records.map {
+                SubjectAnswer.Record(
+                    number: ConfirmedNumber($0.confirmed).text, kind: $0.kind, territory: $0.territory,
+                    restrictions: $0.closures.compactMap { matters[$0].map(RestrictionAnswer.init) })
+            },
+            accounts: subject.accounts.map { view($0, on: day) })
+    }
+
+    private func view(_ account: StoredAccount, on day: Day) -> SubjectAnswer.Account {
+        var answer = SubjectAnswer.Account(
+            type: account.scope.type, number: account.number.text,
+            state: store.accounts.state(of: account, on: day), until: account.until?.text)
+        answer.ended = account.ended?.text
+        return answer
+    }
+
+    /// Returns what an account entry is about in the words of a paper; empty if nothing of it can be shown.
+    func about(_ account: SubjectAnswer.Account, in language: Language) throws(NodeError) -> String {
+        let found = try NodeError.translating { () throws(StorageError) in
+            try store.accounts.entry(type: account.type, number: account.number)
+        }
+        guard let entry = found else { return "" }
+        return try substances.words(about: entry, in: language)
+    }
+
+    private var substances: EntrySubstances {
+        EntrySubstances(queries: RecordQueries(store: store, law: law, acts: acts))
+    }
+
+    /// Returns an account entry with its history.
+    private func entry(of account: StoredAccount) throws(NodeError) -> AccountEntry? {
+        let entries = try NodeError.translating { () throws(StorageError) in
+            try store.accounts.entries(in: account.scope)
+        }
+        return entries.first { $0.number == account.number }
+    }
+
+    /// Returns the codes of the findings that stand beside an account entry.
+    private func remarks(of account: StoredAccount, on day: Day) throws(NodeError) -> [String] {
+        try NodeError.translating { () throws(StorageError) in try store.accounts.remarks(of: account, on: day) }
+    }
+
+    private func view(
+        _ account: StoredAccount, entry: AccountEntry?, on day: Day
+    ) throws(NodeError) -> AccountAnswer {
+        var answer = AccountAnswer(
+            type: account.scope.type, number: account.number.text, state: store.accounts.state(of: account, on: day),
+            subject: try subjectLine(account.subject), basis: (entry?.basis ?? []).map { ConfirmedNumber($0).text },
+            history: (entry?.history ?? []).map(AccountAnswer.Change.init), isConflict: account.isConflict)
+        answer.until = account.until?.text
+        answer.ended = account.ended?.text
+        answer.remarks = try remarks(of: account, on: day)
+        if let entry { answer.substance = try substances.answer(about: entry) }
+        return answer
+    }
+
+    func subjectLine(_ number: SubjectNumber?) throws(NodeError) -> String {
+        guard let number else { return "" }
+        let subject = try NodeError.translating { () throws(StorageError) in try store.subjects.subject(number) }
+        let view = view(subject, on: Day(0))
+        return [view.names.first ?? "", view.iin ?? view.bin ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
+    }
+}
+
+extension SubjectQuery {
+    fileprivate init(_ query: PersonQuery) {
+        switch query {
+        case .iin(let number): self = .iin(number)
+        case .bin(let number): self = .bin(number)
+        case .name(let surname, let name, let birth, let patronymic, let document):
+            self = .name(surname: surname, name: name, birth: birth, patronymic: patronymic, document: document)
+        }
+    }
+}
+
+extension PersonQuery {
+    /// Search terms for the journal. Only the sealed block of the access entry contains them.
+    fileprivate var words: String {
+        switch self {
+        case .iin(let number): "iin \(number)"
+        case .bin(let number): "bin \(number)"
+        case .name(let surname, let name, let birth, let patronymic, let document):
+            (["name", surname, name, birth?.text ?? ""] + [patronymic, document].filter { !$0.isEmpty })
+                .joined(separator: " ")
+        }
+    }
+}
+
+extension PartyIdentity.Name {
+    fileprivate var text: String {
+        [surname, name, patronymic].filter { !$0.isEmpty }.joined(separator: " ")
+    }
+}
+
+extension AccountAnswer.Change {
+    fileprivate init(_ step: AccountEntry.Step) {
+        self.init(state: step.state, day: step.day.text, basis: ConfirmedNumber(step.basis).text)
+    }
+}
+
+package struct AccountFilter: Hashable, Sendable {
+    package var type: String?
+    package var state: String?
+    package var limit: Int
+
+    package init(type: String? = nil, state: String? = nil, limit: Int) {
+        self.type = type
+        self.state = state
+        self.limit = limit
+    }
+}

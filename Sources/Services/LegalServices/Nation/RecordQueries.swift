@@ -1,0 +1,266 @@
+import Accounts
+package import CentreState
+import Consensus
+package import Contract
+import Law
+package import NodeBase
+import Records
+package import Replication
+import Storage
+package import TerritoryShard
+
+/// Records and discrepancies, as the centre shows them.
+package struct RecordQueries {
+    let store: CentreStore
+    let law: LawInForce
+    let acts: CentreActs
+
+    package init(store: CentreStore, law: LawInForce, acts: CentreActs) {
+        self.store = store
+        self.law = law
+        self.acts = acts
+    }
+
+    private var rendering: Rendering { Rendering(catalogue: law.catalogue) }
+
+    /// Returns a record after its access entry is committed.
+    func shown(_ number: String, as action: String, _ caller: Caller) async throws(NodeError) -> ReadRecord {
+        let (record, stored) = try await found(number, caller)
+        try await journal(action, about: stored, caller)
+        return record
+    }
+
+    package func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer] {
+        try await shown(number, as: "record.history", caller).history(rendering)
+    }
+
+    private func journal(
+        _ action: String, about stored: StoredRecord, _ caller: Caller
+    ) async throws(NodeError) {
+        let subjects = try subjects(of: stored)
+        let position = try NodeError.translating { () throws(StorageError) in try store.applied() }
+        try await acts.journal(
+            action, subjects, at: position.number, terms: ConfirmedNumber(stored.confirmed).text, caller)
+    }
+
+    /// Returns the record with this number. A record that the caller may not see is answered like one that does not
+    /// exist.
+    func found(
+        _ number: String, _ caller: Caller
+    ) async throws(NodeError) -> (record: ReadRecord, stored: StoredRecord) {
+        let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(number) }
+        guard let stored, try await isVisible(stored, to: caller), let record = read(stored) else {
+            if stored == nil { try refuseLostDocument(number) }
+            throw NodeError(
+                .notFound, "The centre has no record \(number).",
+                remedy: """
+                    Check the confirmed or provisional number. If the record is new, it may not have arrived yet: see \
+                    `esep cluster status`.
+                    """,
+                field: "number", words: .noRecord(number))
+        }
+        return (record, stored)
+    }
+
+    /// Returns the card that a field of another one names, by `SENDER/DOCUMENT` or by a number that people read.
+    func card(named name: String) throws(NodeError) -> (anchor: Int64, record: ReadRecord)? {
+        let stored = try NodeError.translating { () throws(StorageError) -> StoredRecord? in
+            let known = try Drafter.identity(named: name).flatMap { identity throws(StorageError) in
+                try store.records.find(identity)
+            }
+            return try known == nil ? store.records.find(name) : known
+        }
+        return stored.flatMap { one in read(one).map { (one.anchor, $0) } }
+    }
+
+    /// Throws if a confirmed number is reserved for a document that the centre has lost.
+    private func refuseLostDocument(_ number: String) throws(NodeError) {
+        let lost = try NodeError.translating { () throws(StorageError) -> CentreStore.AuthorLine? in
+            guard let at = try store.records.lostDocument(with: number) else { return nil }
+            return try store.author(at.author)
+        }
+        guard let lost else { return }
+        throw NodeError(
+            .notFound,
+            "The centre has lost the document with the number \(number), and \(lost.territory) has not sent it again.",
+            remedy: """
+                If the node \(lost.name) was replaced, run `esep node adopt` at the new one with the directory of the \
+                former one. If that is lost, too, ask the sender to submit the document again.
+                """,
+            field: "number", words: .lostDocument(number))
+    }
+
+    /// Adds the numbers that papers can show to an answer about a record.
+    ///
+    /// - Parameter number: the number in the request.
+    func numbered(
+        _ answer: RecordAnswer, asked number: String, _ caller: Caller
+    ) async throws(NodeError) -> RecordAnswer {
+        let (former, others) = try NodeError.translating { () throws(StorageError) in
+            try store.records.formerNumbers(of: number)
+        }
+        var answer = answer
+        answer.formerNumbers = former
+        for other in others where try await isVisible(other, to: caller) {
+            answer.sameNumber.append(ConfirmedNumber(other.confirmed).text)
+        }
+        return answer
+    }
+
+    private func isVisible(_ record: StoredRecord, to caller: Caller) async throws(NodeError) -> Bool {
+        switch caller.reach {
+        case .nation, .decided: return true
+        case .territory(let code):
+            let holders = try NodeError.translating { () throws(StorageError) in
+                try store.holders(of: record.anchor)
+            }
+            return holders.territories.contains(code)
+        case .found:
+            // No search leads to the records of a blocked person, such as a claim that stays readable.
+            var subjects: [SubjectNumber] = []
+            for subject in try self.subjects(of: record) where try blocks(of: [subject]).isEmpty {
+                subjects.append(subject)
+            }
+            return try await PersonSearches(store: store, acts: acts).include(subjects, of: caller)
+        }
+    }
+
+    private func subjects(of record: StoredRecord) throws(NodeError) -> [SubjectNumber] {
+        try NodeError.translated(store.records.subjects(of: record.anchor))
+    }
+
+    /// Returns the blocks in force that hide these persons.
+    func blocks(of subjects: [SubjectNumber]) throws(NodeError) -> [PersonalRegister.Matter] {
+        try NodeError.translated(store.personalData.blocks(of: subjects))
+    }
+
+    func read(_ stored: StoredRecord) -> ReadRecord? {
+        let documents = stored.documents.map { document in
+            ReadDocument(
+                at: document.at, stamp: document.stamp, isSuspect: document.isSuspect, entry: document.entry,
+                opened: document.opened.filter { !$0.isOfDestroyedPerson })
+        }
+        var names = stored.authors.mapValues { AuthorName(place: $0.territory, seat: $0.seat) }
+        names[.centre] = .centre
+        var record = ReadRecord(
+            documents: documents, confirmed: stored.confirmed,
+            findings: stored.findings.map {
+                law.catalogue.newest.problem($0.finding.code, path: $0.finding.path)
+            }, names: names, law: law.current, isApart: stored.id != stored.documents.first?.entry.record)
+        record?.accounted = stored.accounted
+        return record
+    }
+
+    /// Returns the record with blocked data. Destroyed persons keep their places in lists, so that a slot of the centre
+    /// means the same person here.
+    func readWhole(_ stored: StoredRecord) -> ReadRecord? {
+        guard var record = read(stored)?.unrestricted else { return nil }
+        for (place, document) in stored.documents.enumerated() { record.documents[place].opened = document.opened }
+        return record
+    }
+
+    package func records(_ filter: RecordFilter) throws(NodeError) -> RecordListAnswer {
+        guard filter.reach != .found else { return RecordListAnswer(records: [], next: nil) }
+        var filter = filter
+        var lines: [RecordListAnswer.Line] = []
+        if let earlier = SoughtCards(filter, law.current.senders) {
+            if filter.after == nil { lines = try self.lines(of: earlier, filter) }
+            if earlier.areAll, !lines.isEmpty { return RecordListAnswer(records: lines, next: nil) }
+            filter.found = earlier
+        }
+        var place = filter.after.flatMap { Int64($0) }
+        var left = filter.scanned
+        while left > 0 {
+            let scanned = filter.entriesAtOnce
+            let part = try NodeError.translating { () throws(StorageError) in
+                try store.records.list(
+                    territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: place,
+                    scanned: scanned, isNewestFirst: filter.isNewestFirst)
+            }
+            for row in part.lines {
+                if filter.endsBefore(row.confirmed) { return RecordListAnswer(records: lines, next: nil) }
+                guard let line = self.line(row, filter) else { continue }
+                lines.append(line)
+                if lines.count >= filter.limit { return RecordListAnswer(records: lines, next: String(row.place)) }
+            }
+            guard let next = part.next else { return RecordListAnswer(records: lines, next: nil) }
+            place = next
+            left -= scanned
+        }
+        return RecordListAnswer(records: lines, next: place.map { String($0) })
+    }
+
+    private func lines(
+        of cards: SoughtCards, _ filter: RecordFilter
+    ) throws(NodeError) -> [RecordListAnswer.Line] {
+        try NodeError.translating { () throws(StorageError) in
+            try store.records.list(
+                document: cards.document, of: cards.senders, territory: filter.territory, kind: filter.kind,
+                holder: filter.reach.holder)
+        }.compactMap { line($0, filter) }
+    }
+
+    /// Returns the lines of single records.
+    func lines(at anchors: [Int64]) throws(NodeError) -> [RecordListAnswer.Line] {
+        let rows = try NodeError.translating { () throws(StorageError) in
+            try anchors.map { anchor throws(StorageError) in
+                try store.records.list(territory: nil, kind: nil, after: anchor - 1, scanned: 1).lines
+            }
+        }
+        return rows.joined().compactMap { line($0, RecordFilter(limit: 1)) }
+    }
+
+    /// Returns nil if the record does not belong on the list.
+    private func line(_ row: ListedRecord, _ filter: RecordFilter) -> RecordListAnswer.Line? {
+        let documents = row.documents.map {
+            FirstDocument($0.entry, opened: $0.numbers, at: $0.stamp, law.catalogue)
+        }
+        guard filter.admits(documents) else { return nil }
+        return RecordListAnswer.Line(
+            number: ConfirmedNumber(row.confirmed).text,
+            provisional: ProvisionalNumber(
+                territory: row.territory, kind: row.kind, number: row.provisional, seat: row.seat
+            ).text,
+            kind: row.kind, territory: row.territory, state: row.isCancelled ? .cancelled : .accounted,
+            first: FirstDocument(documents))
+    }
+
+    // MARK: Discrepancies
+
+    package func discrepancies(_ filter: DiscrepancyFilter, caller: Caller) async throws(NodeError)
+        -> DiscrepancyListAnswer
+    {
+        guard caller.reach != .found else { return DiscrepancyListAnswer(discrepancies: [], next: nil) }
+        let rows = try NodeError.translating { () throws(StorageError) in
+            try store.records.discrepancies(
+                territory: filter.territory, kind: filter.kind, holder: caller.reach.holder, after: filter.start,
+                limit: filter.limit)
+        }
+        let position = try NodeError.translating { () throws(StorageError) in try store.applied() }
+        var subjects: Set<SubjectNumber> = []
+        var shown: [StoredRecord] = []
+        for row in rows {
+            let named = try self.subjects(of: row.record)
+            // The values could tell who a blocked person is. They are listed again when the block ends.
+            guard try blocks(of: named).isEmpty else { continue }
+            subjects.formUnion(named)
+            shown.append(row.record)
+        }
+        if !shown.isEmpty {
+            try await acts.journal("discrepancy.list", subjects.sorted(), at: position.number, terms: "", caller)
+        }
+        let rendering = rendering
+        let found = shown.compactMap { stored in read(stored).map { (stored.anchor, $0.discrepancies(rendering)) } }
+        let isLast = rows.count < filter.limit
+        return DiscrepancyListAnswer(
+            found, filter, end: isLast ? nil : rows.last.map { DiscrepancyCursor(record: $0.record.anchor) })
+    }
+
+    package func discrepancy(number: String, field: String, caller: Caller) async throws(NodeError) -> DiscrepancyAnswer
+    {
+        let (record, stored) = try await found(number, caller)
+        try await journal("discrepancy.show", about: stored, caller)
+        if let block = try blocks(of: subjects(of: stored)).first { throw .blocked(by: block.act.number, number) }
+        return try record.discrepancy(path: field, rendering)
+    }
+}

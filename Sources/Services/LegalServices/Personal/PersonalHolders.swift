@@ -1,0 +1,112 @@
+package import Admin
+package import CentreState
+import Consensus
+import Contract
+import NodeBase
+import Records
+package import Replication
+import Roles
+package import Storage
+import Wire
+
+/// Nodes that have held restricted data, and how far each of them has carried out the act.
+///
+/// A territory that has ever had a node counts until it has confirmed. The leader can have started a moment ago, and
+/// has then heard of no territory yet.
+package struct PersonalHolders {
+    package typealias Failure = StorageError
+
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let overview: TerritoryOverview
+    /// Last order that this node has carried out.
+    let erased: @Sendable () throws(Failure) -> UInt64
+
+    package init(
+        store: CentreStore, node: CentreNode, peers: Peers, overview: TerritoryOverview,
+        erased: @escaping @Sendable () throws(Failure) -> UInt64
+    ) {
+        self.store = store
+        self.node = node
+        self.peers = peers
+        self.overview = overview
+        self.erased = erased
+    }
+
+    static let done = "done"
+    private static let waiting = "waiting"
+    private static let offline = "offline"
+    private static let closed = "closed"
+
+    /// Progress of all nodes, as they last reported it.
+    struct View {
+        /// Last order of each member of the centre; nil for a node without a connection.
+        var members: [(name: String, erased: UInt64?)]
+        var territories: [Territory]
+        /// Matters that hide late cards, each with the matter that has closed the other data of the person.
+        var lateBlocks: [UInt32: UInt32]
+        /// Matters whose persons are not recognised on new cards.
+        var forgotten: Set<UInt32>
+    }
+
+    struct Territory {
+        var code: String
+        var isConnected: Bool
+        /// True if an act has closed the body or its newest node.
+        var isClosed: Bool
+        /// Position up to which the node has taken its downlink.
+        var taken: DownlinkPosition
+
+        fileprivate func holder(isDone: Bool) -> PersonalMatterAnswer.Holder {
+            PersonalMatterAnswer.Holder(
+                name: code, state: isDone ? done : isClosed ? closed : isConnected ? waiting : offline)
+        }
+    }
+
+    func view() throws(NodeError) -> View {
+        let (own, lateBlocks, forgotten) = try NodeError.translating { () throws(StorageError) in
+            (try erased(), try store.personalData.blocksOfLateCards(), try store.personalData.forgotten())
+        }
+        let published = node.published
+        let members = (published.membership?.members ?? []).map { member -> (String, UInt64?) in
+            if member == peers.own.replica { return (peers.own.name, own) }
+            return (peers.name(of: member) ?? "number \(member.number)", peers.lastState(of: member)?.erased)
+        }
+        let territories = try overview.seats().map { seat in
+            Territory(
+                code: seat.territory, isConnected: published.contacts[seat.author]?.isConnected ?? false,
+                isClosed: !seat.closed.isEmpty, taken: published.downlinksTaken[seat.author] ?? 0)
+        }
+        return View(members: members, territories: territories, lateBlocks: lateBlocks, forgotten: forgotten)
+    }
+
+    /// Returns the state of each node of the centre, and of each territory, after a destruction.
+    func states(
+        of matter: PersonalRegister.Matter, _ view: View
+    ) throws(NodeError) -> (centre: [PersonalMatterAnswer.Holder], territories: [PersonalMatterAnswer.Holder]) {
+        let (last, holders) = try NodeError.translating { () throws(StorageError) in
+            (try store.erasures.last(of: matter.number)?.number, try store.erasures.holders(of: matter))
+        }
+        let centre = view.members.map { member in
+            let state = member.erased.map { $0 >= last ?? 0 ? Self.done : Self.waiting } ?? Self.offline
+            return PersonalMatterAnswer.Holder(name: member.name, state: state)
+        }
+        let territories = view.territories.compactMap { territory in
+            holders[territory.code].map { territory.holder(isDone: $0) }
+        }
+        return (centre, territories)
+    }
+
+    /// Returns for each territory whether its node hides the data of a block. A closed body shows no personal data.
+    func hiding(
+        _ matter: PersonalRegister.Matter, _ view: View
+    ) throws(NodeError) -> [PersonalMatterAnswer.Holder] {
+        let open = view.territories.filter { !$0.isClosed }
+        let showing = try NodeError.translating { () throws(StorageError) in
+            try store.personalData.territories(
+                awaiting: matter, after: open.map { (territory: $0.code, taken: $0.taken) })
+        }
+        return open.map { $0.holder(isDone: !showing.contains($0.code)) }
+    }
+}

@@ -1,0 +1,195 @@
+import Accounts
+import Admin
+import CentreState
+package import Contract
+import Law
+package import NodeBase
+import Records
+import Replication
+import TerritoryShard
+import Vault
+
+/// Certificate of the convictions in force of a person who asks for it (Law 510, Art. 6(12-11)). No node stores it.
+///
+/// Employers rely on the paper. So it is refused while a conviction can be that of the person or of a namesake.
+package struct ConvictionCertificate {
+    let disclosure: Disclosure
+
+    package init(disclosure: Disclosure) {
+        self.disclosure = disclosure
+    }
+
+    package func answer(_ call: ServiceCall) async throws(NodeError) -> DisclosureAnswer {
+        let request: CertificateRequest = try call.request()
+        var caller = call.caller
+        (caller.basis, caller.purpose) = (request.basis, request.purpose)
+        let language = try Language(query: request.language)
+        let names = try Self.names(of: request)
+        let iin = try PersonQuery.number(request.iin, isOfEntity: false, field: "iin")
+        let birth = try Day(request.birth, of: "birth")
+        let byNumber = try PersonQuery(
+            PersonFindRequest(iin: iin, basis: request.basis, purpose: request.purpose))
+        let byName = try PersonQuery(
+            PersonFindRequest(
+                surname: request.surname, name: request.name, birth: birth.text, basis: request.basis,
+                purpose: request.purpose))
+        let (persons, acts, law) = (disclosure.persons, disclosure.acts, disclosure.law)
+        let (position, term) = try await acts.leaderPosition()
+        let subject = try disclosure.subject(iin, chosen: request.subject)
+        guard Self.isNamed(names, iin: iin, in: subject?.identities ?? []) else {
+            throw NodeError(
+                .refused, "The cards with this IIN have another surname. Nothing was shown.",
+                remedy: "Compare the request with the identity document. If it is right, correct the IIN on the cards: "
+                    + "`esep personal plan` lists them.", field: "surname")
+        }
+        if request.subject == nil { try Self.requireFirstName(names, in: subject?.identities ?? []) }
+        var found = try await persons.findPersons(byNumber, caller: caller)
+        // Others can have the number on a card, too.
+        if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
+        let named = try await persons.findPersons(byName, caller: caller)
+        if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
+        let edition = law.catalogue.newest
+        let convictions = try lines(Self.convictions(of: found, among: named, in: edition), edition, language)
+
+        let official = law.current.officers.officer(named: caller.officer)
+        let person = "\(names.joined(separator: " ")), \(birth.words), \(iin)"
+        let head = [
+            (AnswerSheet.Words.number, String(position)), (AnswerSheet.Words.person, person),
+            (AnswerSheet.Words.day, AnswerSheet.moment(SystemClock.wallMilliseconds)),
+            (AnswerSheet.Words.office, official?.body ?? ""),
+        ].filter { !$0.1.isEmpty }.map { "\($0.0[language]): \($0.1)" }
+        let text = OfficialPaper(
+            title: Self.title[language], lines: head,
+            sections: [convictions + [Self.scope[language]]],
+            official: official?.nameWithPost ?? ""
+        ).text(in: language)
+        let digest = Digest.of(Array(text.utf8)).hex
+        caller.purpose += " [sha256:\(digest)]"
+        try await acts.journal(
+            AccessEntry.disclosure, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
+        try acts.requireLead(in: term)
+        return DisclosureAnswer(text: text, digest: digest)
+    }
+
+    /// Returns surname and first name, or the only name of a person. The request has `-` for the other one: if it could
+    /// be empty, a forgotten first name would hide the convictions of namesakes.
+    static func names(of request: CertificateRequest) throws(NodeError) -> [String] {
+        let fields = [request.surname, request.name]
+        let names = fields.filter { $0.contains(where: \.isLetter) }
+        guard !names.isEmpty, !fields.contains(where: { $0.allSatisfy(\.isWhitespace) }) else {
+            throw NodeError(
+                .invalid, "A certificate needs surname and first name. Nothing was shown.",
+                remedy: "Write - for a name that the identity document does not have.",
+                field: names.first == request.surname ? "name" : "surname")
+        }
+        return names
+    }
+
+    /// Returns false if the cards with the IIN name somebody else, such as after a typing error that gives a valid
+    /// number.
+    ///
+    /// - Parameter names: surname and first name, or an only name. Cards can have an only name in either field.
+    static func isNamed(_ names: [String], iin: String, in identities: [PartyIdentity]) -> Bool {
+        var party = party(names)
+        party.iin = iin
+        var known = identities
+        for position in known.indices where names.count == 1 {
+            guard let name = known[position].name, Names.isMissing(name.surname) else { continue }
+            known[position].name?.surname = name.name
+        }
+        return AskedPerson(party: party).canBe(known)
+    }
+
+    /// Throws if the cards can be about a twin, whose surname and birth date are the same.
+    private static func requireFirstName(_ names: [String], in identities: [PartyIdentity]) throws(NodeError) {
+        guard AskedPerson(party: party(names)).hasOtherFirstName(than: identities) else { return }
+        throw NodeError(
+            .conflict,
+            "The cards with this IIN state another first name. They can be about somebody else. Nothing was shown.",
+            remedy: "See with `esep personal plan` whose cards they are. If they are about the person who asks, repeat "
+                + "the command with `--subject`. Otherwise correct the IIN on them first.", field: "subject")
+    }
+
+    /// - Parameter names: surname and first name, or an only name.
+    private static func party(_ names: [String]) -> PartyIdentity {
+        var party = PartyIdentity(slot: 1, isEntity: false)
+        party.name = PartyIdentity.Name(surname: names[0], name: names.count > 1 ? names[1] : "", patronymic: "")
+        return party
+    }
+
+    private static func requireNone(_ blocks: [RestrictionAnswer]) throws(NodeError) {
+        guard let block = blocks.first else { return }
+        throw NodeError(
+            .refused, "Act \(block.act) blocks data of this person or of a namesake. Nothing was shown.",
+            remedy: "Wait until the block is lifted.")
+    }
+
+    /// Returns the convictions in force of a person.
+    ///
+    /// - Parameters:
+    ///   - found: answer to a search by the IIN.
+    ///   - named: answer to a search by name and birth date. It decides if no card has the IIN.
+    /// - Throws: if the accounts do not show yet whether the person was convicted.
+    static func convictions(
+        of found: PersonFindAnswer, among named: PersonFindAnswer, in edition: Edition
+    ) throws(NodeError) -> [SubjectAnswer.Account] {
+        let types = edition.accountTypes.filter { !$0.convicted.isEmpty }
+        guard !types.isEmpty, found.derivedPercent == nil, named.derivedPercent == nil else {
+            throw NodeError(
+                .refused, "The accounts do not follow the rules for certificates yet. Nothing was shown.",
+                remedy: "Wait until `esep cluster status` shows level 4 and no accounts that are derived again.")
+        }
+        func convictions(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
+            accounts.filter { account in
+                types.contains { $0.code == account.type && $0.convicted.contains(account.state) }
+            }
+        }
+        let person = found.subjects.first
+        let namesakes = named.subjects.filter(\.canBeSought)
+        try requireNone((person.map { [$0] } ?? namesakes).flatMap(\.blocks))
+        let own = convictions(person?.accounts ?? [])
+        let others = person?.perhaps.map(\.accounts) ?? namesakes.map(\.accounts)
+        let areTooMany = person?.hasTooManyNamesakes ?? named.isCut
+        guard others.allSatisfy({ convictions($0).isEmpty }), !areTooMany || !own.isEmpty else {
+            throw NodeError(
+                .conflict, "A conviction can be that of this person or of a namesake. Nothing was shown.",
+                remedy: """
+                    Decide on the page “Persons” who is who. If no card has the IIN yet, register the request as a \
+                    claim about personal data first.
+                    """)
+        }
+        return own
+    }
+
+    // MARK: Words
+
+    private func lines(
+        _ convictions: [SubjectAnswer.Account], _ edition: Edition, _ language: Language
+    ) throws(NodeError) -> [String] {
+        guard !convictions.isEmpty else { return [Self.none[language]] }
+        var lines = [Self.some[language]]
+        for account in convictions {
+            let states = edition.accountTypes.filter { $0.code == account.type }.flatMap(\.states)
+            let state = states.last { $0.code == account.state }?.labels[language] ?? account.state
+            let about = try disclosure.persons.about(account, in: language)
+            lines.append("– № \(account.number): \(state)" + (about.isEmpty ? "" : "; \(about)"))
+        }
+        return lines
+    }
+
+    static let title = Labels(
+        en: "Certificate of convictions", kk: "Соттылықтың болуы не болмауы туралы анықтама",
+        ru: "Справка о наличии либо отсутствии судимости")
+    static let none = Labels(
+        en: "According to the special accounts, this person has no conviction in force.",
+        kk: "Арнайы есепке алу деректері бойынша бұл адамның жойылмаған немесе алынбаған соттылығы жоқ.",
+        ru: "По данным специальных учётов непогашенной или неснятой судимости у этого лица нет.")
+    static let some = Labels(
+        en: "According to the special accounts, this person has a conviction in force:",
+        kk: "Арнайы есепке алу деректері бойынша бұл адамның жойылмаған немесе алынбаған соттылығы бар:",
+        ru: "По данным специальных учётов у этого лица есть непогашенная или неснятая судимость:")
+    private static let scope = Labels(
+        en: "The certificate covers what the centre had received by this time. It does not cover open investigations.",
+        kk: "Анықтама осы уақытқа дейін орталыққа түскен мәліметтерді қамтиды. Аяқталмаған тергеулер оған кірмейді.",
+        ru: "Справка охватывает сведения, поступившие в центр к этому времени, кроме незавершённых расследований.")
+}

@@ -1,0 +1,204 @@
+package import Contract
+package import Law
+package import NodeBase
+package import Records
+import Reports
+
+/// Proceeding as a node reads it: the state, and the records behind it.
+package struct FoundProceeding {
+    package var state: ProceedingState
+    var edition: Edition
+    package var opening: ReadRecord
+    /// Records of the steps by the names of their cards.
+    var steps: [String: ReadRecord]
+    /// Address of the figures that the opening card asks for; nil if they are not published.
+    var published: String?
+
+    /// Record of a card that takes part in the proceeding.
+    package func record(of card: ProceedingCard) -> ReadRecord { steps[card.name] ?? opening }
+
+    /// Number under which the node registered the card.
+    func number(of card: ProceedingCard) -> String {
+        let record = record(of: card)
+        return record.provisional(of: record.documents[0])
+    }
+
+    /// Throws if the caller may read only letters and answers of the proceedings that the role decides, and this is
+    /// another one. An analyst sees no person, and other proceedings can be about persons.
+    package func requireDecided(by caller: Caller) throws(NodeError) {
+        let role = caller.role?.rawValue ?? ""
+        guard caller.reach == .decided, !state.proceeding.steps.contains(where: { $0.roles.contains(role) }) else {
+            return
+        }
+        throw NodeError(
+            .forbidden, "The role \(role) takes no step in this proceeding. Nothing was shown.",
+            remedy: "Ask an officer of the centre.")
+    }
+
+    /// Returns the facts of the opening card for a role that takes steps; null for any other role. Facts name nobody,
+    /// so an analyst can decide by them. Numbers of cases are left out: published court acts name persons by them.
+    package func facts(for caller: Caller, _ rendering: Rendering) -> JSONValue {
+        let role = caller.role?.rawValue ?? ""
+        guard state.proceeding.steps.contains(where: { $0.reference != nil && $0.roles.contains(role) }) else {
+            return .null
+        }
+        let values = opening.values
+        let facts = opening.kind.fields.compactMap { field -> JSONValue.Member? in
+            guard field.isFact, field.type != .group, !opening.kind.isSealed(field.number) else { return nil }
+            let shown = values[field.number].map { rendering.value($0.value, of: field) }
+            return shown.first.map { .init(field.path, field.isSet ? .array(shown) : $0) }
+        }
+        return .object(facts)
+    }
+
+    /// Returns the first need of a step that the opening card does not fulfil, as a problem.
+    func unmetNeed(of values: Values, kind: CardKind, by judgement: StepJudgement, today: Day) -> Problem? {
+        let unmet = judgement.needs(of: values, kind: kind).first { need in
+            guard case .card(let condition, nil) = need.test else { return false }
+            return !opening.fulfils(condition, on: need.day(in: values, today: today))
+        }
+        return unmet.map { judgement.problem(of: $0, about: (opening.kind, opening.computedValues)) }
+    }
+
+    func judgement(of role: String?, at node: StepJudgement.Node, today: Day) -> StepJudgement {
+        StepJudgement(
+            state: state, edition: edition, role: role, node: node, broken: Set(opening.findings.map(\.code)),
+            isPublished: published != nil, today: today)
+    }
+}
+
+/// Opening card of a proceeding with the last step.
+typealias DecidedCard = (card: ReadRecord, step: ReadRecord)
+
+/// Node that finds the cards of proceedings among its records.
+package protocol ProceedingStore: Sendable {
+    /// Returns the record that this document opened or amended; nil if the node does not hold it.
+    func record(of document: RecordID) throws(NodeError) -> ReadRecord?
+    /// Returns the records of a kind whose key field at `path` has this text.
+    func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord]
+    var judgingNode: StepJudgement.Node { get }
+    /// Filed reports, as far as the node has received them.
+    var placedReports: FiledReports { get }
+    /// Senders of the nation, as far as the node knows them.
+    var senderRegister: SenderRegister { get }
+    /// Returns the record with names that lead to one record each. At the centre, cards of several territories can have
+    /// one name (`RecordName`).
+    func named(_ record: ReadRecord) -> ReadRecord
+}
+
+extension ProceedingStore {
+    package func named(_ record: ReadRecord) -> ReadRecord { record }
+
+    /// Returns the proceeding that a record opened; nil if it opened none or is cancelled.
+    package func proceeding(openedBy opening: ReadRecord) throws(NodeError) -> FoundProceeding? {
+        let edition = opening.edition
+        guard let proceeding = edition.proceeding(openedBy: opening.kind.code),
+            let card = ProceedingCard(named(opening), senderRegister)
+        else { return nil }
+        var steps: [String: ReadRecord] = [:]
+        var cards: [ProceedingCard] = []
+        for kind in proceeding.stepKinds {
+            guard let reference = proceeding.steps.first(where: { $0.kind == kind })?.reference,
+                let path = edition.kind(kind)?.field(reference)?.path
+            else { continue }
+            for record in try records(kind: kind, path: path, text: card.name) {
+                // The index also keeps former values.
+                guard let step = ProceedingCard(named(record), senderRegister),
+                    step.values.text(reference) == card.name
+                else { continue }
+                steps[step.name] = record
+                cards.append(step)
+            }
+        }
+        guard let state = proceeding.state(of: card, after: cards, in: edition) else { return nil }
+        return FoundProceeding(
+            state: state, edition: edition, opening: opening, steps: steps,
+            published: proceeding.site.flatMap { address(of: opening, at: $0) })
+    }
+
+    /// Returns the address of the figures that a card asks for; nil unless their form is filed for the period.
+    private func address(of opening: ReadRecord, at site: Proceeding.Site) -> String? {
+        func text(_ path: String) -> String? {
+            opening.kind.field(path: path).flatMap { opening.values.text($0.number) }
+        }
+        guard let indicator = text(ReleaseGate.Asked.indicator), let asked = text(ReleaseGate.Asked.period),
+            let period = ReportPeriod(asked),
+            let form = opening.edition.forms.first(where: { $0.indicators.contains { $0.code == indicator } }),
+            !placedReports.revisions(form: form.key, period: period.text).isEmpty
+        else { return nil }
+        return site.address.replacing("{form}", with: form.key).replacing("{period}", with: period.text)
+    }
+
+    /// Returns the last step of the proceeding that a record opened; nil if there is none, or if it gives the record no
+    /// values.
+    package func lastStep(of opening: ReadRecord) throws(NodeError) -> ReadRecord? {
+        guard !opening.kind.stepFields.isEmpty, let found = try proceeding(openedBy: opening) else { return nil }
+        return found.steps[found.state.last.name]
+    }
+
+    /// Returns the opening cards of a kind that have this text in the key field at `path`, except those on which nobody
+    /// has decided.
+    func decided(_ kind: String, by path: String, _ text: String) throws(NodeError) -> [DecidedCard] {
+        let wanted = WrittenNumbers.compared(text)
+        var found: [DecidedCard] = []
+        for card in try records(kind: kind, path: path, text: wanted) {
+            // The index also keeps former values.
+            let present = card.kind.field(path: path).flatMap { card.kind.compared(card.values).text($0.number) }
+            guard present == wanted, let step = try lastStep(of: card) else { continue }
+            found.append((card, step))
+        }
+        return found
+    }
+
+    /// Returns the proceeding of the opening card with this name, `SENDER/DOCUMENT`.
+    package func proceeding(named name: String) throws(NodeError) -> FoundProceeding? {
+        guard let identity = Drafter.identity(named: name) else { return nil }
+        let found = try record(of: identity).flatMap { record throws(NodeError) in try proceeding(openedBy: record) }
+        // The name can be that of a correction. A step that named it would never be found again.
+        return found?.state.opening.name == name ? found : nil
+    }
+
+    /// Returns the proceeding in which a record takes part, as opening card or as step.
+    package func proceeding(of record: ReadRecord) throws(NodeError) -> FoundProceeding? {
+        guard let proceeding = record.edition.proceeding(withStep: record.kind.code),
+            let reference = proceeding.steps.first(where: { $0.kind == record.kind.code })?.reference
+        else { return try self.proceeding(openedBy: record) }
+        return try named(record).values.text(reference).flatMap { name throws(NodeError) in
+            try self.proceeding(named: name)
+        }
+    }
+}
+
+extension ProceedingCard {
+    /// Returns nil for a cancelled record.
+    init?(_ record: ReadRecord, _ senders: SenderRegister) {
+        let merged = record.merged
+        // A card that arrived through two territories has two openings. The centre counts it from the same one.
+        let openings = record.documents.filter { $0.entry.act == .register }
+        guard !merged.isCancelled, let first = openings.min(by: { $0.rank < $1.rank }) else { return nil }
+        let values = Values(merged.shownValues)
+        self.init(
+            name: first.entry.sender + "/" + first.entry.document, kind: record.kind, values: values,
+            accepted: Day(milliseconds: first.stamp.milliseconds),
+            earlierDay: senders.earlierDay(record.kind.documentDay(in: values), of: first.entry.sender),
+            order: .init(isSuspect: first.isSuspect, stamp: first.stamp.bits, address: first.at.packed))
+    }
+}
+
+extension ReadDocument {
+    fileprivate var rank: OpeningRank { OpeningRank(isSuspect: isSuspect, stamp: stamp, at: at) }
+}
+
+extension FoundProceeding {
+    /// Throws if another step was taken since the officer looked.
+    ///
+    /// - Parameter number: number of the last step that the officer saw; nil if the request names none.
+    package func requireLast(_ number: String?) throws(NodeError) {
+        guard let number, number != self.number(of: state.last) else { return }
+        throw NodeError(
+            .conflict,
+            "Another step was taken meanwhile: \(state.state.labels.en) (\(state.state.code)). Nothing was registered.",
+            remedy: "Look at the proceeding again: `esep desk show`.", field: "after",
+            words: .stepTaken(state.state.labels))
+    }
+}

@@ -1,0 +1,104 @@
+package import Contract
+package import Law
+package import NodeBase
+package import Records
+
+/// Answers of the API about proceedings, in the language of the request.
+package struct ProceedingRendering {
+    let language: Language
+    let today: Day
+
+    package init(language: Language, today: Day) {
+        self.language = language
+        self.today = today
+    }
+
+    package func line(_ found: FoundProceeding) -> ProceedingListAnswer.Line {
+        let state = found.state
+        let opening = found.opening
+        return ProceedingListAnswer.Line(
+            number: opening.confirmed.map { ConfirmedNumber($0).text },
+            provisional: opening.provisional(of: opening.documents[0]), kind: opening.kind.code,
+            proceeding: state.proceeding.code, name: state.proceeding.labels[language], state: state.state.code,
+            stateName: state.state.labels[language], until: state.until?.text, term: term(of: found).rawValue,
+            isForked: state.isForked)
+    }
+
+    enum Term: String {
+        case late, soon, open
+    }
+
+    /// Returns `soon` in the last working days before the term ends.
+    private func term(of found: FoundProceeding) -> Term {
+        let state = found.state
+        guard let until = state.until, !state.isClosed else { return .open }
+        if state.isLate(on: today) { return .late }
+        return found.edition.terms.workingDays(after: today, through: until) <= state.reminder ? .soon : .open
+    }
+
+    package func proceeding(_ found: FoundProceeding) -> ProceedingAnswer {
+        let state = found.state
+        var steps = state.steps.map { taken($0, "counted", found) }
+        steps += state.idle.map { taken($0.card, $0.reason == .forked ? "forked" : "out-of-order", found) }
+        let grounds = state.grounds(
+            in: found.edition, broken: Set(found.opening.findings.map(\.code)), isPublished: found.published != nil)
+        return ProceedingAnswer(
+            line: line(found), law: state.proceeding.law, isClosed: state.isClosed, steps: steps,
+            grounds: state.steps.isEmpty ? grounds.map { ground($0, found) } : [],
+            next: state.nextSteps(in: found.edition).map { next($0, found.edition) })
+    }
+
+    private func taken(_ card: ProceedingCard, _ standing: String, _ found: FoundProceeding) -> ProceedingAnswer.Taken {
+        let proceeding = found.state.proceeding
+        let code = proceeding.step(for: card, in: found.edition)?.state(of: card) ?? ""
+        return ProceedingAnswer.Taken(
+            number: found.number(of: card), state: code,
+            stateName: proceeding.state(code)?.labels[language] ?? code, day: card.accepted.text, standing: standing)
+    }
+
+    private func ground(_ ground: Proceeding.Ground, _ found: FoundProceeding) -> ProceedingAnswer.Ground {
+        var name = found.edition.codeList(ground.list)?.code(ground.code)?.labels[language] ?? ground.code
+        if case .published = ground.test, let address = found.published { name += ": " + address }
+        return ProceedingAnswer.Ground(code: ground.code, name: name)
+    }
+
+    private func next(_ next: NextStep, _ edition: Edition) -> ProceedingAnswer.Next {
+        ProceedingAnswer.Next(
+            state: next.state.code, stateName: next.state.labels[language], kind: next.step.kind,
+            field: next.field.flatMap { edition.kind(next.step.kind)?.field($0)?.path }, roles: next.step.roles,
+            place: next.step.place.rawValue, needsSecondOfficer: next.step.needsSecondOfficer)
+    }
+
+    /// Returns the letter about the last step.
+    ///
+    /// - Parameters:
+    ///   - record: the last step, with the values that the journal allows to show.
+    ///   - officer: the officer who signs; nil if the paper leaves room for the name.
+    ///   - caller: an analyst sees no person, so the paper then leaves room for the addressee.
+    ///   - answer: text that the release gate has released; nil for a letter without it.
+    package func letter(
+        _ found: FoundProceeding, step record: ReadRecord, opening: ReadRecord, from officer: Officer?,
+        for caller: Caller, answer: String? = nil
+    ) throws(NodeError) -> String {
+        let letter = LetterText(
+            proceeding: found.state.proceeding, edition: found.edition, step: (record.kind, record.values),
+            opening: (opening.kind, opening.values), number: found.number(of: found.state.last),
+            until: found.state.until, answer: answer)
+        let paper = letter.paper(
+            in: language, on: found.state.last.accepted, from: officer?.body ?? "",
+            signedBy: officer?.nameWithPost ?? "", namesAddressee: caller.reach != .decided)
+        guard let paper else {
+            throw NodeError(
+                .notFound, "This proceeding has no letter about its last step.",
+                remedy: "`esep desk show` shows the state and the possible steps.", field: "number", words: .noLetter)
+        }
+        return paper
+    }
+}
+
+extension OfficerRegister {
+    /// Returns the officer whom a card names as its official; nil for the official of an agency.
+    package func officer(of record: ReadRecord) -> Officer? {
+        record.kind.field(role: .official).flatMap { record.values.text($0.number) }.flatMap { officer(named: $0) }
+    }
+}

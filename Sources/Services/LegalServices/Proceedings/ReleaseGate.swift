@@ -1,0 +1,337 @@
+import Accounts
+import Admin
+import CentreState
+import Consensus
+package import Contract
+package import Law
+package import NodeBase
+import Records
+package import Replication
+import Reports
+package import TerritoryShard
+import Vault
+
+/// Only way by which figures and personal data leave for an outsider. It checks the right and the grounds for a
+/// refusal, commits the journal entry, and only then computes the answer. Nothing of the answer is stored.
+package struct ReleaseGate {
+    let cards: any ProceedingStore
+    let queries: RecordQueries
+    let reports: ReportOperations
+    let persons: PersonOperations
+    let acts: CentreActs
+    let law: LawInForce
+    let today: Day
+
+    package init(
+        cards: any ProceedingStore, queries: RecordQueries, reports: ReportOperations, persons: PersonOperations,
+        acts: CentreActs, law: LawInForce, today: Day
+    ) {
+        self.cards = cards
+        self.queries = queries
+        self.reports = reports
+        self.persons = persons
+        self.acts = acts
+        self.law = law
+        self.today = today
+    }
+
+    package func open(_ call: ServiceCall) async throws(NodeError) -> ReleaseAnswer {
+        let request: ReleaseRequest = try call.request()
+        var caller = call.caller
+        if !request.basis.isEmpty { caller.basis = request.basis }
+        if !request.purpose.isEmpty { caller.purpose = request.purpose }
+        let language = try Language(query: request.language)
+        let number = call.name("number")
+        let record = try await queries.found(number, caller).record
+        guard let found = try cards.proceeding(of: record) else { throw .noProceeding(number) }
+        // The request itself is the basis, unless the officer gives another one.
+        if caller.basis.isEmpty { caller.basis = number }
+        if caller.purpose.isEmpty { caller.purpose = found.state.proceeding.labels.en }
+        let code = found.state.proceeding.code.lowercased()
+        let question: Question
+        do throws(NodeError) {
+            let right = ReleaseRight(
+                found: found, senders: law.current.senders, today: today,
+                named: { field throws(NodeError) in try card(namedBy: field, of: found) },
+                decided: { kind, path, text throws(NodeError) in try cards.decided(kind, by: path, text) })
+            question = try self.question(of: found, try right.content(for: caller), language, caller)
+        } catch {
+            // The refusal says why, and never what the answer would have been.
+            try await acts.journal(code + ".refused", [], at: try position(), terms: number, caller)
+            throw error
+        }
+        try await acts.journal(code + ".released", [], at: try position(), terms: number, caller)
+        var answer = try await self.answer(question, language, caller)
+        let rendering = ProceedingRendering(language: language, today: today)
+        let letter = try? rendering.letter(
+            found, step: found.record(of: found.state.last), opening: found.opening,
+            from: law.current.officers.officer(named: caller.officer), for: caller, answer: answer.text)
+        answer.text = letter ?? answer.text
+        // Anybody who may read the journal can compare a paper with what has left.
+        caller.purpose += " [sha256:\(Digest.of(Array(answer.text.utf8)).hex)]"
+        try await acts.journal(code + ".answered", [], at: answer.position, terms: number, caller)
+        return answer
+    }
+
+    /// Returns the card that a field of an opening card names, with the last step of the proceeding that it opened. Nil
+    /// if there is none, or if the field cannot name cards of its kind.
+    private func card(
+        namedBy field: FieldNumber, of found: FoundProceeding
+    ) throws(NodeError) -> (card: ReadRecord, step: ReadRecord?)? {
+        guard let name = cards.named(found.opening).values.text(field),
+            let card = try queries.card(named: name)?.record,
+            case .reference(let kinds)? = found.opening.kind.field(field)?.type, kinds.contains(card.kind.code)
+        else { return nil }
+        return (card, try cards.lastStep(of: card))
+    }
+
+    private func position() throws(NodeError) -> UInt64 {
+        try NodeError.translated(queries.store.applied()).number
+    }
+
+    // MARK: The answer
+
+    /// Fields of an opening card whose answer is figures.
+    enum Asked {
+        static let indicator = "indicator"
+        static let period = "asked_period"
+        static let cut = "cut"
+    }
+
+    private func text(_ path: String, of found: FoundProceeding) -> String? {
+        found.opening.kind.field(path: path).flatMap { found.opening.values.text($0.number) }
+    }
+
+    /// Query that gives the answer. It is complete before the journal says that the answer was released.
+    private enum Question {
+        /// - Parameter place: text for a requester who gets only what is published; nil for the figures themselves.
+        case figures(ReportQuestion, cut: String?, place: Labels?)
+        /// Accounts of these types; of all types if there are none.
+        case accounts(PersonQuery, of: AskedPerson, types: [String])
+    }
+
+    private func question(
+        of found: FoundProceeding, _ content: Proceeding.Answer.Content, _ language: Language, _ caller: Caller
+    ) throws(NodeError) -> Question {
+        switch content {
+        case .figures:
+            guard let indicator = text(Asked.indicator, of: found), let period = text(Asked.period, of: found),
+                let form = law.catalogue.newest.forms.first(where: { $0.indicators.contains { $0.code == indicator } })
+            else {
+                throw NodeError(
+                    .refused, "The request names no indicator or no period, so there is nothing to count.",
+                    remedy: "Return the request to be completed.")
+            }
+            let question = ReportQuestion(form: form.key, period: period, indicator: indicator, language: language)
+            // The period is free text, and the newest form can have an indicator that the asked period lacks.
+            let cut = text(Asked.cut, of: found)
+            try reports.check(question, cut: cut)
+            let answer = found.state.proceeding.step(for: found.state.last, in: found.edition)?.answer
+            let context = ConditionContext(edition: found.edition, received: today)
+            let isLimited = answer?.onlyPublished?.holds(over: found.opening.values, in: context) ?? false
+            return .figures(question, cut: cut, place: isLimited ? ReleasedFigures.place(found.published) : nil)
+        case .person:
+            // A question about a blocked person is blocked, too. The answer names the act.
+            let opening = found.opening.unrestricted
+            guard let party = opening.kind.parties(in: opening.values).first else {
+                throw NodeError(
+                    .refused, "The question names no person.", remedy: "Hand in a question with the person.")
+            }
+            var request = PersonFindRequest(basis: caller.basis, purpose: caller.purpose)
+            if let iin = party.iin {
+                request.iin = iin
+            } else {
+                (request.surname, request.name) = (party.name?.surname, party.name?.name)
+                request.birth = party.birthDay?.text
+            }
+            let lists = opening.kind.fields.filter {
+                $0.isSet && $0.codeList == Self.accountTypes && $0.number >= 100
+            }
+            return .accounts(
+                try PersonQuery(request),
+                of: AskedPerson(
+                    party: party, question: opening.kind.code,
+                    caseNumber: opening.kind.field(role: .caseNumber).flatMap { opening.values.text($0.number) },
+                    caseBody: opening.caseBody, needsCase: opening.needsCase(on: today)),
+                types: lists.flatMap { opening.values[$0.number].compactMap { $0.value.plainText } })
+        }
+    }
+
+    private func answer(
+        _ question: Question, _ language: Language, _ caller: Caller
+    ) async throws(NodeError) -> ReleaseAnswer {
+        switch question {
+        case .figures(let question, let cut, let place):
+            return try await figures(question, cut: cut, place: place)
+        case .accounts(let query, let person, let types):
+            return try await accounts(query, of: person, types: types, language, caller)
+        }
+    }
+
+    private func figures(
+        _ question: ReportQuestion, cut: String?, place: Labels?
+    ) async throws(NodeError) -> ReleaseAnswer {
+        let report = try await reports.runReport(question)
+        let released = ReleasedFigures(report: report.withoutZerosOfMissingData, cut: cut)
+        let language = question.language
+        let unit = report.figures.first.map { law.catalogue.newest.unitLabels($0.unit) }
+        let head = released.head(in: language, unit: unit)
+        let answer = place.map { [$0[language]] } ?? released.gaps(in: language) + [released.text]
+        return ReleaseAnswer(
+            text: ([head] + answer).filter { !$0.isEmpty }.joined(separator: " "), position: report.position,
+            content: (place == nil ? report : released.withoutNumbers).json)
+    }
+
+    /// Returns open account entries of the person whom the question names, if the person belongs to the case of the
+    /// question. An ended entry is left out, because the name of its account could call an acquitted person guilty.
+    private func accounts(
+        _ query: PersonQuery, of person: AskedPerson, types: [String], _ language: Language, _ caller: Caller
+    ) async throws(NodeError) -> ReleaseAnswer {
+        let position = try position()
+        let answer = try await persons.findPersons(query, caller: caller)
+        let edition = law.catalogue.newest
+        func nothing(_ reason: Labels) -> ReleaseAnswer {
+            let none: [SubjectAnswer.Account] = []
+            return ReleaseAnswer(
+                text: reason[language], position: position,
+                content: .members(["accounts": .values(none), "freshness": .values(answer.freshness)]))
+        }
+        var known: [SubjectAnswer] = []
+        for subject in answer.subjects where subject.canBeSought {
+            if try isInCase(subject, of: person) { known.append(subject) }
+        }
+        // The search reached its limit, so it can have missed the person.
+        guard !known.isEmpty else { return nothing(answer.isCut ? Self.uncertain : Self.stranger) }
+        let noEntry = answer.isCut ? Self.uncertain : Self.nothing
+        let blocks = known.flatMap(\.blocks)
+        guard blocks.isEmpty else { return nothing(Self.blocked(by: blocks)) }
+        var possible: [SubjectAnswer] = []
+        for subject in known where !subject.isOtherSpelling {
+            let identities = try self.subject(subject)?.identities ?? []
+            if person.canBe(identities), person.canOwn(identities) { possible.append(subject) }
+        }
+        guard possible.count == 1 else { return nothing(Self.uncertain) }
+        if let subject = try self.subject(possible[0]) {
+            let blocks = try persons.blocks(besides: subject.number)
+            guard blocks.isEmpty else { return nothing(Self.blocked(by: blocks)) }
+        }
+        func open(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
+            accounts.filter { account in
+                let states = edition.accountTypes.filter { $0.code == account.type }.flatMap(\.states)
+                return (types.isEmpty || types.contains(account.type)) && account.ended == nil
+                    && account.state != AccountType.cancelledState
+                    && !states.contains { $0.code == account.state && $0.isEnd }
+            }
+        }
+        let held = open(possible[0].accounts)
+        // Answers that deny an entry of somebody who is perhaps the same person cannot be taken back.
+        let isUndecided = open(possible[0].perhaps.flatMap(\.accounts)).contains { other in
+            !held.contains { $0.type == other.type }
+        }
+        if isUndecided { return nothing(Self.undecided) }
+        // The accounts can be those of a subject whose name is spelled differently, or whose birth date is unknown.
+        let isSpelledDifferently = known.contains(where: \.isOtherSpelling)
+        guard !held.isEmpty else {
+            if possible[0].hasTooManyNamesakes { return nothing(Self.crowded) }
+            return nothing(isSpelledDifferently ? Self.uncertain : noEntry)
+        }
+        let lines = try held.map { account throws(NodeError) -> String in
+            let type = edition.accountTypes.first { $0.code == account.type }
+            let state = type?.states.first { $0.code == account.state }?.labels[language] ?? account.state
+            let last = account.until.flatMap { Day(text: $0) }.map { [" – \($0.words)"] } ?? []
+            let remarks = account.remarks.map { ". " + (edition.rule($0)?.message[language] ?? $0) }
+            let beside = (last + remarks).joined()
+            let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
+            let about = try persons.about(account, in: language)
+            return about.isEmpty ? line : "\(line). \(about)"
+        }
+        return ReleaseAnswer(
+            text: lines.joined(separator: "\n"), position: position,
+            content: .members(["accounts": .values(held), "freshness": .values(answer.freshness)]))
+    }
+
+    private func subject(_ answer: SubjectAnswer) throws(NodeError) -> StoredSubject? {
+        guard let number = UInt64(answer.subject) else { return nil }
+        return try NodeError.translated(persons.store.subjects.subject(SubjectNumber(number)))
+    }
+
+    /// Returns true if a card of the asker's case describes the person, or if the question needs no case. Questions do
+    /// not count, because their asker writes them.
+    private func isInCase(_ answer: SubjectAnswer, of person: AskedPerson) throws(NodeError) -> Bool {
+        if !person.needsCase, person.caseNumber == nil { return true }
+        guard person.caseNumber != nil, let subject = try subject(answer) else { return false }
+        for line in subject.records where !line.isCancelled && line.kind != person.question {
+            let stored = try NodeError.translated(persons.store.records.record(at: line.anchor))
+            guard let record = stored.flatMap(queries.read), let field = record.kind.field(role: .caseNumber) else {
+                continue
+            }
+            let text = record.values.text(field.number)
+            if let text, person.isInCase(numbered: text, of: record.caseBody) { return true }
+        }
+        return false
+    }
+
+    private static let accountTypes = "account_type"
+    private static func blocked(by blocks: [RestrictionAnswer]) -> Labels {
+        // The blocks of later cards have the act of the first one.
+        let acts = Set(blocks.map(\.act)).sorted().joined(separator: ", ")
+        return Labels(
+            en: "Data about this person or a namesake are blocked by act \(acts) and are not released.",
+            kk: "Бұл адам не оның аттасы туралы деректер № \(acts) актімен бұғатталған және берілмейді.",
+            ru: "Данные об этом лице или о его тёзке заблокированы актом № \(acts) и не выдаются.")
+    }
+    private static let stranger = Labels(
+        en: "No card of this case describes the person, so nothing is released.",
+        kk: "Бұл істің карточкаларында мұндай адам жоқ, сондықтан мәлімет берілмейді.",
+        ru: "В карточках этого дела такого лица нет, поэтому сведения не выдаются.")
+    private static let uncertain = Labels(
+        en: """
+            It is not certain who is meant, so nothing is released. Ask again with the IIN, and with the name as the \
+            identity document states it.
+            """,
+        kk: """
+            Кім туралы сұралғаны анық емес, сондықтан мәлімет берілмейді. ЖСН мен аты-жөнін жеке басын куәландыратын \
+            құжаттағыдай көрсетіп, қайта сұраңыз.
+            """,
+        ru: """
+            Неясно, о ком запрос, поэтому сведения не выдаются. Повторите запрос с ИИН и с именем, как в документе, \
+            удостоверяющем личность.
+            """)
+    private static let undecided = Labels(
+        en: """
+            The centre must first decide whether this person and another one are the same, so nothing is released yet. \
+            A supervisor finds the person on the page “Persons” and decides there. Then ask again.
+            """,
+        kk: """
+            Алдымен орталық бұл адам мен басқа адам бір адам ба, соны шешуі керек, сондықтан мәлімет әзірге \
+            берілмейді. Бақылаушы адамды «Адамдар» бетінен тауып, сонда шешім қабылдайды. Содан кейін қайта сұраңыз.
+            """,
+        ru: """
+            Сначала центр должен решить, одно ли это лицо с другим, поэтому сведения пока не выдаются. Контролёр \
+            находит лицо на странице «Лица» и принимает там решение. После этого повторите запрос.
+            """)
+    private static let crowded = Labels(
+        en: """
+            Too many persons have this name and birth date to compare all of them, so nothing is released yet. A \
+            supervisor finds the person on the page “Persons” and decides there who is somebody else. Then ask again.
+            """,
+        kk: """
+            Аты-жөні мен туған күні осындай адамдар тым көп, бәрін салыстыру мүмкін емес, сондықтан мәлімет әзірге \
+            берілмейді. Бақылаушы адамды «Адамдар» бетінен тауып, кім басқа адам екенін сонда шешеді. Содан кейін \
+            қайта сұраңыз.
+            """,
+        ru: """
+            Лиц с таким именем и такой датой рождения слишком много, чтобы сравнить всех, поэтому сведения пока не \
+            выдаются. Контролёр находит лицо на странице «Лица» и решает там, кто является другим лицом. После этого \
+            повторите запрос.
+            """)
+    private static let nothing = Labels(
+        en: "The asked accounts have no open entry about this person.",
+        kk: "Сұралған есептерде бұл адам туралы қолданыстағы жазба жоқ.",
+        ru: "В запрошенных учётах действующих записей об этом лице нет.")
+}
+
+extension SubjectAnswer {
+    /// False for somebody whom the search has found for a part of the question only, such as a brother.
+    var canBeSought: Bool { foundBy.map { PersonComparison($0).canBeSought } ?? true }
+}

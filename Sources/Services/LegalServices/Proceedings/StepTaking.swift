@@ -1,0 +1,123 @@
+package import Law
+package import NodeBase
+import Records
+
+/// Registration of documents that take part in a proceeding. The node judges each one by the steps before it, so they
+/// are registered one after another.
+extension DocumentService {
+    /// - Parameter role: role of the caller, `Proceeding.sender` for an agency, or nil for a system account.
+    package func takePart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
+        try await steps.runAlone { () async throws(NodeError) in try await takeInTurn(document, role: role) }
+    }
+
+    private func takeInTurn(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
+        guard document.act == .new else { return try await change(document) }
+        guard let proceeding = document.edition.proceeding(withStep: document.kind.code),
+            let reference = proceeding.steps.first(where: { $0.kind == document.kind.code })?.reference,
+            let name = document.valuesByField.text(reference)
+        else { return .refused([.unknownRecord]) }
+        if let known = try repeated(document) { return known }
+        guard let found = try self.proceeding(named: name) else {
+            return .refused([.openingNotHeld(name, document.kind.field(reference)?.path ?? "")])
+        }
+        let judgement = found.judgement(of: role, at: judgingNode, today: Day(milliseconds: now()))
+        if let problem = try problem(of: document, in: found, by: judgement) { return .refused([problem]) }
+        return try await store(
+            drafters.using { $0.step(document, seen: found.state.last.name, isInTerm: judgement.isInTerm) })
+    }
+
+    /// Returns the reason for which a step cannot be taken now; nil if it can.
+    func problem(
+        of document: CheckedDocument, in found: FoundProceeding, by judgement: StepJudgement
+    ) throws(NodeError) -> Problem? {
+        if let problem = judgement.problem(of: document.valuesByField, kind: document.kind) { return problem }
+        return try unmetNeed(of: document, in: found, by: judgement)
+    }
+
+    /// Returns the outcome of an earlier submission of the same document. The state has changed since then, so the step
+    /// must not be judged again.
+    private func repeated(_ document: CheckedDocument) throws(NodeError) -> SubmissionOutcome? {
+        let identity = Drafter.identity(sender: document.sender, document: document.document)
+        guard try record(of: identity) != nil else { return nil }
+        let number = try numberIfRepeated(document)
+        return number.map { .repeated(number: $0) } ?? .refused([.otherContent])
+    }
+
+    /// Corrects or cancels a card of a proceeding for its sender.
+    private func change(_ document: CheckedDocument) async throws(NodeError) -> SubmissionOutcome {
+        // The turn of the centre does not recognise repeats.
+        if let number = try numberIfRepeated(document) { return .repeated(number: number) }
+        guard let target = try target(of: document), let record = try record(of: target) else {
+            return .refused([.unknownRecord])
+        }
+        if let problem = try problemOfChange(record, bySender: document.sender) { return .refused([problem]) }
+        if document.act == .cancellation, let problem = try problemOfCancellation(record) { return .refused([problem]) }
+        return try await store(document, amending: target)
+    }
+}
+
+extension ProceedingStore {
+    /// Returns the reason for which a card of a proceeding cannot be changed any more, or nil.
+    ///
+    /// - Parameter sender: sender that changes its own card; nil for an officer, who may also change a decided card.
+    func problemOfChange(_ record: ReadRecord, bySender sender: String?) throws(NodeError) -> Problem? {
+        guard let found = try proceeding(of: record), let card = ProceedingCard(record, senderRegister) else {
+            return nil
+        }
+        if card.name == found.state.opening.name {
+            guard sender == record.documents[0].entry.sender else { return nil }
+            return found.state.problemOfChange(in: found.edition)
+        }
+        // Later steps would lose the one that they follow.
+        if found.state.steps.dropLast().contains(where: { $0.name == card.name }) {
+            return found.state.problemOfChange(in: found.edition)
+        }
+        // A territory could otherwise undo a decision that only the centre may take.
+        let isOfCentre = found.state.proceeding.step(for: card, in: found.edition)?.place == .centre
+        let isOnlyAtCentre = isOfCentre || found.state.restoresSharedDecision(without: card, in: found.edition)
+        return isOnlyAtCentre && judgingNode != .centre ? .stepOfCentre : nil
+    }
+
+    /// Returns the reason for which a card of a proceeding cannot be cancelled although it can be corrected, or nil.
+    func problemOfCancellation(_ record: ReadRecord) throws(NodeError) -> Problem? {
+        guard let found = try proceeding(of: record), let card = ProceedingCard(record, senderRegister) else {
+            return nil
+        }
+        return found.state.restoresSharedDecision(without: card, in: found.edition) ? .decisionRestored : nil
+    }
+}
+
+extension Problem {
+    fileprivate static let stepOfCentre = Problem(
+        code: "P003", path: "supersedes",
+        message: Labels(
+            en: "only the centre can change this step", kk: "бұл қадамды орталық қана өзгертеді",
+            ru: "этот шаг может изменить только центр"),
+        remedy: Labels(
+            en: "correct or cancel it at a node of the centre", kk: "оны орталық торабында түзетіңіз немесе жойыңыз",
+            ru: "исправьте или аннулируйте его на узле центра"))
+
+    fileprivate static let decisionRestored = Problem(
+        code: "P004", path: "supersedes",
+        message: Labels(
+            en: "without this step, an earlier decision would count again, and two officers must agree to it",
+            kk: "бұл қадамсыз бұрынғы шешім қайта күшіне енеді, ал оған екі қызметкер келісуі керек",
+            ru: "без этого шага снова действовало бы прежнее решение, а его принимают два сотрудника"),
+        remedy: Labels(
+            en: "submit a new card, and let two officers decide on it",
+            kk: "жаңа карточка тапсырыңыз, ол бойынша екі қызметкер шешім қабылдасын",
+            ru: "передайте новую карточку, и пусть по ней примут решение два сотрудника"))
+
+    fileprivate static func openingNotHeld(_ name: String, _ path: String) -> Problem {
+        Problem(
+            code: "P003", path: path,
+            message: Labels(
+                en: "this node holds no valid card \(name), so it cannot judge the step",
+                kk: "бұл торапта жарамды \(name) карточкасы жоқ, сондықтан қадамды бағалай алмайды",
+                ru: "на этом узле нет действующей карточки \(name), поэтому шаг нельзя проверить"),
+            remedy: Labels(
+                en: "name the first document of the card, not a correction, or take the step at the centre",
+                kk: "түзетуді емес, карточканың бірінші құжатын көрсетіңіз немесе қадамды орталықта жасаңыз",
+                ru: "укажите первый документ карточки, а не исправление, или сделайте шаг в центре"))
+    }
+}

@@ -1,0 +1,129 @@
+import Accounts
+import CentreState
+import Law
+import Storage
+import Vault
+
+/// Table of a card kind in a PostgreSQL database, without anything that names a person, a case or an act.
+struct FeedTable {
+    private struct Column {
+        var name: String
+        var type: String
+        var comment: String
+    }
+
+    /// Form of a fact. A set has an array.
+    private struct Fact {
+        var form: FeedForm
+        var isSet: Bool
+    }
+
+    let kind: String
+    /// Name with its schema.
+    let name: String
+    private let comment: String
+    private var columns = [
+        Column(name: "card", type: "bigint", comment: "Number of the card. References of other cards have it, too."),
+        Column(name: "counted_on", type: "date", comment: "Day from which the card counts in report forms."),
+        Column(name: "territory", type: "text", comment: "Territory for which the card counts: list region."),
+        Column(name: "sender", type: "text", comment: "Agency that sent the card."),
+        Column(name: "is_late", type: "boolean", comment: "True if the card came after its term."),
+    ]
+    /// Facts in the order of the centre's columns; nil for a fact that stays at the centre.
+    private var facts: [Fact?] = []
+
+    init(_ table: FactTable, in catalogue: Catalogue) {
+        kind = table.kind
+        name = "esep." + table.name
+        let kinds = Array(catalogue.editions.compactMap { $0.kind(table.kind) }.reversed())
+        comment = ([table.kind] + (kinds.first.map { [$0.labels.all] } ?? [])).joined(separator: ": ")
+        for slot in table.slots {
+            let path = kinds.lazy.flatMap(\.fields).first { $0.placement == .person(slot: slot) }?.path ?? ""
+            let group = path.split(separator: ".").dropLast().joined(separator: ".")
+            let comment = "Number of the person or organisation (\(group)): the same in all cards."
+            columns.append(Column(name: "person_\(slot)", type: "bigint", comment: comment))
+        }
+        for column in table.columns {
+            let field = kinds.lazy.compactMap { $0.field(at: column.path) }.first
+            guard let field, let form = FeedForm(field) else {
+                facts.append(nil)
+                continue
+            }
+            let isSet = column.storage == .textSet
+            facts.append(Fact(form: form, isSet: isSet))
+            let isTaken = columns.contains { $0.name == column.name } || ["page", "line"].contains(column.name)
+            columns.append(
+                Column(
+                    name: column.name + (isTaken ? "_" : ""), type: form.type + (isSet ? "[]" : ""),
+                    comment: field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")))
+        }
+    }
+
+    /// Statements that make the table, or add the columns that an earlier feed did not have.
+    var definition: String {
+        let statements =
+            [
+                """
+                CREATE TABLE IF NOT EXISTS \(name) (page bigint NOT NULL, line integer NOT NULL, \
+                PRIMARY KEY (page, line));
+                """, "COMMENT ON TABLE \(name) IS \(SQLText.string(comment));",
+            ]
+            + columns.flatMap { column -> [String] in
+                let own = SQLText.name(column.name)
+                return [
+                    "ALTER TABLE \(name) ADD COLUMN IF NOT EXISTS \(own) \(column.type);",
+                    "COMMENT ON COLUMN \(name).\(own) IS \(SQLText.string(column.comment));",
+                ]
+            }
+        return statements.map { $0 + "\n" }.joined()
+    }
+
+    func deletion(of page: Int64) -> String { "DELETE FROM \(name) WHERE page = \(page);\n" }
+
+    /// Returns the statement that writes the cards of a page.
+    func copy(_ cards: [CentreFacts.Card], on page: Int64, _ numbering: ShortHash) -> String {
+        var rows: [[String?]] = []
+        for (line, card) in cards.enumerated() {
+            var cells: [String?] = [
+                String(page), String(line), numbering.number(of: card.name),
+                FeedForm.day.text(.integer(Int64(card.day.number)), numbering), card.territory, card.sender,
+                card.isLate ? "t" : "f",
+            ]
+            for person in card.persons { cells.append(person.map { numbering.number(of: String($0.number)) }) }
+            for (fact, value) in zip(facts, card.facts) {
+                guard let fact else { continue }
+                cells.append(fact.isSet ? fact.form.array(value, numbering) : fact.form.text(value, numbering))
+            }
+            rows.append(cells)
+        }
+        return CopyText.statement(name, ["page", "line"] + columns.map(\.name), rows)
+    }
+}
+
+/// Rows in the text format of PostgreSQL's `COPY`.
+enum CopyText {
+    static func statement(_ table: String, _ columns: [String], _ rows: [[String?]]) -> String {
+        let names = columns.map(SQLText.name).joined(separator: ", ")
+        return "COPY \(table) (\(names)) FROM STDIN;\n" + rows.map(line).joined() + "\\.\n"
+    }
+
+    private static func line(_ cells: [String?]) -> String {
+        cells.map { cell in
+            cell?.escaping(["\\": "\\\\", "\t": "\\t", "\n": "\\n", "\r": "\\r"]) ?? "\\N"
+        }.joined(separator: "\t") + "\n"
+    }
+}
+
+extension CardKind {
+    /// Returns the field of a fact column, or the member of its elements.
+    fileprivate func field(at path: FieldPath) -> Field? {
+        let whole = field(path.field)
+        guard let member = path.member else { return whole }
+        return whole?.members.first { $0.number == member }
+    }
+}
+
+extension Labels {
+    /// The text in all languages, in one line.
+    fileprivate var all: String { [en, kk, ru].joined(separator: " / ") }
+}

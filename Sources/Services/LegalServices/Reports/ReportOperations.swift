@@ -1,0 +1,439 @@
+package import Admin
+package import CentreState
+import Consensus
+package import Contract
+package import Law
+package import NodeBase
+import Records
+package import Replication
+import Reports
+import Roles
+package import TerritoryShard
+
+/// Operations about reports: forms that are counted from facts, all from one snapshot (`Law/Reports/DESIGN.md`).
+package struct ReportOperations {
+    let store: CentreStore
+    let law: LawInForce
+    let node: CentreNode
+    let acts: CentreActs
+    let decisions: DecisionOperations
+
+    package init(store: CentreStore, law: LawInForce, node: CentreNode, acts: CentreActs, decisions: DecisionOperations)
+    {
+        self.store = store
+        self.law = law
+        self.node = node
+        self.acts = acts
+        self.decisions = decisions
+    }
+
+    package func add(to handlers: inout Handlers) {
+        handlers[.listReports] = { _ throws(NodeError) in .list(try await reportForms()) }
+        handlers[.listDueReports] = { call throws(NodeError) in
+            .list(try await reportsDue(from: try call.day("from"), to: try call.day("to")))
+        }
+        handlers[.runReport] = { call throws(NodeError) in
+            let period = try call.required(
+                "period", "a period: 2026-03, 2026-Q1, 2026-H1, 2026, 2026-9M or 2025-12..2026-11")
+            let territory = try call.caller.territory(asking: call.query["territory"])
+            let question = ReportQuestion(
+                form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
+                whenComplete: call.query["complete"] == "true", language: try call.language(),
+                section: call.query["section"])
+            var report = try await runReport(question)
+            if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
+            return .value(report)
+        }
+        handlers[.placeReport] = { call throws(NodeError) in
+            try call.caller.requireNation()
+            let request: ReportPlaceRequest = try call.request()
+            let report = try await placeReport(
+                form: call.name("form"), period: request.period, note: request.note,
+                act: try ActRequest(request.act), caller: call.caller)
+            return .value(report)
+        }
+    }
+
+    /// Throws if the question cannot be answered whatever the data are, for example if its period cannot be read.
+    ///
+    /// - Parameter cut: name of the wanted breakdown; nil for none.
+    func check(_ question: ReportQuestion, cut: String?) throws(NodeError) {
+        let cuts = try countings(of: question).1.flatMap(\.heads).flatMap(\.cuts).map(\.name)
+        guard let cut, cut != Self.territory, !cuts.contains(cut) else { return }
+        let known = Set(cuts).union([Self.territory]).sorted().joined(separator: ", ")
+        throw NodeError(
+            .refused, "\(question.indicator ?? question.form) has no breakdown \(cut). Nothing was released.",
+            remedy: "Return the request to be completed. Known breakdowns: \(known).")
+    }
+
+    /// Name of the breakdown that every figure has.
+    private static let territory = "territory"
+
+    /// Returns one counting for each period. For a single period, the year before follows.
+    private func countings(of question: ReportQuestion) throws(NodeError) -> (ReportSeries, [FormCounting]) {
+        guard let series = ReportSeries(question.period) else {
+            throw NodeError(
+                .invalid, "\(question.period) is not a period.", remedy: "Give \(Self.periodWords).", field: "period")
+        }
+        var countings: [FormCounting] = []
+        for period in series.periods { countings.append(try counting(question, period)) }
+        if series.periods.count == 1 {
+            // The same form and edition also count the year before, from the same snapshot.
+            let only = countings[0]
+            countings.append(try Self.counting(only.form, only.edition, series.periods[0].yearBefore))
+        }
+        return (series, countings)
+    }
+
+    /// Returns the sections to count: all for a placing, otherwise the one that the question names.
+    private static func sections(
+        for question: ReportQuestion, of counting: FormCounting, isSeries: Bool
+    ) throws(NodeError) -> [SectionCounting] {
+        let form = counting.form
+        let wanted = form.sections.filter { question.isToPlace || $0.code == question.section }
+        if let code = question.section, wanted.isEmpty {
+            throw NodeError(
+                .notFound, "Form \(form.key) of \(counting.period.text) has no section \(code).",
+                remedy: "Run the form without --section: the answer names its sections.", field: "section")
+        }
+        guard wanted.isEmpty || !isSeries else {
+            throw NodeError(
+                .invalid, "A section has the figures of a single period.",
+                remedy: "Run the section once for each period.", field: "section")
+        }
+        do {
+            return try wanted.map { section throws(FormDefect) in
+                try SectionCounting(section: section, edition: counting.edition, period: counting.period)
+            }
+        } catch {
+            throw NodeError(.damaged, "Form \(form.key) of the catalogue cannot be counted: \(error).")
+        }
+    }
+
+    func runReport(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
+        try await run(question).answer
+    }
+
+    private func run(
+        _ question: ReportQuestion
+    ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
+        let (series, countings) = try countings(of: question)
+        let isSeries = series.periods.count > 1
+        let last = series.periods[series.periods.count - 1]
+        let newest = countings[series.periods.count - 1]
+        let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
+        _ = try await acts.vouched(.cards)
+        let (position, reports, tables, duties) = try counted(
+            countings, sections, isSeries ? [] : SilentSender.plans(for: last))
+        let newestReport = reports[series.periods.count - 1]
+        if question.whenComplete { try requireComplete(question, last, at: position) }
+        let language = question.language
+        let found =
+            isSeries
+            ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, since: reports[1], language)
+        let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
+        let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
+        let listed = zip(series.periods, reports).map { period, report in
+            Self.figures(of: report, question, period: isSeries ? period.text : nil)
+        }
+        var answer = ReportRunAnswer(
+            form: question.form, name: newest.form.labels[language], period: series.text,
+            edition: newest.edition.from.text, position: position.index.number,
+            moment: position.milliseconds.map(Moments.text) ?? "", freshness: Self.freshness(at: position),
+            figures: listed.flatMap(\.figures), parts: listed.flatMap(\.parts),
+            checks: found.filter { question.territory == nil || $0.territory == question.territory },
+            placed: ReportRunAnswer.Placing.all(placed, scales: scales, territory: question.territory))
+        if position.openQuestions > 0, (answer.figures.map(\.unit) + answer.parts.map(\.unit)).contains(Self.person) {
+            answer.openQuestions = UInt64(position.openQuestions)
+        }
+        let joined = ReportCompleteness.joined(after: placed.last?.report, in: newestReport)
+        if question.territory == nil {
+            answer.figures.removeAll { joined.contains($0.territory) }
+            answer.parts.removeAll { joined.contains($0.territory) }
+        }
+        let territories = ReportCompleteness.missing(
+            in: newestReport, frontiers: position.frontiers.filter { !joined.contains($0.territory) },
+            note: placed.last?.report.note)
+        let senders = SilentSender.list(duties, owing: Set(newest.plans.map(\.kind)))
+        answer.missing = sources(territories, senders, newest.edition, language).filter {
+            question.territory == nil || $0.territory == question.territory
+        }
+        answer.unfinished = series.periods.filter { period in
+            position.milliseconds.map { Day(milliseconds: $0) <= period.lastDay } ?? true
+        }.map(\.text)
+        answer.sections = newest.form.sections.map(\.code)
+        answer.section = tables.first { $0.section.code == question.section }.map {
+            ReportSection($0, territory: question.territory, language: language)
+        }
+        return (answer, tables)
+    }
+
+    /// Returns the missing territories, then the missing bodies, with their names.
+    private func sources(
+        _ territories: [String], _ senders: [SilentSender], _ edition: Edition, _ language: Language
+    ) -> [ReportRunAnswer.MissingSource] {
+        let missing = territories.map { code in
+            ReportRunAnswer.MissingSource(
+                code: code, name: edition.region(code)?.labels[language] ?? code, territory: code)
+        }
+        return missing
+            + senders.map { sender in
+                let name = law.current.senders.sender(sender.code)?.name ?? ""
+                return ReportRunAnswer.MissingSource(
+                    code: sender.code, name: name.isEmpty ? sender.code : name, territory: sender.territory)
+            }
+    }
+
+    /// Unit of figures that count persons.
+    private static let person = "PERSON"
+
+    private static let periodWords =
+        "2026-03, 2026-Q1, 2026-H1, 2026, 2026-9M, a span 2025-12..2026-11 or two periods 2025-11,2026-11"
+
+    /// - Parameter period: Period to name with each figure of a series. A series has no cuts. Nil for a single report.
+    private static func figures(
+        of report: FinishedReport, _ question: ReportQuestion, period: String?
+    ) -> (figures: [ReportRunAnswer.Figure], parts: [ReportRunAnswer.Part]) {
+        let labels = Dictionary(
+            report.heads.map { ($0.code, $0.labels[question.language]) }, uniquingKeysWith: { first, _ in first })
+        let bodies = report.bodies()
+        var (figures, parts): ([ReportRunAnswer.Figure], [ReportRunAnswer.Part]) = ([], [])
+        for figure in report.figures where question.territory == nil || figure.territory == question.territory {
+            guard period == nil || figure.cut == nil else { continue }
+            let submitters = figure.cut == nil ? bodies[figure.indicator]?[figure.territory] : nil
+            // A figure that nobody has submitted is unknown, not zero.
+            let isUnknown = submitters?.isEmpty == true && figure.unscaled == 0
+            let shown = ReportRunAnswer.Figure(
+                indicator: figure.indicator, label: labels[figure.indicator] ?? "", unit: figure.unit,
+                territory: figure.territory ?? nation,
+                value: .figure(unscaled: isUnknown ? nil : figure.unscaled, scale: figure.scale), period: period,
+                handedInBy: submitters)
+            if let cut = figure.cut {
+                let label = cut.labels[question.language]
+                parts.append(ReportRunAnswer.Part(figure: shown, cut: cut.name, code: cut.code, codeLabel: label))
+            } else {
+                figures.append(shown)
+            }
+        }
+        return (figures, parts)
+    }
+
+    /// Returns the last entry of each territory that a report includes, with its age at the report's position.
+    private static func freshness(at position: CountPosition) -> [ReportRunAnswer.Frontier] {
+        position.frontiers.map { frontier in
+            let through = frontier.acceptedMilliseconds
+            return ReportRunAnswer.Frontier(
+                territory: frontier.territory, frontier: frontier.last, through: through.map(Moments.text) ?? "",
+                ageSeconds: through.flatMap { through in position.milliseconds.map { ($0 - min($0, through)) / 1_000 } }
+            )
+        }
+    }
+
+    /// Throws while waiting can still bring documents of the period. Waiting does not help with a territory that has no
+    /// node or no figures, so the answer only lists it as missing.
+    private func requireComplete(
+        _ question: ReportQuestion, _ period: ReportPeriod, at position: CountPosition
+    ) throws(NodeError) {
+        if SystemClock.today <= period.lastDay {
+            throw NodeError(
+                .refused, "Form \(question.form) for \(period.text) is not complete: the period has not ended.",
+                remedy: "Wait until the period has ended, or run the report without --complete.", field: "complete")
+        }
+        let behind = ReportCompleteness.behind(
+            period,
+            frontiers: position.frontiers.filter { question.territory == nil || $0.territory == question.territory },
+            contacts: node.published.contacts)
+        let unnamed = behind.filter { !$0.isNamed(in: question.note) }
+        guard unnamed.isEmpty else {
+            let codes = unnamed.map(\.territory).joined(separator: ", ")
+            let lastEntries = unnamed.map { "\($0.territory) (\($0.through))" }.joined(separator: ", ")
+            throw NodeError(
+                .refused,
+                """
+                Form \(question.form) for \(period.text) is not complete. Territories that are behind, with the day of \
+                their last entry: \(lastEntries).
+                """,
+                remedy: """
+                    Wait for these territories. To place the form without them, name each in the note: \
+                    "without \(codes)".
+                    """,
+                field: "complete")
+        }
+    }
+
+    func placeReport(
+        form key: String, period text: String, note: String, act: ActRequest, caller: Caller
+    ) async throws(NodeError) -> ReportRunAnswer {
+        guard ReportPeriod(text) != nil else {
+            throw NodeError(
+                .invalid, "\(text) is not a single period.", remedy: "Place one period at a time, such as 2026-03.",
+                field: "period")
+        }
+        guard !Identification.containsIIN(note) else {
+            throw NodeError(
+                .invalid, "The note has a person's number, and everybody can read it. The form was not placed.",
+                remedy: "Name nobody in the reason for a revision.", field: "note")
+        }
+        let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
+        let (answer, tables) = try await run(question)
+        // V906 reports figures that changed since the last placing. A new placing is the answer to that.
+        if let broken = answer.checks.first(where: { $0.severity == "E" && $0.code != "V906" }) {
+            throw NodeError(
+                .refused,
+                "\(key) is not placed: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
+                remedy: "See `esep report run \(key) --period \(text)`.", field: "form")
+        }
+        // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.
+        let newest = law.current.placed.revisions(form: key, period: answer.period).last?.report
+        let isRepeat = note.isEmpty && newest.map { !$0.figures.contains { $0.cut != nil } } ?? false
+        var digests = isRepeat ? [] : FiledReport.Figure.digests(of: answer.parts)
+        // For the same reason, an act without a note covers no section that the act before it lacks.
+        digests += tables.map { FiledReport.Figure($0) }.filter { section in
+            !note.isEmpty || newest?.figures.contains { $0.indicator == section.indicator } ?? true
+        }
+        let report = FiledReport(
+            form: key, period: answer.period, note: note, position: answer.position,
+            figures: answer.figures.map { FiledReport.Figure($0) } + digests)
+        try await decisions.decide([.reportPlaced(report)], act, caller)
+        return try await runReport(question)
+    }
+
+    /// Code of the whole country in lists of territories.
+    static let nation = "KZ"
+
+    /// Returns the plans of the form as in force at the end of the period.
+    private func counting(_ question: ReportQuestion, _ period: ReportPeriod) throws(NodeError) -> FormCounting {
+        let edition = law.catalogue.edition(on: period.lastDay)
+        guard var form = edition.form(question.form) else {
+            throw NodeError(
+                .notFound, "There is no form \(question.form).", remedy: "See `esep report list`.", field: "form")
+        }
+        if let lacks = form.lacks, form.indicators.isEmpty {
+            throw NodeError(
+                .refused, "Form \(form.key) cannot be counted: \(lacks.en).",
+                remedy: """
+                    Upgrade all nodes of the centre. `esep cluster status` shows which nodes hold the level. \
+                    `esep report list` shows the forms that run.
+                    """,
+                field: "form")
+        }
+        if let indicator = question.indicator {
+            form.indicators.removeAll { $0.code != indicator }
+            form.balances = []
+            guard !form.indicators.isEmpty else {
+                throw NodeError(
+                    .notFound, "Form \(form.key) of \(period.text) has no indicator \(indicator).",
+                    remedy: "Run the form without --indicator: the first column lists the codes.", field: "indicator")
+            }
+        }
+        return try Self.counting(form, edition, period)
+    }
+
+    private static func counting(
+        _ form: Form, _ edition: Edition, _ period: ReportPeriod
+    ) throws(NodeError) -> FormCounting {
+        do {
+            return try FormCounting(form: form, edition: edition, period: period)
+        } catch {
+            throw NodeError(.damaged, "Form \(form.key) of the catalogue cannot be counted: \(error).")
+        }
+    }
+
+    /// Counts all plans from one snapshot and reads each table once. The last answers are those of `others`.
+    private func counted(
+        _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan]
+    ) throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]]) {
+        let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
+        let (position, answers) = try NodeError.translated(store.count(plans))
+        let territories = position.frontiers.map(\.territory)
+        var rest = answers[...]
+        let reports = countings.map { counting in
+            defer { rest = rest.dropFirst(counting.plans.count) }
+            return counting.report(territories: territories, answers: Array(rest.prefix(counting.plans.count)))
+        }
+        let tables = sections.map { section in
+            defer { rest = rest.dropFirst(section.plans.count) }
+            return section.table(answers: Array(rest.prefix(section.plans.count)))
+        }
+        return (position, reports, tables, Array(rest))
+    }
+
+    /// Applies the rules on reports (V901–V904, V906).
+    private func checks(
+        of report: FinishedReport, _ tables: [SectionTable], since earlier: FinishedReport, _ language: Language
+    ) -> [ReportRunAnswer.Check] {
+        let own = report.defects() + report.changes(since: earlier) + changesSincePlaced(report, tables)
+        return own.map { Self.check($0, in: report.edition, language) }
+    }
+
+    /// Checks each report of a series alone. Each message names the period.
+    private func checks(ofSeries reports: [FinishedReport], _ language: Language) -> [ReportRunAnswer.Check] {
+        reports.flatMap { report in
+            report.defects().map { defect in
+                var check = Self.check(defect, in: report.edition, language)
+                check.message = "\(report.period.text): \(check.message)"
+                return check
+            }
+        }
+    }
+
+    private static func check(
+        _ defect: ReportDefect, in edition: Edition, _ language: Language
+    ) -> ReportRunAnswer.Check {
+        let rule = edition.rule(defect.code)
+        return ReportRunAnswer.Check(
+            code: defect.code, severity: rule?.severity == .warning ? "W" : "E",
+            message: rule?.message[language] ?? defect.code,
+            indicator: defect.indicator, territory: defect.territory ?? nation, cut: defect.cut,
+            expected: defect.expected, found: defect.found)
+    }
+
+    /// Applies rule V906: figures of a placed period must equal the newest revision.
+    private func changesSincePlaced(_ report: FinishedReport, _ tables: [SectionTable]) -> [ReportDefect] {
+        let placings = law.current.placed.revisions(form: report.form.key, period: report.period.text)
+        guard let newest = placings.last else { return [] }
+        let placed = Dictionary(
+            newest.report.figures.map { ([$0.indicator, $0.territory], $0.value) }, uniquingKeysWith: { $1 })
+        let changes = report.changes(sincePlaced: { indicator, territory in
+            placed[[indicator, territory ?? Self.nation]] ?? nil
+        })
+        let question = ReportQuestion(form: report.form.key, period: report.period.text)
+        let parts = newest.report.changedParts(in: Self.figures(of: report, question, period: nil).parts)
+        return changes + parts.compactMap { report.change(ofCut: $0.cut ?? "", of: $0.indicator) }
+            + newest.report.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
+    }
+
+    func reportForms() async throws(NodeError) -> [ReportFormAnswer] {
+        let today = SystemClock.today
+        // A form runs if the edition of today counts the form, even if a later edition lacks it.
+        let editions = [law.catalogue.edition(on: today)] + law.catalogue.editions.filter { $0.from > today }
+        let running = Set(editions.flatMap(\.forms).filter { !$0.indicators.isEmpty }.map(\.key))
+        return law.catalogue.newest.forms.map { form in
+            ReportFormAnswer(
+                form: form.key, name: form.labels.en,
+                frequency: ReportSchedule.length(of: form) == .month ? "month" : "quarter",
+                dueDay: form.dueDay.map { UInt64($0) },
+                lacks: running.contains(form.key) ? nil : form.lacks?.en)
+        }
+    }
+
+    package func reportsDue(from: Day?, to: Day?) async throws(NodeError) -> [ReportDueAnswer] {
+        let today = SystemClock.today
+        let first = from ?? today.adding(days: -31)
+        let last = to ?? today.adding(days: 31)
+        guard first <= last, last.number - first.number <= 3_660 else {
+            throw NodeError(
+                .invalid, "\(first.text) to \(last.text) is not a span of at most ten years.",
+                remedy: "Give days at most ten years apart, --from before --to.", field: "from")
+        }
+        let placed = law.current.placed
+        return ReportSchedule.rows(catalogue: law.catalogue, due: first...last, asOf: today).map { row in
+            let act = placed.revisions(form: row.form, period: row.period.text).first?.act
+            var answer = ReportDueAnswer(
+                form: row.form, period: row.period.text, due: row.due.text, isLate: row.isLate && act == nil,
+                lacks: row.lacks?.en)
+            answer.placed = act?.date.text
+            return answer
+        }
+    }
+}

@@ -1,0 +1,84 @@
+import Admin
+import CentreState
+import Consensus
+import Contract
+import NodeBase
+import Replication
+import Roles
+import Storage
+import Transport
+import Wire
+
+/// Status of a node of the centre, for operators and for probes.
+struct CentreStatus {
+    let files: OpenedFiles
+    let own: OwnCertificate
+    let store: CentreStore
+    let node: CentreNode
+    let peers: Peers
+    let lead: GroupLead
+    let outside: OutsideNodes
+    let repair: StoreRepair
+    let signIns: SignIns
+    let started: ContinuousClock.Instant
+
+    private var replica: ReplicaID { peers.own.replica }
+
+    var condition: NodeCondition {
+        NodeCondition(hindrance: node.watch.hindrance ?? hindrance, isAlive: !node.watch.isDead)
+    }
+
+    /// Reason why this node can neither answer a national question nor forward it to the leader.
+    private var hindrance: String? {
+        let published = node.published
+        if files.awaitsKeys { return "The node is not a member of the group yet." }
+        if published.isWaitingForSpace { return Unavailability.diskFull.sentence }
+        if let lack = store.index.lack { return lack }
+        guard let leader = published.standing?.leader else { return "The centre has no leader." }
+        if leader == replica {
+            return lead.isOpen ? nil : "The node leads, but has not applied all earlier entries yet."
+        }
+        return peers.lastState(of: leader) == nil ? "The node has no connection to the centre's leader." : nil
+    }
+
+    private var health: HealthAnswer {
+        let published = node.published
+        var health = HealthAnswer(condition, files.directory)
+        health.clockAheadMilliseconds = published.clockAhead
+        health.group = HealthAnswer.Group(
+            isLeader: published.standing?.role == .leader, term: published.standing?.term.number ?? 0,
+            committed: published.committed.number, applied: published.applied.number)
+        return health
+    }
+
+    func nodeStatus(of identity: NodeIdentity) async throws(NodeError) -> NodeStatusAnswer {
+        let counts = try NodeError.translating { () throws(StorageError) in try store.counts() }
+        var status = try await quickStatus(of: identity)
+        status.records = counts.records
+        status.entries = counts.entries
+        return status
+    }
+
+    func quickStatus(of identity: NodeIdentity) async throws(NodeError) -> NodeStatusAnswer {
+        var traffic = node.lines.traffic
+        traffic.add(peers.traffic)
+        var status = NodeStatusAnswer(identity, files, own, traffic: traffic, since: started)
+        status.health = health
+        status.refusedMessages = peers.refused
+        status.lineFaults = peers.lineFaults
+        if let warning = outside.warning { status.warnings.append(warning) }
+        if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
+        status.warnings += signIns.warnings
+        status.level = UInt64(store.levelInForce.current.number)
+        status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
+        if node.published.isWaitingForSpace { status.readOnly("The disk is full.") }
+        if let fault = node.published.clockFault { status.readOnly("This node does not lead: \(fault).") }
+        if files.awaitsKeys {
+            status.state = "starting"
+            status.reason =
+                "The node has joined, but is not a member of the group yet. "
+                + "Add it: `esep centre member add \(files.configuration.name)`."
+        }
+        return status
+    }
+}

@@ -1,0 +1,110 @@
+import Contract
+import Foundation
+package import NodeBase
+import Roles
+import Storage
+import TerritoryShard
+import Uplink
+import Wire
+
+extension LocalNodeFactory {
+    /// Adopts the entries that only another copy of a stopped territory's directory has. The node appends them to its
+    /// own log at its next start. Throws if the copy belongs to another territory or log.
+    package func adopt(
+        _ options: OpenOptions, from copy: String, isTrial: Bool
+    ) async throws(NodeError) -> AdoptReport {
+        let files = try OpenedFiles.open(options)
+        let own = files.configuration
+        let directory = NodeDirectory(copy)
+        let other: NodeConfiguration
+        do {
+            other = try NodeConfiguration.load(directory)
+        } catch {
+            throw NodeError(
+                .notFound, "\(copy) contains no node.", remedy: "Give the whole directory of the other copy.",
+                field: "copy")
+        }
+        guard own.role == .territory, other.role == .territory, other.cluster == own.cluster, other.place == own.place
+        else {
+            throw NodeError(
+                .refused, "\(copy) belongs to author \(other.author) of \(other.place), not to \(own.place).",
+                remedy: "Give the directory of another node of \(own.place) in the same cluster.", field: "copy")
+        }
+        let isLostSeat = !own.authors.contains(other.author)
+        guard !isLostSeat || !other.authors.contains(own.author) else {
+            throw NodeError(
+                .refused,
+                "\(copy) continues this node's log under a newer seat, so the centre accepts that one. "
+                    + "Nothing was changed.",
+                remedy: "Run `esep node adopt` for that node, and give it this directory.", field: "copy")
+        }
+        try own.checkLogs(of: other, in: copy)
+        if isLostSeat {
+            // The centre has lost the seat of that node, so nobody else has the keys of its entries.
+            let keys = try Self.keys(of: other.authors, in: copy)
+            if !isTrial {
+                _ = try NodeError.translated(files.keyring.merge(keys))
+            }
+        }
+        let (report, lost) = try NodeError.translating { () throws(StorageError) in
+            let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
+            defer { withExtendedLifetime(lock) {} }
+            let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
+            let foreign = try TerritoryStore(
+                path: directory.store, seat: other.territorySeat, formers: other.logs, isReadOnly: true)
+            if isLostSeat, !isTrial { try store.awaitDownlink() }
+            let adoption = try store.adopt(foreign, isTrial: isTrial)
+            let last = foreign.recovered.last
+            let lost = try store.aside.blocksWithoutKey(in: files.keyring)
+            try foreign.close()
+            try store.close()
+            return (AdoptReport(author: other.author, last: last, entries: adoption.count), lost)
+        }
+        if !lost.isEmpty, !isTrial { try Self.regain(lost, files.keyring, from: copy) }
+        return report
+    }
+
+    /// Takes the keys of adopted blocks from the other directory.
+    private static func regain(
+        _ blocks: [Keyring.Block], _ keyring: Keyring, from copy: String
+    ) throws(NodeError) {
+        let keys: Keyring
+        do throws(NodeError) {
+            keys = try openKeys(in: copy)
+        } catch {
+            throw NodeError(
+                error.code, "The entries were adopted, but some of them need keys of the other node. \(error.sentence)",
+                remedy: "\(error.remedy) Start this node only after that.", field: "copy")
+        }
+        try NodeError.translating { () throws(StorageError) in
+            defer { try? keys.close() }
+            try keyring.regain(blocks, from: keys)
+        }
+    }
+}
+
+extension LocalNodeFactory {
+    /// Opens the keyring of another directory, which stays unchanged.
+    private static func openKeys(in directory: String) throws(NodeError) -> Keyring {
+        do throws(NodeError) {
+            return try OpenedFiles.open(OpenOptions(directory: directory), isReadOnly: true).keyring
+        } catch {
+            guard error.field == "secret-file" else { throw error }
+            throw NodeError(
+                .notFound, "The keys in \(directory) cannot be opened. \(error.sentence)",
+                remedy: "Copy the operator's secret of that node to this file, then repeat the command.", field: "copy")
+        }
+    }
+
+    /// Returns the key trees of these authors from another directory.
+    private static func keys(of authors: Set<UInt32>, in directory: String) throws(NodeError) -> KeyringCopy {
+        let keyring = try openKeys(in: directory)
+        return try NodeError.translating { () throws(StorageError) in
+            defer { try? keyring.close() }
+            var keys = try keyring.copy { _ in false }
+            keys.nodes.removeAll { !authors.contains($0.author) }
+            keys.punctured.removeAll { !authors.contains($0.author) }
+            return keys
+        }
+    }
+}
