@@ -5,14 +5,15 @@ import Testing
 struct AlertTests {
     @Test func eachAlertHasASectionAndACommandInTheManual() throws {
         let rules = try Repository.text(of: "ops/watching/alerts.yml").split(separator: "- alert: ").dropFirst()
-        let operators = try TidinessTests.lines(of: "ops/operators.md")
-        let manual = try operators + TidinessTests.lines(of: "ops/officers.md")
-        let table = operators.drop { $0 != "## Alerts" }.dropFirst().prefix { !$0.hasPrefix("## ") }
+        let pages = try ["ops/operators", "ops/officers"].flatMap { try Repository.files(under: $0, suffix: ".md") }
+        let manual = try pages.flatMap { try TidinessTests.lines(of: $0) }
+        let watch = try TidinessTests.lines(of: "ops/operators/watch.md")
+        let table = watch.drop { $0 != "## Alerts" }.dropFirst().prefix { !$0.hasPrefix("## ") }
         let rows = table.filter { $0.hasPrefix("| `") }
         for rule in rules {
             let name = rule.prefix { !$0.isWhitespace }
             let section = try #require(rule.firstMatch(of: /manual: "?([^"\n]+)/), "\(name)").1
-            #expect(manual.contains { $0.hasPrefix("##") && $0.hasSuffix("# \(section)") }, "\(name): \(section)")
+            #expect(manual.contains { $0.hasPrefix("#") && $0.hasSuffix("# \(section)") }, "\(name): \(section)")
             let answers = rows.filter { $0.hasPrefix("| `\(name)` |") }
             #expect(answers.count == 1, "the section Alerts has \(answers.count) rows for \(name)")
             #expect(answers.allSatisfy { $0.contains("`esep ") }, "\(name) has no command")

@@ -1,6 +1,6 @@
-# Alerts for Prometheus. The annotation `manual` names a section of ops/operators.md or ops/officers.md. The section
-# "Alerts" of the first page has the command that answers each alert. A job of Prometheus must have a name that begins
-# with `esep`.
+# Alerts for Prometheus. The annotation `manual` names a heading in ops/operators/ or ops/officers/. The section
+# "Alerts" of ops/operators/watch.md has the command that answers each alert. A job of Prometheus must have a name that
+# begins with `esep`.
 groups:
   - name: esep
     rules:
