@@ -17,30 +17,55 @@ need_toolchain() {
     fi
 }
 
-# Installs packages of Debian. The options are those of apt-get.
+# Prints `installed`, `absent` or `unfinished`. An interrupted installation leaves commands on PATH that do not work.
+package_state() { # PACKAGE
+    case $(dpkg-query -W -f='${db:Status-Status}\n' "$1" 2>/dev/null | head -n 1) in
+    installed) echo installed ;;
+    '' | not-installed | config-files) echo absent ;;
+    *) echo unfinished ;;
+    esac
+}
+
+# Installs packages of Debian, and finishes an interrupted installation first. The options are those of apt-get.
 install_packages() { # [OPTION…] PACKAGE…
-    local as_root=()
-    if [ "$(id -u)" != 0 ]; then as_root=(sudo); fi
+    local as_root=(env DEBIAN_FRONTEND=noninteractive) repair=(true)
+    if [ "$(id -u)" != 0 ]; then as_root=(sudo "${as_root[@]}"); fi
     say "installing $*"
-    if ! { "${as_root[@]}" apt-get update -qq && "${as_root[@]}" apt-get install -y -qq "$@"; } >/dev/null; then
+    # dpkg cannot configure a package whose dependencies were never unpacked. apt-get then fetches them.
+    "${as_root[@]}" dpkg --configure --pending >/dev/null 2>&1 || true
+    if [ -n "$(dpkg --audit 2>/dev/null)" ]; then
+        repair=("${as_root[@]}" apt-get install -y -qq --fix-broken --no-remove --no-install-recommends)
+    fi
+    if ! { "${as_root[@]}" apt-get update -qq && "${repair[@]}" &&
+        "${as_root[@]}" apt-get install -y -qq "$@"; } >/dev/null; then
         say "could not install $*: run 'apt-get install $*' as root, then this command again."
         exit 69
     fi
 }
 
-# The C libraries that the program links: SQLite and LZ4 for the stores, zlib for workbooks.
-need_libraries() {
-    local missing=()
-    for package in libsqlite3-dev liblz4-dev zlib1g-dev; do
-        dpkg-query -W -f='${Status}' "$package" 2>/dev/null | grep -q 'install ok installed' || missing+=("$package")
+# Installs the packages unless dpkg has installed all of them.
+need_packages() { # [OPTION…] PACKAGE…
+    local word
+    for word in "$@"; do
+        if [[ $word != -* ]] && [ "$(package_state "$word")" != installed ]; then
+            install_packages "$@"
+            return
+        fi
     done
-    if [ ${#missing[@]} -gt 0 ]; then install_packages "${missing[@]}"; fi
 }
 
-# Installs missing commands. Each comes from the package of its name, or from the one that follows it.
+# The C libraries that the program links: SQLite and LZ4 for the stores, zlib for workbooks.
+need_libraries() { need_packages libsqlite3-dev liblz4-dev zlib1g-dev; }
+
+# Installs missing commands. Each comes from the package of its name, or from the one that follows it. A command from
+# another source counts, too.
 need_tools() { # COMMAND[=PACKAGE]…
-    local missing=()
-    for tool in "$@"; do command -v "${tool%%=*}" >/dev/null 2>&1 || missing+=("${tool#*=}"); done
+    local tool missing=()
+    for tool in "$@"; do
+        if ! command -v "${tool%%=*}" >/dev/null 2>&1 || [ "$(package_state "${tool#*=}")" = unfinished ]; then
+            missing+=("${tool#*=}")
+        fi
+    done
     if [ ${#missing[@]} -gt 0 ]; then install_packages "${missing[@]}"; fi
 }
 
