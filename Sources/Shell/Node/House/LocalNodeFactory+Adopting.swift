@@ -63,7 +63,8 @@ extension LocalNodeFactory {
         return report
     }
 
-    /// Takes the keys of adopted blocks from the other directory.
+    /// Takes the keys of adopted blocks from the other directory. A restored machine can have used the key number of a
+    /// destroyed block for another person's document, which would otherwise be moved without that person's data.
     private static func regain(
         _ blocks: [Keyring.Block], _ keyring: Keyring, from copy: String
     ) throws(NodeError) {

@@ -55,7 +55,8 @@ package struct DestroyedBlocks {
     private func keysOfCopies(_ parts: Parts, _ connection: Connection) throws -> [AuthorNumber: Set<UInt64>] {
         var keys: [AuthorNumber: Set<UInt64>] = [:]
         var first: [AuthorNumber: LogAddress] = [:]
-        // A control entry has no new place, but the two logs can differ from it on.
+        // A control entry has no new place, but the two logs can differ from it on: a restored machine can write its
+        // start entry where the centre has a document, and then use the key number of that document again.
         let copies = try connection.statement("SELECT at, moved, bytes FROM aside WHERE moved IS NOT NULL ORDER BY at")
         while try copies.next() {
             let at = LogAddress(packed: copies.integer(0))

@@ -174,7 +174,8 @@ package struct TerritoryIndexing: Sendable {
         }
     }
 
-    /// - Parameter known: documents that the index contains already. The new ones are added.
+    /// - Parameter known: documents that the index contains already. The new ones are added, so that a document that
+    ///   two copies registered keeps its first number, also if both entries are in one group.
     private func appended(
         _ entries: [ReadEntry], after known: inout [RecordID: KnownDocument]
     ) throws(StorageError) -> [AppendedEntry] {
