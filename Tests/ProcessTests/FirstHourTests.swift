@@ -3,19 +3,19 @@ import TestSupport
 import Testing
 
 extension ProcessTests {
-    /// Commands of the README's first hour, run block by block in one shell.
+    /// Commands of the manual's first hour, run block by block in one shell.
     @Suite(.serialized) struct FirstHour {
-        /// Returns the command blocks of the README, and the last command, which stops the nodes.
+        /// Returns the command blocks of the page, and the last command, which stops the nodes.
         private static func commands() throws -> [String] {
-            let readme = try Repository.text(of: "README.md")
-            let start = try #require(readme.range(of: "## A first hour")).upperBound
-            let end = try #require(readme.range(of: "\n**End.** `", range: start..<readme.endIndex))
-            let blocks = readme[start..<end.lowerBound].components(separatedBy: "\n```\n")
-            let last = readme[end.upperBound...].prefix { $0 != "`" }
+            let page = try Repository.text(of: "ops/first-hour.md")
+            let start = try #require(page.range(of: "# A first hour")).upperBound
+            let end = try #require(page.range(of: "\n**End.** `", range: start..<page.endIndex))
+            let blocks = page[start..<end.lowerBound].components(separatedBy: "\n```\n")
+            let last = page[end.upperBound...].prefix { $0 != "`" }
             return blocks.indices.filter { $0 % 2 == 1 }.map { blocks[$0] } + [String(last)]
         }
 
-        @Test func theBlocksOfTheReadmeShowRealResults() throws {
+        @Test func theBlocksOfTheFirstHourShowRealResults() throws {
             var commands = try Self.commands()
             #expect(commands.count == 5)
             // The first line would build the program. The test uses the program that was built with the tests.
