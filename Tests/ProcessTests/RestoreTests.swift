@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension ProcessTests {
-    /// Territories whose directory was restored from a copy or lost (design §7).
+    /// Territories whose directory was restored from a copy or lost (design, "Lost data").
     @Suite(.serialized) struct Restores {
         @Test func aShardRestoredFromYesterdaysCopyGetsTodaysEntriesBackAndGoesOn() throws {
             let house = try RestoreHouse(seed: 1)

@@ -3,7 +3,7 @@ import Records
 import TestSupport
 import Testing
 
-/// Checks the rules of merging (design §6) over ten thousand random histories each. A failure names its seed.
+/// Checks the rules of merging (design, "Merge") over ten thousand random histories each. A failure names its seed.
 struct MergeLawTests {
     static let seeds: Range<UInt64> = 0..<10_000
 

@@ -2,8 +2,8 @@ import Law
 @testable import Records
 import TestSupport
 
-/// A slow and simple model of merging (design §6). It keeps everything that was ever written or replaced, and derives
-/// the current values for each question.
+/// A slow and simple model of merging (design, "Merge"). It keeps everything that was ever written or replaced, and
+/// derives the current values for each question.
 struct PlainModel {
     struct Written: Hashable {
         var dot: Dot

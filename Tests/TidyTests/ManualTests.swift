@@ -111,31 +111,42 @@ struct ManualTests {
         #expect(count > 40)
     }
 
-    @Test func everySectionThatACommentCitesExists() throws {
+    /// A citation is the word "design", a comma, and a heading of `Sources/DESIGN.md` in quotation marks, on one line.
+    @Test func everyHeadingThatACommentCitesExists() throws {
         let headings = try TidinessTests.lines(of: "Sources/DESIGN.md").filter { $0.hasPrefix("#") }
         var found: [String] = []
         var count = 0
         for path in try Repository.files(under: "Sources", suffix: "") + Repository.files(under: "Tests", suffix: "")
         where [".swift", ".proto", ".md", ".c"].contains(where: path.hasSuffix) {
-            for text in try Repository.text(of: path).components(separatedBy: "design §").dropFirst() {
-                guard let match = text.prefixMatch(of: /[0-9]+(?:\.[0-9]+)?/) else { continue }
+            for text in try Repository.text(of: path).components(separatedBy: "design, \"").dropFirst() {
+                let cited = String(text.prefix { $0 != "\"" })
                 count += 1
-                let isThere = headings.contains { heading in
-                    heading.split(separator: " ").dropFirst().first?.split(separator: ".").joined(separator: ".")
-                        == String(match.0)
-                }
-                if !isThere { found.append("\(path): §\(match.0)") }
+                if !headings.contains(where: { $0.hasSuffix("# \(cited)") }) { found.append("\(path): \(cited)") }
             }
         }
         #expect(found == [])
         #expect(count > 40)
     }
 
-    /// Checks section 3, which leads a reader from file to file: the named files exist and declare the named functions.
+    /// The reference of the API, the duties of the law and the decisions are for look-up, and may be longer.
+    @Test func noPageOfTheManualHasOver6000Words() throws {
+        var found: [String] = []
+        var count = 0
+        for page in try Repository.files(under: "ops", suffix: ".md")
+        where page != "ops/api.md" && page != "ops/coverage.md" && !page.hasPrefix("ops/decisions/") {
+            let words = try Repository.text(of: page).split(whereSeparator: { $0.isWhitespace }).count
+            count += 1
+            if words > 6_000 { found.append("\(page): \(words) words") }
+        }
+        #expect(found == [], "divide the page by reader and job")
+        #expect(count > 10)
+    }
+
+    /// Checks the section that leads a reader from file to file: the named files exist and declare the named functions.
     @Test func theWayOfADocumentNamesExistingFilesAndFunctions() throws {
         let sources = try TidinessTests.ours(under: "Sources")
         let way = try TidinessTests.lines(of: "Sources/DESIGN.md")
-            .drop { !$0.hasPrefix("## 3.") }.prefix { !$0.hasPrefix("### One turn") }
+            .drop { !$0.hasPrefix("## The way of one document") }.prefix { !$0.hasPrefix("## Formats") }
         var found: [String] = []
         var count = 0
         for row in way where row.hasPrefix("| `") {

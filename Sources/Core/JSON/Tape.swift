@@ -22,7 +22,7 @@ package struct Tape: Sendable {
         package var count: UInt32
     }
 
-    /// Limits of a document (design §5).
+    /// Limits of a document (design, "Formats").
     package static let depthLimit = 32
     package static let sizeLimit = 256 * 1024
 

@@ -29,9 +29,9 @@ package struct Entry: Hashable, Sendable {
     }
 }
 
-/// The place of an entry in a log that diverged (design §7). The digest is that of the chain after the entry, so it
-/// identifies the entry and all entries before it. For a document that the centre has lost, it is a digest of territory
-/// and entry. An origin is accepted once, even if its entry is moved several times.
+/// The place of an entry in a log that diverged (design, "Lost data"). The digest is that of the chain after the entry,
+/// so it identifies the entry and all entries before it. For a document that the centre has lost, it is a digest of
+/// territory and entry. An origin is accepted once, even if its entry is moved several times.
 package struct Origin: Hashable, Sendable {
     package var at: LogAddress
     /// 32 bytes.
@@ -44,7 +44,7 @@ package struct Origin: Hashable, Sendable {
 }
 
 /// A place that a moved document had in an earlier log, with the numbers that people were given for it there. The
-/// numbers are on papers, so they must lead to the document wherever it is now (design §7).
+/// numbers are on papers, so they must lead to the document wherever it is now (design, "Lost data").
 package struct FormerPlace: Hashable, Sendable {
     package var at: LogAddress
     /// The seat of the log's author, which is part of the provisional number; 0 if unknown. The centre may have lost
@@ -171,7 +171,8 @@ package struct SealedBlock: Hashable, Sendable {
     }
 }
 
-/// A journal entry about a read of personal data (Law 510 Art. 9.4; design §3.8). The block has basis and purpose.
+/// A journal entry about a read of personal data (Law 510 Art. 9.4; design, "National query"). The block has basis and
+/// purpose.
 package struct AccessEntry: Hashable, Sendable {
     /// The officer, or the operator's system account.
     package var officer: String
@@ -219,7 +220,7 @@ package enum MemberAction {
 
 /// Acts on the cluster itself.
 package enum ControlEntry: Hashable, Sendable {
-    /// A node started. `nonceSalt` is the random number in all its nonces from now on (design §5, key tree).
+    /// A node started. `nonceSalt` is the random number in all its nonces from now on (design, "Formats").
     case started(nonceSalt: UInt64, software: String)
     /// The centre issued a join token. Only its hash is stored.
     case tokenIssued(hash: [UInt8], role: String, territory: String, expires: UInt64, officer: String)

@@ -48,7 +48,8 @@ package struct LogAddress: Hashable, Comparable, Sendable {
     }
 }
 
-/// The name of one written value: author, index and place in the entry. It is unique and never changes (design §6).
+/// The name of one written value: author, index and place in the entry. It is unique and never changes
+/// (design, "Merge").
 package struct Dot: Hashable, Comparable, Sendable {
     package var at: LogAddress
     package var place: UInt16

@@ -1,6 +1,6 @@
 package import Law
 
-/// The number that a territory assigns at registration: `KZ-75/2026/CR-1/000123-P` (design §5).
+/// The number that a territory assigns at registration: `KZ-75/2026/CR-1/000123-P` (design, "Formats").
 ///
 /// Numbers have no gaps within a territory, year, card kind and author. From the second seat of a territory on the
 /// number includes the seat (`…-P2`), so that no number is assigned twice.

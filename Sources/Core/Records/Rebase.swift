@@ -1,5 +1,5 @@
-/// The new addresses of entries that were moved from a diverged log (design §7). References to these entries are
-/// rewritten; all others stay.
+/// The new addresses of entries that were moved from a diverged log (design, "Lost data"). References to these entries
+/// are rewritten; all others stay.
 ///
 /// An entry names only dots that its author saw. So after the move it replaces no more than before. A value that
 /// arrived from elsewhere in the meantime becomes a discrepancy.

@@ -1,6 +1,6 @@
 package import Law
 
-/// The known data of one record: a join-semilattice of three growing sets (design §6).
+/// The known data of one record: a join-semilattice of three growing sets (design, "Merge").
 ///
 /// 1. Written values are triples (dot, field, value).
 /// 2. Replaced values are a set of dots.

@@ -1,5 +1,5 @@
-/// Acts about personal data that a recovered centre has lost, and that territories bring back (design §7, "centre
-/// behind").
+/// Acts about personal data that a recovered centre has lost, and that territories bring back
+/// (design, "Centre behind").
 ///
 /// The centre decides the acts again in their old order. Officers can have begun other matters since, so a matter can
 /// get another number.

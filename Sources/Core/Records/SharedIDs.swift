@@ -1,4 +1,4 @@
-/// Record ids that cards of several territories have, with different content (design §5, record id).
+/// Record ids that cards of several territories have, with different content (design, "Formats").
 ///
 /// The record that the centre applied first keeps the id. Each other record gets an id of its own, which follows from
 /// the common one and from the territory that opened the record.

@@ -111,8 +111,8 @@ package enum SubmitOutcome: Hashable, Sendable {
 /// Reason why a node accepts no documents at present. Reads are still served.
 package enum Unavailability: Hashable, Sendable {
     case diskFull
-    /// This node appends no documents. The text gives the reason, for example a refusal by the centre (design §7) or a
-    /// wrong clock, and the remedy.
+    /// This node appends no documents. The text gives the reason, for example a refusal by the centre
+    /// (design, "Lost data") or a wrong clock, and the remedy.
     case readOnly(String)
     /// This kind and year have no serials left, or another limit of the format is reached.
     case exhausted(String)

@@ -1,5 +1,6 @@
-/// Request for the confirmed numbers that a node received from a centre that has since lost data (design §7, "centre
-/// behind"). It precedes the welcome, and names the last positions that the recovered centre still has.
+/// Request for the confirmed numbers that a node received from a centre that has since lost data
+/// (design, "Centre behind"). It precedes the welcome, and names the last positions that the recovered centre still
+/// has.
 package struct RecoveryNotice: Hashable, Sendable {
     /// Number of recoveries of the centre.
     package var generation: UInt32

@@ -2,7 +2,7 @@
 package enum UplinkLimits {
     /// Version of the messages.
     package static let version: UInt32 = 1
-    /// Maximum bytes of entries in one batch (design §5, frame): about 1,500 documents, which share the cost of a sync.
+    /// Maximum bytes of entries in one batch (design, "Link"): about 1,500 documents, which share the cost of a sync.
     /// A larger batch would need several times its size in memory at the centre, where it is received, proposed,
     /// prepared and applied.
     package static let batchBytes = 1 << 20

@@ -1,4 +1,4 @@
-/// Passes of one author, as the centre stores them (design §7, "cloned").
+/// Passes of one author, as the centre stores them (design, "Link").
 ///
 /// 1. At each accepted hello, the centre draws a new pass and stores it before the welcome leaves.
 /// 2. A hello with the latest pass is accepted. A hello with the one before is accepted only while the latest is

@@ -1,6 +1,6 @@
 package import Vault
 
-/// Request for a new seat, because the node's log cannot continue (design §7, behind and diverged). It replaces the
+/// Request for a new seat, because the node's log cannot continue (design, "Lost data"). It replaces the
 /// hello, or follows during a session. A repeated request with the same seed gets the same author.
 package struct Reseat: Hashable, Sendable {
     /// Reason why the log cannot continue.

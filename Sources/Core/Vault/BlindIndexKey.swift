@@ -1,6 +1,6 @@
 import Crypto
 
-/// Computes search tokens: the first 16 bytes of HMAC-SHA-256 under a search key (design §5, the index).
+/// Computes search tokens: the first 16 bytes of HMAC-SHA-256 under a search key (design, "Formats").
 ///
 /// The input is the length of the domain (1 byte) ‖ domain ‖ term. So terms of different domains never have the same
 /// input.

@@ -32,7 +32,7 @@ package struct KeyNode: Hashable, Sendable {
     }
 }
 
-/// A tree of keys from which single leaves can be deleted (after Goldreich, Goldwasser and Micali; design §5).
+/// A tree of keys from which single leaves can be deleted (after Goldreich, Goldwasser and Micali; design, "Formats").
 ///
 /// 1. The key of the root is the author's secret seed. The keys of the left and right child are SHA-256 of a label byte
 ///    and the parent's key. Leaf `n` of 2^40, counted from the left, is the key of the author's block with number `n`.

@@ -4,7 +4,7 @@ import Crypto
 ///
 /// The first digest is SHA-256("esep log" ‖ cluster id ‖ author, 4 bytes big-endian). Each entry gives the next digest:
 /// SHA-256(previous digest ‖ bytes of the entry as received). The chain covers author, order and every byte, so an
-/// entry holds neither its author nor its index (design §5).
+/// entry holds neither its author nor its index (design, "Formats").
 package struct LogChain: Hashable, Sendable {
     /// Index of the last entry in the chain; 0 before the first entry.
     package private(set) var index: UInt64

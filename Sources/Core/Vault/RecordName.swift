@@ -1,6 +1,6 @@
 import Crypto
 
-/// Derives the id of a record from the sender and the sender's document id (design §5, record id).
+/// Derives the id of a record from the sender and the sender's document id (design, "Formats").
 ///
 /// Cards of several territories can have one sender and document id, and different content. The centre keeps them as
 /// records of their own. The first one has the name `SENDER/DOCUMENT`. In the names of the others, a mark and the

@@ -35,7 +35,7 @@ package enum SealingError: Error, Hashable, Sendable {
     case notAuthentic
 }
 
-/// Seals the compressed plaintext of a block with AES-256-GCM (design §5).
+/// Seals the compressed plaintext of a block with AES-256-GCM (design, "Formats").
 ///
 /// The nonce has 12 bytes: the salt that the author drew at the last start (8, big-endian) ‖ the low 4 bytes of the
 /// leaf's number. A leaf's key is meant to be used once. After a crash, or in a restored or copied directory, a leaf

@@ -1,5 +1,5 @@
 /// A search token: the first 16 bytes of HMAC-SHA-256 over a normalised term, under a search key. Without the key,
-/// nobody can use a token to confirm a guessed term (design §5, the index).
+/// nobody can use a token to confirm a guessed term (design, "Formats").
 package struct Token: Hashable, Comparable, Sendable {
     package var high: UInt64
     package var low: UInt64

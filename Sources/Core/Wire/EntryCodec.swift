@@ -6,7 +6,7 @@ package import Records
 ///
 /// Bytes are valid if every field is known, fields ascend, zeros and empty texts are left out, varints have the
 /// shortest form and no limit is exceeded. Only then does encoding the decoded entry give the same bytes. No body can
-/// carry an account entry, so such an entry is refused here (design §8).
+/// carry an account entry, so such an entry is refused here (design, "Logs").
 package enum EntryCodec {
     package static func encode(_ entry: Entry) -> [UInt8] {
         var writer = ProtoWriter(reserving: 512)

@@ -8,7 +8,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Data loss at the centre after a run, and failures of territories' nodes meanwhile (design §7, "centre behind").
+/// Data loss at the centre after a run, and failures of territories' nodes meanwhile (design, "Centre behind").
 ///
 /// The centre continues from a copy of its files. Some nodes report the confirmed numbers that they had received, some
 /// fail after that, and some before. A new node adopts the directory of a failed one. Reports and batches reach the

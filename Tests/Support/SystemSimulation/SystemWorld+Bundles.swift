@@ -5,7 +5,7 @@ import Storage
 import Uplink
 import Vault
 
-/// Logs and receipts that travel as files: in any order, twice, changed or never (design §7). Signatures are not
+/// Logs and receipts that travel as files: in any order, twice, changed or never (design, "Link"). Signatures are not
 /// simulated, and only receipts are sealed. Everything else follows `TerritoryService` and `CentreService`.
 extension SystemWorld {
     /// Frame of an export.

@@ -4,7 +4,7 @@ import Simulation
 import Storage
 import Uplink
 
-/// Copies, restores and losses of directories, and what an operator does about them (design §7).
+/// Copies, restores and losses of directories, and what an operator does about them (design, "Lost data").
 extension SystemWorld {
     enum PutBack: CaseIterable {
         /// Restores the whole directory from a copy. The machine can detect this.

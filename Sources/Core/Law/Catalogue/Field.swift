@@ -36,7 +36,7 @@ package enum Requirement: Hashable, Sendable {
     case assigned
 }
 
-/// The part of an entry that stores a field's value (design §5).
+/// The part of an entry that stores a field's value (design, "Formats").
 package enum Placement: Hashable, Sendable {
     /// Unsealed: facts and service fields.
     case clear

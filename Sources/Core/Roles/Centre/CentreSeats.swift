@@ -169,7 +169,7 @@ package struct CentreSeats: Sendable {
     }
 }
 
-/// Recovery of confirmed numbers after the centre has lost data (design §7).
+/// Recovery of confirmed numbers after the centre has lost data (design, "Centre behind").
 ///
 /// 1. Before the welcome, each node is asked for the numbers that it received for lost entries. The centre proposes the
 ///    answer, so that every voter knows it.

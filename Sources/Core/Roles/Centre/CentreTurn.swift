@@ -27,8 +27,8 @@ package enum OwnAct: Sendable {
     case document(Draft)
     /// An action of a user or operator, for the journal. The caller is answered when the entry is applied.
     case access(AccessEntry)
-    /// A read of personal data that is complete but not shown yet (design §3.8). `ImmediateEffect.committed` releases
-    /// the answer at commit, without waiting for the applier.
+    /// A read of personal data that is complete but not shown yet (design, "National query").
+    /// `ImmediateEffect.committed` releases the answer at commit, without waiting for the applier.
     case look(AccessEntry)
     /// An issued token, a seated node, a start. The author number and the seat are assigned when the entry is applied.
     case control(ControlEntry)

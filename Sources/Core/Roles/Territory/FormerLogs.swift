@@ -2,7 +2,7 @@ package import Records
 import Uplink
 package import Vault
 
-/// Progress of one former log on its way back from the centre (design §7, behind).
+/// Progress of one former log on its way back from the centre (design, "Lost data").
 package struct FormerProgress: Hashable, Sendable {
     package var author: AuthorNumber
     package var seat: UInt32

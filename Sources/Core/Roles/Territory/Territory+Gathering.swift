@@ -1,7 +1,7 @@
 import Records
 import Uplink
 
-/// Answers to a centre that was recovered with loss (design §7, "centre behind").
+/// Answers to a centre that was recovered with loss (design, "Centre behind").
 extension Territory {
     /// Reports the received numbers to the centre. If the node has downlink items that the centre has lost, it first
     /// discards them, continues from the last valid position, and restarts. Decisions that it follows and entries in

@@ -1,9 +1,9 @@
 import Records
 import Wire
 
-/// Last phase after a diverged log (design §7): entries that were set aside are appended under the new author. Each
-/// turn appends a bounded number. Each entry keeps its first origin, however often it moves. Its new address is stored
-/// in the same transaction, so an interrupted move continues where it stopped.
+/// Last phase after a diverged log (design, "Lost data"): entries that were set aside are appended under the new
+/// author. Each turn appends a bounded number. Each entry keeps its first origin, however often it moves. Its new
+/// address is stored in the same transaction, so an interrupted move continues where it stopped.
 extension Territory {
     /// True while entries that were set aside are moved. Documents wait, because a new one may repeat one of them. The
     /// move starts only after the restart with a new index. Before that, the node cannot open the blocks of former

@@ -3,8 +3,8 @@ import Uplink
 import Vault
 import Wire
 
-/// Recovery of a territory's node whose log cannot continue (design §7). The node requests a new seat, receives the
-/// logs of its former seats, and then the downlink. Only after that it opens earlier blocks.
+/// Recovery of a territory's node whose log cannot continue (design, "Lost data"). The node requests a new seat,
+/// receives the logs of its former seats, and then the downlink. Only after that it opens earlier blocks.
 extension Territory {
     // MARK: A new seat
 

@@ -7,8 +7,8 @@ import Uplink
 import Vault
 import Wire
 
-/// Assignment of a new seat to a territory's node (design §7). As in a join, a quorum stores the seed of the key tree
-/// before the author exists. The node keeps its certificate.
+/// Assignment of a new seat to a territory's node (design, "Lost data"). As in a join, a quorum stores the seed of the
+/// key tree before the author exists. The node keeps its certificate.
 struct SeatAssignment {
     let store: CentreStore
     let node: CentreNode

@@ -5,8 +5,8 @@ import Transport
 import Vault
 import Wire
 
-/// Encryptor of the personal data in one author's documents (design §5). It encodes the values, compresses them with
-/// the dictionary of the card kind, and encrypts them under a separate leaf key for each block.
+/// Encryptor of the personal data in one author's documents (design, "Formats"). It encodes the values, compresses them
+/// with the dictionary of the card kind, and encrypts them under a separate leaf key for each block.
 ///
 /// Only one task can use a sealer at a time, because it caches derived keys.
 struct BlockSealer {

@@ -5,7 +5,7 @@ import Storage
 import Vault
 import Wire
 
-/// Maker of drafts from documents (design §3.1–3.2). It checks a document against the catalogue, splits it into clear
+/// Maker of drafts from documents (design, "Intake"). It checks a document against the catalogue, splits it into clear
 /// and sealed values, and seals those. This happens before the turn of the node, on any free core.
 ///
 /// Only one task can use a drafter at a time, because checker and key tree reuse their memory.

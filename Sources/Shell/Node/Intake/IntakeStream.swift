@@ -63,7 +63,8 @@ extension DraftStore {
     }
 }
 
-/// Upload in progress (design §3.1–3.3). It checks and seals documents while the node stores the documents before them.
+/// Upload in progress (design, "Intake"). It checks and seals documents while the node stores the documents before
+/// them.
 actor IntakeStream: Intake {
     /// Maximum number of groups without an outcome. This and the size of one `send` limit the memory of an upload.
     static let groupsInFlight = 4

@@ -2,7 +2,8 @@ import Storage
 import Synchronization
 import Vault
 
-/// Source of key numbers for an author's blocks. No number is returned twice, but numbers can be skipped (design §3).
+/// Source of key numbers for an author's blocks. No number is returned twice, but numbers can be skipped
+/// (design, "Intake").
 ///
 /// A mark in the keyring is the end of the reserved numbers. It is raised durably before a number beyond it is used.
 /// Each start continues behind the mark, so a crash loses at most one reservation of the 2^40 numbers.

@@ -104,7 +104,7 @@ struct Sessions {
     }
 }
 
-/// Answer to a request to join (design §7, issue of tokens).
+/// Answer to a request to join (design, "Link").
 ///
 /// The Raft log makes sure that a token is used once. The seed of the new key tree is on a quorum before the log
 /// assigns the author number.

@@ -5,8 +5,8 @@ import Records
 import Roles
 import Storage
 
-/// Commits the acts of this node of the centre. An answer that names persons needs three steps (design §3.8): read
-/// applied state, commit an access entry that names the subjects, then answer.
+/// Commits the acts of this node of the centre. An answer that names persons needs three steps
+/// (design, "National query"): read applied state, commit an access entry that names the subjects, then answer.
 struct CentreActs {
     let node: CentreNode
     let drafters: DrafterPool
@@ -35,9 +35,9 @@ struct CentreActs {
     /// Returns the applied index for an audited answer, and the term in which this node leads.
     ///
     /// A leader has applied everything that was acknowledged to anybody. The access entry commits only if the node
-    /// still leads in the same term (design §3.8). The answer therefore needs no other confirmation by a quorum. A node
-    /// that does not lead returns a confirmed index and no term. The access entry can need a new level of the group, so
-    /// the answer also waits for a raise.
+    /// still leads in the same term (design, "National query"). The answer therefore needs no other confirmation by a
+    /// quorum. A node that does not lead returns a confirmed index and no term. The access entry can need a new level
+    /// of the group, so the answer also waits for a raise.
     func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
         let said = node.said
         guard let term = said.openTerm, !said.isRising else { return (try await vouched(), nil) }

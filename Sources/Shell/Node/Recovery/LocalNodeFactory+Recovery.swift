@@ -7,7 +7,7 @@ import Transport
 import Vault
 import Wire
 
-/// Recovery of a centre that has lost its quorum: the centre continues from one node (design §7, "Centre behind"). The
+/// Recovery of a centre that has lost its quorum: the centre continues from one node (design, "Centre behind"). The
 /// recovery appends to the node's log and never rewrites it. It appends a control entry that records the recovery, and
 /// a group of this node alone, under a number above all earlier ones. The numbers of the other nodes are retired. Such
 /// a node can only join again as a new one, with a token.

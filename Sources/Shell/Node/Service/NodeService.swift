@@ -6,7 +6,7 @@ package import ServiceLifecycle
 ///
 /// Arguments and results are plain values without types of storage or wire. A call returns when its effect is durable;
 /// otherwise it throws `NodeError`. A query about persons names a `Caller`. The node commits the access entry for this
-/// caller before it returns the answer (design §3.8).
+/// caller before it returns the answer (design, "National query").
 package protocol NodeService: Sendable {
     /// Name, role and addresses of the node. Constant while the node runs.
     var identity: NodeIdentity { get }

@@ -3,8 +3,8 @@ package import Roles
 import Synchronization
 package import Vault
 
-/// Search index of a node. It maps document identities to documents, and search tokens to numbers (design §5). Commits
-/// do not wait for it, and it can be rebuilt from the blocks.
+/// Search index of a node. It maps document identities to documents, and search tokens to numbers (design, "Formats").
+/// Commits do not wait for it, and it can be rebuilt from the blocks.
 ///
 /// New rows are collected in memory. Full lots are sorted and written as runs, and runs are merged in short steps, up
 /// to eight million documents each. The cost of a document therefore stays constant, while one large tree would need

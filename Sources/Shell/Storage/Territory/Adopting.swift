@@ -4,7 +4,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Copies entries from another copy of the node's directory (design §7, FENCED).
+/// Copies entries from another copy of the node's directory (design, "Lost data").
 extension TerritoryStore {
     /// Limits for one read from the other copy.
     private static let bytesAtOnce = 1 << 20

@@ -1,6 +1,6 @@
 import Records
 
-/// Tables of a territory's shard. It has no account tables, because only a centre stores accounts (design §8).
+/// Tables of a territory's shard. It has no account tables, because only a centre stores accounts (design, "Logs").
 ///
 /// Columns called `at` hold `LogAddress.packed`.
 package enum TerritorySchema {

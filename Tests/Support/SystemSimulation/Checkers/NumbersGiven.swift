@@ -3,9 +3,9 @@ import Roles
 import Simulation
 import Vault
 
-/// Checks that a provisional number belongs to one document, over all branches of a log (design §5). Only a node whose
-/// whole machine was restored or copied is exempt, because it cannot detect this. Such a node numbers documents without
-/// the centre only if it has no line, and its log says so.
+/// Checks that a provisional number belongs to one document, over all branches of a log (design, "Formats"). Only a
+/// node whose whole machine was restored or copied is exempt, because it cannot detect this. Such a node numbers
+/// documents without the centre only if it has no line, and its log says so.
 struct NumbersGiven {
     private struct Given {
         var digest: Digest

@@ -6,7 +6,7 @@ import Storage
 import Uplink
 import Vault
 
-/// Checks the passes that tell copies of one node apart (design §7, "FENCED").
+/// Checks the passes that tell copies of one node apart (design, "Link").
 ///
 /// - A welcomed node has shown the last pass that this leader issued, or the pass of its last hello, because the
 ///   welcome can be lost.

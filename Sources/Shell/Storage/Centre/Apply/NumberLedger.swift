@@ -6,7 +6,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Assigns confirmed numbers, and restores those that a lost centre had sent (design §7, "centre behind").
+/// Assigns confirmed numbers, and restores those that a lost centre had sent (design, "Centre behind").
 ///
 /// After data loss, territories report the confirmed numbers that they received. Each reported number is reserved for
 /// its entry until the territory sends the entry again, or moves it to another log and sends it from there. Numbers

@@ -4,7 +4,7 @@ import Roles
 import Vault
 import Wire
 
-/// Decides to which record an entry belongs (design §5, record id).
+/// Decides to which record an entry belongs (design, "Formats").
 ///
 /// Senders choose document ids, so any clerk can write the id of another territory's card. From the fourth level on,
 /// such an id alone leads to no record that the territory does not hold.

@@ -1,4 +1,4 @@
-/// Tables of the centre's store, an SQLite file that the applier writes (design §3, §8).
+/// Tables of the centre's store, an SQLite file that the applier writes (design, "Apply").
 ///
 /// The file contains no personal data in clear. Entries contain sealed blocks, subjects and account entries contain
 /// numbers, and facts name nobody. Numbers of cases and acts are tokens (`NumberTokens.swift`). Merged records are not
