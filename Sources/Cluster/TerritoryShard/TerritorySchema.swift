@@ -1,7 +1,7 @@
 import Records
 package import Storage
 
-/// Tables of a territory's shard. It has no account tables, because only a centre stores accounts (design §8).
+/// Tables of a territory's shard. It has no account tables, because only a centre stores accounts (design, "Logs").
 ///
 /// Columns called `at` hold `LogAddress.packed`.
 package enum TerritorySchema {

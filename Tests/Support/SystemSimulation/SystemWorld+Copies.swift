@@ -5,7 +5,7 @@ import Storage
 import TerritoryShard
 import Uplink
 
-/// Copies, restores and losses of directories, and what an operator does about them (design §7).
+/// Copies, restores and losses of directories, and what an operator does about them (design, "Lost data").
 extension SystemWorld {
     enum PutBack: CaseIterable {
         /// Restores the whole directory from a copy. The machine can detect this.

@@ -7,8 +7,8 @@ package import Roles
 package import Uplink
 package import Vault
 
-/// Assignment of a new seat to a territory's node (design §7). As in a join, a quorum stores the seed of the key tree
-/// before the author exists. The node keeps its certificate.
+/// Assignment of a new seat to a territory's node (design, "Lost data"). As in a join, a quorum stores the seed of the
+/// key tree before the author exists. The node keeps its certificate.
 package struct SeatAssignment {
     let store: CentreStore
     let node: CentreNode
