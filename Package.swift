@@ -36,11 +36,12 @@ func tests(
         resources: resources)
 }
 
-/// Pure modules of the engine and of the law. Stores and nodes use nearly all of them.
+// Groups of modules. Each one contains the group before it.
 let engine: [Target.Dependency] = ["Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles"]
 let rules: [Target.Dependency] = engine + ["JSON", "Law", "Accounts", "Reports"]
 let stores: [Target.Dependency] = rules + ["Storage", "TerritoryShard", "CentreState"]
 let cluster: [Target.Dependency] = stores + ["Transport", "Contract", "NodeBase", "Replication"]
+let services: [Target.Dependency] = cluster + ["Admin", "LegalServices", "Node"]
 
 let package = Package(
     name: "esep",
@@ -91,7 +92,7 @@ let package = Package(
         module("Law/Generator", ["Law"]),
 
         // Cluster: the shard, the state machine, and the nodes that replicate them.
-        module("Cluster/Contract", ["JSON", "Law", "Sheets", "Vault"]),
+        module("Cluster/Contract", ["Basics", "JSON", "Law", "Sheets", "Vault"]),
         module("Cluster/TerritoryShard", rules + ["Storage"]),
         module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
         module("Cluster/NodeBase", stores + ["CFiles", "Transport", "Contract", logging, metrics]),
@@ -121,7 +122,7 @@ let package = Package(
             ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", argumentParser, nioCore]),
         module(
             "Programs/Bench",
-            cluster + ["Client", "Generator", "LegalServices", "Node", "Terminal", lifecycle, logging, nioCore]),
+            services + ["Client", "Generator", "Terminal", lifecycle, logging, nioCore]),
         .executableTarget(
             name: "esep",
             dependencies: [
@@ -133,6 +134,9 @@ let package = Package(
         // Tests.
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
         .target(name: "HandMade", dependencies: ["Law", "Reports"], path: "Tests/Support/HandMade"),
+        .target(
+            name: "StoreFixtures", dependencies: rules + ["Storage", "TerritoryShard"],
+            path: "Tests/Support/StoreFixtures"),
         .target(name: "Simulation", dependencies: ["Consensus"], path: "Tests/Support/Simulation"),
         .target(
             name: "SystemSimulation", dependencies: stores + ["Generator", "Simulation"],
@@ -156,32 +160,25 @@ let package = Package(
         tests("Generator", ["Generator", "Law", "TestSupport"]),
         tests("Sheets", ["Sheets", "Law", "TestSupport"]),
         tests(
-            "Storage",
-            stores + ["Generator", "HandMade", "Simulation", "TestSupport", "CSQLite"]),
-        tests(
             "Transport",
             ["Transport", "Wire", "Uplink", "Vault", "TestSupport", "CLZ4", crypto, nioCore, nioPosix, nioSSL, x509]),
-        tests(
-            "Node",
-            stores + [
-                "Contract", "Generator", "Node", "Transport", "TestSupport", lifecycle, logging,
-                metrics,
-            ]),
+        tests("Storage", rules + ["Storage", "TerritoryShard", "CSQLite", "StoreFixtures", "TestSupport"]),
+        tests("TerritoryShard", rules + ["Storage", "TerritoryShard", "StoreFixtures", "TestSupport"]),
+        tests("CentreState", stores + ["Generator", "HandMade", "Simulation", "StoreFixtures", "TestSupport"]),
+        tests("NodeBase", stores + ["Transport", "Contract", "NodeBase", "TestSupport", logging, metrics]),
+        tests("Replication", cluster + ["TestSupport", logging]),
+        tests("Admin", cluster + ["Admin", "TestSupport", logging]),
+        tests("LegalServices", cluster + ["Admin", "LegalServices", "Generator", "TestSupport"]),
+        tests("Node", services + ["Generator", "TestSupport", lifecycle, logging]),
         tests(
             "Contract",
-            [
-                "Client", "ClientCommands", "Contract", "Law", "Node", "Pages", "Portal", "Sheets", "Terminal",
-                "TestSupport", "esep", argumentParser, asyncHTTPClient, nioCore, nioHTTP1, lifecycle, logging,
+            services + [
+                "Client", "ClientCommands", "Pages", "Portal", "Sheets", "Terminal", "TestSupport", "esep",
+                argumentParser, asyncHTTPClient, nioCore, nioHTTP1, lifecycle, logging,
             ]),
         tests("Pages", ["Contract", "Law", "Pages", "Sheets", "TestSupport"]),
         tests("System", ["Simulation", "SystemSimulation", "TestSupport"]),
-        tests(
-            "Process",
-            [
-                "Contract", "Node", "Records", "Roles", "Storage", "TerritoryShard", "CentreState", "TestSupport",
-                "Transport", "Vault", "Wire", nioCore,
-                nioPosix, nioSSL,
-            ]),
+        tests("Process", services + ["TestSupport", nioCore, nioPosix, nioSSL]),
         tests("Tidy", ["TestSupport"]),
     ],
     swiftLanguageModes: [.v6]
@@ -204,7 +201,7 @@ for target in package.targets where target.type != .system && !["LawData", "Page
 }
 
 // Tests and simulators spend their time in these: optimised in every build, they run some twenty times faster.
-// Others are left out, because they take several times as long to compile if they are optimised: `Storage` alone four
+// Others are left out, because they take several times as long to compile if they are optimised: `CentreState` alone three
 // minutes more, in which no other module can be compiled.
 let calculating: Set<String> = [
     "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",

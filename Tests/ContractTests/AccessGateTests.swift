@@ -1,10 +1,6 @@
-import Admin
 import Contract
-import LegalServices
-import Node
 @testable import Portal
 import NodeBase
-import Replication
 import Testing
 
 /// Tests of the judgement of every operation for every role, before and after officers are required.

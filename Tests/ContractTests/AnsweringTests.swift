@@ -1,13 +1,12 @@
 import Admin
 import Contract
 import Foundation
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import Synchronization
 import Testing
+
+import struct Portal.Reply
 
 /// Tests of routing and of the mapping to a node's functions, without HTTP.
 @Suite struct AnsweringTests {

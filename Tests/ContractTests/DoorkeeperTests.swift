@@ -1,12 +1,8 @@
-import Admin
 import Contract
 import Foundation
 import Glibc
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import TestSupport
 import Testing
 

@@ -4,7 +4,6 @@ import Law
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import Synchronization
 
 /// Node in memory. It refuses a document that contains `bad`, and accepts one that contains `odd` with a warning. A

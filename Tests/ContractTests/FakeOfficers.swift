@@ -1,9 +1,5 @@
 import Contract
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
-@testable import Replication
 import Synchronization
 
 /// Officers in memory: one of each role, with the role as login, and a program of the sender `S-1`.

@@ -1,10 +1,6 @@
 import Contract
 import Law
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Answers about one proceeding with fixed values, after reading the call as a node does.
 extension FakeNode {

@@ -2,12 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
 @testable import Portal
-@testable import Replication
 
 struct FormKeyTests {
     @Test func aFormIsKnownAfterARestartAndNoFileHasItsKey() throws {

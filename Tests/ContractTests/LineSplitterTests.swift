@@ -1,9 +1,5 @@
-import Admin
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import Testing
 
 @Suite struct LineSplitterTests {

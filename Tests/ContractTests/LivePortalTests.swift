@@ -1,16 +1,13 @@
-import Admin
 import ArgumentParser
 import AsyncHTTPClient
 import Client
 import Contract
 import Foundation
-import LegalServices
 import NIOCore
 import NIOHTTP1
 import Node
 import NodeBase
 import Portal
-import Replication
 import Terminal
 import TestSupport
 import Testing

@@ -1,10 +1,7 @@
 import Admin
 import Contract
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import Testing
 
 /// Tests of requests by officers who have signed in, at a node and forwarded to the centre.

@@ -1,11 +1,7 @@
-import Admin
 import Contract
 import Law
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import Testing
 
 /// Checks the OpenAPI document against the tables and the server.

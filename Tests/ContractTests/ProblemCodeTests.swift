@@ -1,11 +1,7 @@
-import Admin
 import Contract
 import Law
-import LegalServices
-import Node
 import NodeBase
 import Pages
-import Replication
 import Testing
 
 /// Checks that a page explains each kind of refusal in its language, not only with the sentences of the node.

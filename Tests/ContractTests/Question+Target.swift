@@ -1,10 +1,6 @@
-import Admin
 import Contract
-import LegalServices
-import Node
 import NodeBase
 import Portal
-import Replication
 import Testing
 
 extension Question {

@@ -1,11 +1,7 @@
-import Admin
-import LegalServices
 import Logging
-import Node
 import NodeBase
 import Pages
 import Portal
-import Replication
 import ServiceLifecycle
 import Testing
 

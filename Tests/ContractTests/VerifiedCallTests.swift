@@ -1,12 +1,8 @@
-import Admin
 import Client
 import Contract
 import Foundation
-import LegalServices
 import Logging
-import Node
 import NodeBase
-import Replication
 import ServiceLifecycle
 import Synchronization
 import Terminal

@@ -1,11 +1,8 @@
-import Admin
 import ClientCommands
 import Contract
-import LegalServices
 import Logging
 import Node
 import NodeBase
-import Replication
 import Terminal
 import Testing
 import esep

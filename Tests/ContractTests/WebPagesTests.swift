@@ -4,13 +4,9 @@ import Foundation
 import Law
 import NIOCore
 import NIOHTTP1
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 import Pages
 @testable import NodeBase
 @testable import Portal
-@testable import Replication
 import Synchronization
 import TestSupport
 import Testing

@@ -1,18 +1,13 @@
-import CentreState
 import Contract
 import Foundation
 import Logging
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Tests the certificate that a node of the centre signs for its network API, and the one that it signs for others.
 @Suite(.serialized, .timeLimit(.minutes(5)))

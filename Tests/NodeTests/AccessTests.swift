@@ -1,14 +1,9 @@
-import CentreState
 import Contract
 import Foundation
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import ServiceLifecycle
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport

@@ -1,4 +1,3 @@
-import CentreState
 import Contract
 import Foundation
 import Logging
@@ -9,11 +8,8 @@ import Testing
 import Uplink
 import Vault
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Refusals of `esep node adopt`, by the configurations of the two directories.
 struct AdoptingTests {

@@ -1,7 +1,4 @@
 import Contract
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
 @testable import Replication
 import Testing

@@ -1,17 +1,12 @@
-import CentreState
 import Foundation
 import Logging
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Warnings before the end of the authority's certificate, which only officers replace.
 struct AuthorityEndTests {

@@ -5,7 +5,6 @@ import Transport
 import Vault
 
 @testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

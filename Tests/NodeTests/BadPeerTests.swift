@@ -1,18 +1,13 @@
-import CentreState
 import Consensus
 import Contract
 import Foundation
 import Logging
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import Records
 import ServiceLifecycle
 import Storage
 import Synchronization
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport

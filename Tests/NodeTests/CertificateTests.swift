@@ -4,7 +4,6 @@ import Foundation
 import Law
 import Logging
 @testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

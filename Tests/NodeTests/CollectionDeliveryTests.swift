@@ -2,11 +2,9 @@ import CentreState
 import Contract
 import Law
 import Reports
-import Storage
 import TerritoryShard
 import Testing
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase

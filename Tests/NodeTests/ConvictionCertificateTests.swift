@@ -4,14 +4,11 @@ import Contract
 import Law
 import Records
 import Storage
-import TerritoryShard
 import Testing
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Certificates of convictions. A wrong one costs somebody a job, or gives it to somebody who must not have it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,9 +1,5 @@
-import Admin
 import Foundation
-import LegalServices
-import Node
 import NodeBase
-import Replication
 import TestSupport
 import Testing
 import Transport

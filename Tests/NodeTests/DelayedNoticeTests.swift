@@ -3,14 +3,12 @@ import Contract
 import Law
 import Records
 import Storage
-import TerritoryShard
 import Testing
 
 @testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Notices of searches. A wanted person must not learn of them yet.
 @Suite(.serialized, .timeLimit(.minutes(5)))

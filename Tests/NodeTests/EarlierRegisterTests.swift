@@ -1,8 +1,6 @@
-import CentreState
 import Contract
 import Law
 import Records
-import Storage
 import TerritoryShard
 import Testing
 
@@ -10,7 +8,6 @@ import Testing
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Cards of an earlier register, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,7 +1,5 @@
 import Testing
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,15 +1,11 @@
-import CentreState
 import Consensus
 import Law
 import Records
 import Roles
 import Storage
-import TerritoryShard
 import Testing
 import Vault
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

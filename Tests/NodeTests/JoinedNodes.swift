@@ -1,15 +1,11 @@
 import CentreState
 import Contract
 import Storage
-import TerritoryShard
 import Testing
 import Wire
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Centre and territory as real nodes in this process. Both work at the newest level.
 struct JoinedNodes {

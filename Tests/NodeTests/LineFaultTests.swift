@@ -4,8 +4,6 @@ import TestSupport
 import Testing
 import Transport
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -3,7 +3,6 @@ import Contract
 import Law
 import Records
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Wire
@@ -12,7 +11,6 @@ import Wire
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Acts and sheets about one of three persons in a list, at real nodes in this process. A place in the list is not an
 /// identity.

@@ -3,8 +3,6 @@ import Law
 import TestSupport
 import Testing
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,15 +1,11 @@
-import CentreState
 import Contract
 import Records
 import Roles
 import Storage
-import TerritoryShard
 import Testing
 import Uplink
 import Wire
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,10 +1,7 @@
-import Admin
 import Foundation
-import LegalServices
 import Logging
 import Node
 import NodeBase
-import Replication
 import TestSupport
 import Testing
 

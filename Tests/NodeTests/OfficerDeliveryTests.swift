@@ -14,7 +14,6 @@ import Vault
 import Wire
 
 @testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

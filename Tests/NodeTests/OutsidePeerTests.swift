@@ -1,11 +1,8 @@
 import Consensus
 import Contract
 import Foundation
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import TestSupport
 import Testing
 import Transport

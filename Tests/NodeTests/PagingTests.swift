@@ -1,11 +1,8 @@
 import Contract
 import Foundation
 import Law
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import Records
 import TestSupport
 import Testing

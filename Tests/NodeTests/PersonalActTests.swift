@@ -1,19 +1,14 @@
-import CentreState
 import Contract
 import Foundation
 import Law
 import Records
-import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Wire
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Blocks and destructions at real nodes in this process: of whom, where, and what follows for later cards.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,19 +1,14 @@
-import CentreState
 import Contract
 import Foundation
 import Law
 import Records
-import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Wire
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Search for a person in the texts of records about others, at real nodes in this process.
 @Suite(.serialized, .timeLimit(.minutes(5)))

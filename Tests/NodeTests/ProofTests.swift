@@ -5,7 +5,6 @@ import Law
 import Records
 import Roles
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport

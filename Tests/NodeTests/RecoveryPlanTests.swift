@@ -1,7 +1,5 @@
 import Foundation
 import Logging
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

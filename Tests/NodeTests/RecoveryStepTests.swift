@@ -1,4 +1,3 @@
-import CentreState
 import Contract
 import Foundation
 import Logging
@@ -7,8 +6,6 @@ import TerritoryShard
 import TestSupport
 import Testing
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -8,7 +8,6 @@ import Testing
 import Vault
 
 @testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

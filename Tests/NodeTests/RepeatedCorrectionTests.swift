@@ -1,10 +1,7 @@
 import Contract
 import Law
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 import TestSupport
 import Testing
 

@@ -1,17 +1,13 @@
-import CentreState
 import Contract
 import Law
 import Records
 import Reports
-import Storage
 import TerritoryShard
 import Testing
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Asks a centre for section 1 of form 1-M, and files it.
 @Suite(.serialized, .timeLimit(.minutes(5)))

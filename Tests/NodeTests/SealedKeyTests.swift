@@ -1,18 +1,13 @@
-import CentreState
 import Contract
 import Foundation
 import Logging
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// The private key of a node: a secret of its keyring, which earlier releases stored in clear.
 struct SealedKeyTests {

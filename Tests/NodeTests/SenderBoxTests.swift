@@ -8,7 +8,6 @@ import Testing
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Answers to the programs of bodies that hand in cards.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -11,11 +11,9 @@ import TestSupport
 import Testing
 import Wire
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Number of cards. `ops/test --full processes` takes 3,000.
 private let cardCount = ProcessInfo.processInfo.environment["SHEET_CARDS"].flatMap { Int($0) } ?? 300

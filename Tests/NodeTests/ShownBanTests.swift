@@ -2,14 +2,11 @@ import CentreState
 import Contract
 import Law
 import Storage
-import TerritoryShard
 import Testing
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Answers about a ban that begins after prison.
 @Suite(.serialized, .timeLimit(.minutes(5)))

@@ -1,11 +1,7 @@
-import CentreState
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

@@ -1,8 +1,6 @@
-import CentreState
 import Law
 import Records
 import Roles
-import Storage
 import Synchronization
 import TerritoryShard
 import Testing
@@ -10,8 +8,6 @@ import Transport
 import Uplink
 import Wire
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Replication

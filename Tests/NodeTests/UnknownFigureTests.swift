@@ -3,11 +3,9 @@ import Law
 import Reports
 import Testing
 
-@testable import Admin
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Figures that nobody knows are never zero, and no act makes them official in silence.
 @Suite(.serialized, .timeLimit(.minutes(5)))

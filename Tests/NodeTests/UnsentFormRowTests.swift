@@ -1,9 +1,5 @@
 import Contract
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
-@testable import Replication
 import Testing
 
 /// Tests that a node keeps the forms that officers have begun.

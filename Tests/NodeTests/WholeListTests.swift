@@ -2,13 +2,11 @@ import Contract
 import TestSupport
 import Testing
 
-@testable import Admin
 @testable import Law
 @testable import LegalServices
 @testable import Node
 @testable import NodeBase
 @testable import Records
-@testable import Replication
 
 /// Corrections in which a sender states a whole list, or names the record by its number.
 @Suite(.serialized, .timeLimit(.minutes(5)))
@@ -48,7 +46,13 @@ struct WholeListTests {
     @Test func aWholeListKeepsWhatAnotherAuthorChangedMeanwhile() throws {
         let catalogue = try Catalogue.embedded()
         let text = Self.amendment("c1", #""marks":["ALCO","DRUG","DRUG"],"#)
-        let document = try ProceedingCards.accepted(Array(text.utf8), on: Day(year: 2026, month: 3, day: 11), catalogue)
+        var checker = Checker(catalogue: catalogue)
+        let received = Day(year: 2026, month: 3, day: 11).firstMillisecond
+        let checked = checker.check(Array(text.utf8), in: CheckContext(territory: nil, receivedMilliseconds: received))
+        guard case .accepted(let document) = checked else {
+            Issue.record("the correction was refused: \(checked)")
+            return
+        }
         let list = try #require(document.kind.field(path: "marks")).number
         var state = RecordState()
         func apply(_ act: DocumentAct, author: UInt32, index: EntryIndex, _ writes: [Write]) {

@@ -1,7 +1,5 @@
-import CentreState
 import Foundation
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 

@@ -1,10 +1,5 @@
-import Admin
 import Contract
 import Foundation
-import LegalServices
-import Node
-import NodeBase
-import Replication
 import TestSupport
 import Testing
 

@@ -1,14 +1,9 @@
-import CentreState
 import Storage
-import TerritoryShard
 import TestSupport
 import Testing
 import Transport
 import Wire
 
-@testable import Admin
-@testable import LegalServices
-@testable import Node
 @testable import NodeBase
 @testable import Replication
 

@@ -1,17 +1,12 @@
-import CentreState
 import Foundation
 import Records
 import Storage
-import TerritoryShard
 import TestSupport
 import Vault
 import Wire
 
-@testable import Admin
-@testable import LegalServices
 @testable import Node
 @testable import NodeBase
-@testable import Replication
 
 /// Secrets in the keyrings of stopped nodes. Each is tried on a sealed block in every way in which a
 /// key can follow from it: as a leaf key, and as a node of a key tree at every depth.

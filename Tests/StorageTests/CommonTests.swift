@@ -1,10 +1,9 @@
-import CentreState
 import Dispatch
 import Foundation
 import Glibc
 import Storage
+import StoreFixtures
 import Synchronization
-import TerritoryShard
 import Testing
 
 @Suite struct CommonTests {

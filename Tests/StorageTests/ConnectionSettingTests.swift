@@ -1,7 +1,6 @@
-import CentreState
 import Foundation
 import Storage
-import TerritoryShard
+import StoreFixtures
 import Testing
 
 /// Settings in which the writing connection differs from SQLite's defaults.

@@ -1,7 +1,6 @@
-import CentreState
 import Foundation
 import Storage
-import TerritoryShard
+import StoreFixtures
 import Testing
 
 /// SQLite's own check of a file, and the rebuild of its indexes.
@@ -109,16 +108,5 @@ struct DatabaseCheckTests {
         let ioErrorSharedMemorySize: Int32 = 4874
         let error = StorageError(sqlite: ioErrorSharedMemorySize, message: "disk I/O error", file: "keyring.sqlite")
         #expect(error == .full(file: "keyring.sqlite"))
-    }
-
-    /// SQLite 3.40 calls sound rows of such a table damaged if the key is not at its beginning. Such a store could have
-    /// no backup. The released table `finding` has later columns with default values, and is not concerned.
-    @Test func theKeyOfATableWithoutRowNumbersComesFirst() throws {
-        let wrong = try CentreFixture().rows(
-            """
-            SELECT t.name, c.name FROM pragma_table_list t, pragma_table_info(t.name) c
-            WHERE t.wr AND t.schema = 'main' AND t.name <> 'finding' AND c.pk > 0 AND c.pk <> c.cid + 1
-            """)
-        #expect(wrong == [])
     }
 }

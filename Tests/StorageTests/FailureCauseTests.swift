@@ -1,7 +1,5 @@
-import CentreState
 import Foundation
 import Storage
-import TerritoryShard
 import Testing
 
 /// Remedies for the codes of SQLite and of the system.

@@ -1,8 +1,7 @@
-import CentreState
 import Foundation
 import Storage
+import StoreFixtures
 import Synchronization
-import TerritoryShard
 import Testing
 
 /// Tests of copying a file while it is written.

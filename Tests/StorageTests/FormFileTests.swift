@@ -1,7 +1,6 @@
-import CentreState
 import Foundation
 import Storage
-import TerritoryShard
+import StoreFixtures
 import Testing
 
 /// Tests of the file with forms that officers have begun.

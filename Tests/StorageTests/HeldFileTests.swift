@@ -1,9 +1,8 @@
-import CentreState
 import Dispatch
 import Foundation
 import Glibc
 import Storage
-import TerritoryShard
+import StoreFixtures
 import Testing
 
 /// Tests of reading a file while it is written.

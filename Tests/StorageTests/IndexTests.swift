@@ -1,9 +1,8 @@
 import Foundation
 import Records
 import Roles
-@testable import CentreState
 @testable import Storage
-@testable import TerritoryShard
+import StoreFixtures
 import Synchronization
 import Testing
 import Vault

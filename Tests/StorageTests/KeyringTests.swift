@@ -1,8 +1,8 @@
-import CentreState
 import Foundation
 import Records
 import Roles
 import Storage
+import StoreFixtures
 import TerritoryShard
 import Testing
 import Uplink

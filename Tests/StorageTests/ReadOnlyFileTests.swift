@@ -1,8 +1,7 @@
-import CentreState
 import Foundation
 import Glibc
 import Storage
-import TerritoryShard
+import StoreFixtures
 import Testing
 import Vault
 

@@ -39,7 +39,7 @@ struct CoverageTableTests {
             try TidinessTests.ours(under: folder).map { try Repository.text(of: $0) }.joined(separator: "\n")[...]
         }
         let (tests, program) = (try all("Tests"), try all("Sources/Programs"))
-        let stories = try Repository.text(of: "Tests/NodeTests/ProceedingStoryTests.swift")[...]
+        let stories = try Repository.text(of: "Tests/LegalServicesTests/ProceedingStoryTests.swift")[...]
         let rules = try Repository.text(of: "Sources/Law/LawData/Editions/2024-01-01/rules.json")[...]
         func exists(_ name: Substring) -> Bool {
             let words = name.split(separator: " ")

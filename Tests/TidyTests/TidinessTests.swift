@@ -92,6 +92,11 @@ struct TidinessTests {
         #expect(found == [])
     }
 
+    /// Its functions for paths end the process for a name of one letter. `URL` has the same ones.
+    @Test func noPathIsTakenApartAsAnNSString() throws {
+        #expect(try Self.ours(under: "Sources").filter { try Repository.text(of: $0)[...].includes("NSString") } == [])
+    }
+
     @Test func uncheckedConcurrencyHasACommentWithItsProof() throws {
         var found: [String] = []
         for path in try Self.ours(under: "Sources") {

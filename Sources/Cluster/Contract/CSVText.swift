@@ -1,5 +1,4 @@
 import Basics
-import JSON
 
 /// Writer of CSV cells.
 package enum CSVText {

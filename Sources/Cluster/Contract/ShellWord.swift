@@ -1,5 +1,4 @@
 import Basics
-import JSON
 
 extension String {
     /// Text quoted as one argument for a shell.

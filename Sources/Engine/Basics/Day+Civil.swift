@@ -3,7 +3,7 @@
 
 extension Day {
     /// The last representable day, some six million years from now.
-    static let last = Day(.max)
+    package static let last = Day(.max)
     /// The largest year to compute with. It lies after the last representable day.
     private static let maxYear = 6_000_000
 

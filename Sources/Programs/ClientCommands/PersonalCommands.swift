@@ -279,7 +279,8 @@ enum PersonalText {
     static func state(_ answer: PersonalMatterAnswer) -> String {
         guard answer.state == "destroyed" else {
             let later = answer.follows.map { ", later cards of matter \($0)" } ?? ""
-            return answer.state + (answer.until.map { " until \($0)" } ?? "") + later
+            let until = answer.state == "released" ? nil : answer.until
+            return answer.state + (until.map { " until \($0)" } ?? "") + later
         }
         let unknown = answer.areNewCardsUnknown ? ", new cards not recognised" : ""
         let remarks = unknown + (answer.areLooksLeft ? ", earlier looks can still name the person" : "")

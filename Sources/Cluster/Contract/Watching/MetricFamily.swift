@@ -1,5 +1,4 @@
 import Basics
-import JSON
 
 /// Values of one name, as Prometheus reads them.
 package struct MetricFamily: Hashable, Sendable {

@@ -64,7 +64,7 @@ struct BackupCreate: NodeCommand {
         discussion: """
             The node continues to work. It writes with its own system account, so this account must be able to write \
             the folders. Each backup stores only what changed since the last one, and counts only after it was read \
-            back. Older ones are deleted after that. The search index is left out, because a restored node rebuilds it.
+            back. Older ones are deleted after that.
 
               esep backup create --to /srv/backups/kz-75-1 --key backup.pub \\
                 --keys-to /mnt/safe --keep 14 --data /var/lib/esep/kz-75-1
@@ -142,7 +142,7 @@ struct BackupList: Command {
                     "damaged": .texts(content.damaged),
                 ]))
         }
-        Console.say("\(owner.node), \(owner.role) \(owner.place), cluster \(owner.cluster)")
+        Console.say("\(owner.text), cluster \(owner.cluster)")
         var table = Table(
             .number("backup"), .text(LocalTime.at), .number("position"), .number("size"), .number("new"),
             .text("program"))
@@ -272,7 +272,7 @@ struct BackupRestoreCommand: Command {
     private func say(_ choice: BackupRestore.Choice) {
         let head = choice.head
         var table = Table(.text("backup"), .text(choice.place))
-        table.add("node", "\(head.owner.node), \(head.owner.role) \(head.owner.place)")
+        table.add("node", head.owner.text)
         table.add("shows", "\(LocalTime.text(head.madeAt)), position \(DisplayText.grouped(head.position))")
         table.add("size", DisplayText.bytes(head.bytes))
         table.add("keys from", LocalTime.text(choice.keysMadeAt))
@@ -320,4 +320,9 @@ struct RestoreLimit: ExpressibleByArgument {
             return nil
         }
     }
+}
+
+extension BackupOwner {
+    /// The node with its place: `kz-75-1, territory KZ-75` or `centre-1, centre`.
+    var text: String { role == place ? "\(node), \(role)" : "\(node), \(role) \(place)" }
 }

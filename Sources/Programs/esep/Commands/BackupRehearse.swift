@@ -75,7 +75,7 @@ struct BackupRehearse: Command {
     private func say(_ choice: BackupRestore.Choice, _ outcome: BackupRehearsal.Outcome, _ position: UInt64?) {
         let head = choice.head
         var table = Table(.text("backup"), .text(choice.place))
-        table.add("node", "\(head.owner.node), \(head.owner.role) \(head.owner.place)")
+        table.add("node", head.owner.text)
         table.add("shows", "\(LocalTime.text(head.madeAt)), position \(DisplayText.grouped(head.position))")
         if let position { table.add("running node", "position \(DisplayText.grouped(position))") }
         if data != nil, position == nil { table.add("running node", "no answer, so its position was not compared") }

@@ -97,8 +97,8 @@ struct BundleWriter {
                 "\(file) cannot be given its name: \(String(cString: strerror(errno))).",
                 remedy: "Write the bundle to another file system and copy it here.")
         }
-        let parent = (file as NSString).deletingLastPathComponent
-        let folder = Foundation.open(parent.isEmpty ? "." : parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        let parent = URL(fileURLWithPath: file).deletingLastPathComponent().path
+        let folder = Foundation.open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard folder >= 0 else { return }
         // The memory stick may be removed soon, so the folder is synced, too. Errors are ignored, because some file
         // systems cannot sync folders.

@@ -29,7 +29,7 @@ struct NodeStart: Command {
 
             During an upgrade, --highest-level holds the centre at the level of the older program:
 
-              esep node start --highest-level 3 --data centre-1
+              esep node start --highest-level 4 --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String

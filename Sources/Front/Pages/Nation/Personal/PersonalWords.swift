@@ -8,7 +8,8 @@ enum PersonalWords {
         guard matter.state == "destroyed" else {
             let name = states[matter.state].map { visit($0) } ?? matter.state
             let follows = matter.follows.map { ". \(visit(later)) № \($0)" } ?? ""
-            return name + (matter.until.map { " " + visit(until) + " " + LookWords(visit).day($0) } ?? "") + follows
+            let last = matter.state == "released" ? nil : matter.until
+            return name + (last.map { " " + visit(until) + " " + LookWords(visit).day($0) } ?? "") + follows
         }
         let unknown = matter.areNewCardsUnknown ? ". " + visit(newCardsUnknown) : ""
         let remarks = unknown + (matter.areLooksLeft ? ". " + visit(looksLeft) : "")

@@ -1,0 +1,96 @@
+import Contract
+import Law
+@testable import Admin
+@testable import NodeBase
+import Reports
+import Roles
+import TestSupport
+import Testing
+import Uplink
+import Wire
+
+/// Last reports of the territories' nodes, as a node of the centre keeps them.
+struct KnownReportsTests {
+    private static let peer = CentrePeer(name: "kz-75-1", territory: "KZ-75")
+    private static let old = Greeting(version: 1, cluster: [], software: "esep 3.0.0", level: .third)
+    private static let new = Greeting(version: 1, cluster: [], software: "esep 4.0.0", level: .fourth)
+    private static let keepAlive = Message.uplink(.keepAlive(wallMilliseconds: 1, backlog: 0))
+
+    private let folder: TemporaryFolder
+    private let reports: KnownReports
+
+    init() throws {
+        folder = try TemporaryFolder()
+        reports = KnownReports(NodeDirectory(folder.path("")))
+    }
+
+    private var known: NodeReportAnswer? { reports.report(of: "kz-75-1", in: "KZ-75") }
+
+    @Test func anOldProgramIsKnownByItsGreeting() throws {
+        #expect(!reports.take(Self.keepAlive, of: Self.peer, Self.old))
+        let report = try #require(known)
+        #expect(report.release == "esep 3.0.0" && report.highestLevel == 3 && report.diskFreeBytes == nil)
+        #expect(reports.report(of: "kz-75-2", in: "KZ-75") == nil, "another node of the territory did not report")
+    }
+
+    @Test func aNewProgramIsKnownByItsReportAlone() throws {
+        #expect(!reports.take(Self.keepAlive, of: Self.peer, Self.new))
+        #expect(known == nil)
+        let report = NodeReport(
+            freeBytes: 7, certificateEnd: 1_800_000_000, backup: .init(milliseconds: 1_790_000_000_000),
+            error: .init(milliseconds: 1_790_000_000_000, text: "850707100017 is gone"))
+        #expect(reports.take(.nodeReport(report), of: Self.peer, Self.new))
+        let first = try #require(known)
+        #expect(first.diskFreeBytes == 7 && first.certificateEnd == "2027-01-15T08:00:00.000Z")
+        #expect(first.backup == .init(succeededAt: "2026-09-21T14:13:20.000Z", hasFailedSince: false))
+        #expect(first.rehearsal == .init(succeededAt: nil, hasFailedSince: false))
+        #expect(first.lastError?.text == "… is gone", "a number of a person is masked here, too")
+        // The node has restarted and knows no error.
+        #expect(reports.take(.nodeReport(NodeReport(freeBytes: 8, certificateEnd: 0)), of: Self.peer, Self.new))
+        #expect(known?.diskFreeBytes == 8 && known?.lastError == first.lastError)
+    }
+
+    @Test func theCentreKnowsHowManyCardsATerritoryRefused() throws {
+        let directory = NodeDirectory(folder.path("kz-75-1"))
+        try directory.create()
+        let cards = RefusedCards(directory)
+        let (november, december) = (Day(year: 2026, month: 11, day: 30), Day(year: 2026, month: 12, day: 1))
+        for (count, sender, day) in [(2, "POLICE-75", november), (3, "POLICE-75", november), (7, "COURT-75", december)]
+        {
+            cards.note(count, of: sender, on: day)
+        }
+        cards.save()
+        let restarted = RefusedCards(directory)
+        #expect(restarted.rows == cards.rows && cards.rows.map(\.count) == [5, 7])
+        let report = NodeReport(freeBytes: 7, certificateEnd: 0, refused: restarted.rows)
+        _ = reports.take(.nodeReport(report), of: Self.peer, Self.new)
+        let follower = KnownReports(NodeDirectory(folder.path("centre-2")))
+        follower.learn(reports.bytes)
+        func refused(_ text: String, of territory: String? = nil) throws -> [String] {
+            var counts = [PunctualityAnswer(territory: "KZ-75", sender: "POLICE-75", name: "P", cards: 9, late: 1)]
+            let period = try #require(ReportPeriod(text))
+            follower.addRefused(to: &counts, in: period, of: territory) { "name of \($0)" }
+            return counts.map { "\($0.name) \($0.cards) \($0.refused)" }
+        }
+        #expect(try refused("2026-11") == ["P 9 5"])
+        #expect(try refused("2026-Q4", of: "KZ-75") == ["P 9 5", "name of COURT-75 0 7"])
+        #expect(try refused("2026-Q3") == ["P 9 0"] && refused("2026-11", of: "KZ-10") == ["P 9 0"])
+    }
+
+    @Test func aFollowerKeepsTheNewerReportAlsoAfterARestart() throws {
+        _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: Self.peer, Self.new)
+        let follower = NodeDirectory(folder.path("centre-2"))
+        try follower.create()
+        let theirs = KnownReports(follower)
+        theirs.learn(reports.bytes)
+        try theirs.save()
+        let restarted = KnownReports(follower)
+        #expect(restarted.bytes == reports.bytes && known != nil)
+        let older = KnownReports.Known(
+            territory: "KZ-75", node: "kz-75-1",
+            report: NodeReportAnswer(at: "2020-01-01T00:00:00.000Z", release: "esep 0.1.0", highestLevel: 1))
+        restarted.learn(JSONValue.values([older]).bytes())
+        restarted.learn(Array("no JSON".utf8))
+        #expect(restarted.bytes == reports.bytes)
+    }
+}

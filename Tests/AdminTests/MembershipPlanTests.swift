@@ -1,0 +1,125 @@
+import Consensus
+import Contract
+import Testing
+import Transport
+
+@testable import Admin
+@testable import NodeBase
+@testable import Replication
+
+/// Plans for changes of the centre's group, and advice about restarts of its members.
+struct MembershipPlanTests {
+    private typealias Knowledge = MembershipPlan.Knowledge
+
+    /// Returns a group of three voters and one learner, `centre-4`, in which all nodes are connected and caught up.
+    private static func group(
+        voters: [ReplicaID] = [1, 2, 3], learners: [ReplicaID] = [4], live: Set<ReplicaID> = [1, 2, 3, 4],
+        caughtUp: Set<ReplicaID> = [1, 2, 3, 4]
+    ) -> Knowledge {
+        Knowledge(
+            membership: Membership(voters: voters, learners: learners),
+            names: [1: "centre-1", 2: "centre-2", 3: "centre-3", 4: "centre-4", 5: "centre-5"], live: live,
+            isCaughtUp: caughtUp.contains)
+    }
+
+    private static func plan(
+        _ verb: MemberChangeRequest.Verb, _ nodes: [String], _ group: Knowledge
+    ) throws(NodeError) -> MembershipPlan {
+        try MembershipPlan(MemberChangeRequest(verb: verb, nodes: nodes, isDryRun: false, force: ""), group)
+    }
+
+    // MARK: Changes
+
+    @Test func theAuthorityIsReplacedOnlyWhileNodesAcceptTheChains() throws {
+        let most = UInt32(Transport.Identity.replacementsMost)
+        try MemberOperations.requireShortChains(after: most)
+        let refusal = #expect(throws: NodeError.self) { try MemberOperations.requireShortChains(after: most + 1) }
+        #expect(refusal?.code == .refused)
+    }
+
+    /// The stolen node is removed first. An operator who reads that nothing was changed would look for it.
+    @Test func aFailedReplacementOfTheAuthoritySaysWhichNodesAreRemoved() {
+        let error = NodeError.onlyRemoved(["centre-2"], .noLeader)
+        #expect(error.sentence.contains("removal of centre-2 is certain: \(NodeError.noLeader.sentence)"))
+        #expect(error.code == .noLeader && !error.isDefinite)
+    }
+
+    @Test func aReplacementRemovesOneVoterAndPromotesALearner() throws {
+        let plan = try Self.plan(.replace, ["centre-3", "centre-4"], Self.group())
+        #expect(plan.steps == [.remove(3), .promote(4)])
+        #expect(plan.before.voters == ["centre-1", "centre-2", "centre-3"] && plan.before.learners == ["centre-4"])
+        #expect(plan.after.voters == ["centre-1", "centre-2", "centre-4"] && plan.after.learners.isEmpty)
+        #expect(plan.after.quorum == 2 && plan.after.tolerated == 1 && plan.after.live == 3)
+        #expect(plan.warning.isEmpty)
+    }
+
+    @Test func aChangeThatCouldStopTheGroupHasAWarning() throws {
+        let twoLive = Self.group(live: [1, 2])
+        #expect(try Self.plan(.remove, ["centre-2"], twoLive).warning.contains("the group would stop"))
+        #expect(try Self.plan(.remove, ["centre-3"], twoLive).warning.isEmpty)
+        let oneLive = Self.group(live: [1])
+        #expect(try Self.plan(.demote, ["centre-3"], oneLive).warning.hasPrefix("only 1 of the 3 voters"))
+        #expect(try Self.plan(.add, ["centre-5"], oneLive).warning.isEmpty, "learners are in no quorum")
+    }
+
+    @Test func aLearnerThatIsBehindDoesNotBecomeAVoter() throws {
+        let error = #expect(throws: NodeError.self) {
+            try Self.plan(.promote, ["centre-4"], Self.group(caughtUp: [1, 2, 3]))
+        }
+        #expect(try #require(error).sentence.contains("centre-4 has not caught up"))
+    }
+
+    @Test func aNodeIsNamedByItsNumberOrByTheNameThatItHadLast() throws {
+        var group = Self.group()
+        group.names[5] = "centre-2"
+        #expect(try group.replica("centre-2") == 5)
+        #expect(try group.replica("2") == 2)
+        let error = #expect(throws: NodeError.self) { try group.replica("centre-9") }
+        #expect(error?.code == .notFound)
+    }
+
+    // MARK: Transfer of the lead
+
+    @Test func theConnectedVoterWithTheLongestLogGetsTheLead() throws {
+        let followers: [(id: ReplicaID, match: LogIndex)] = [(2, 10), (3, 20), (4, 30)]
+        #expect(try Self.group().successor(nil, leader: 1, followers: followers) == 3)
+        #expect(try Self.group(live: [1, 2]).successor(nil, leader: 1, followers: followers) == 2)
+        #expect(try Self.group().successor(nil, leader: 1, followers: [(3, 20), (2, 20)]) == 2)
+        #expect(throws: NodeError.self) { try Self.group(live: [1]).successor(nil, leader: 1, followers: followers) }
+    }
+
+    @Test func onlyAnotherConnectedVoterCanBeChosenForTheLead() throws {
+        let group = Self.group(live: [1, 2, 4])
+        #expect(try group.successor(2, leader: 1, followers: []) == 2)
+        for wrong in [1, 3, 4] as [ReplicaID] {
+            #expect(throws: NodeError.self, "\(wrong)") { try group.successor(wrong, leader: 1, followers: []) }
+        }
+    }
+
+    // MARK: Restarts
+
+    /// Returns the members whose restart is safe.
+    private static func safeRestarts(_ group: Knowledge) -> [String] {
+        ClusterCheckAnswer(group, leader: 1).verdicts.filter(\.isSafe).map(\.node)
+    }
+
+    @Test func aRestartIsSafeIfTheOtherVotersHaveAQuorum() {
+        #expect(Self.safeRestarts(Self.group()) == ["centre-1", "centre-2", "centre-3", "centre-4"])
+        #expect(Self.safeRestarts(Self.group(live: [1, 2, 4])) == ["centre-3", "centre-4"])
+        #expect(Self.safeRestarts(Self.group(voters: [1], learners: [4])) == ["centre-4"])
+    }
+
+    @Test func aVoterThatIsBehindDoesNotCountForARestart() throws {
+        let group = Self.group(caughtUp: [1, 2, 4])
+        #expect(Self.safeRestarts(group) == ["centre-3", "centre-4"])
+        let leader = try #require(ClusterCheckAnswer(group, leader: 1).verdicts.first)
+        #expect(leader.why.contains("centre-3 must catch up first"))
+    }
+
+    @Test func aMemberOnCopiedFilesIsNotRestarted() throws {
+        var group = Self.group()
+        group.troubles[4] = "two processes run as centre-4"
+        let last = try #require(ClusterCheckAnswer(group, leader: 1).verdicts.last)
+        #expect(!last.isSafe && last.why == "two processes run as centre-4")
+    }
+}

@@ -1,0 +1,40 @@
+import CentreState
+import Consensus
+import Records
+import Storage
+import StoreFixtures
+import Testing
+import Wire
+
+/// The centre's store goes back to an older program while the group works at that program's level.
+@Suite struct CentreDowngradeTests {
+    private func check(_ fixture: CentreFixture) throws {
+        try fixture.reopen {
+            try CentreDowngrade.check(
+                path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, for: .fourth)
+        }
+    }
+
+    @Test func onlyAGroupAtTheOlderLevelCanGoBack() throws {
+        let fixture = try CentreFixture(at: .fourth)
+        try check(fixture)
+        try fixture.raise()
+        #expect(throws: StorageError.heldBack(at: 4, group: 5)) { try check(fixture) }
+    }
+
+    /// Commits to the store are not synced, because the log can repeat them. After a power loss, the store can lack the
+    /// last entries.
+    @Test func aRaiseThatOnlyTheRaftLogHoldsCountsToo() throws {
+        let (scratch, raft) = (try Scratch(), try RaftLogFixture())
+        let raise = Entry(
+            stamp: Stamp(bits: 1), seen: 0,
+            body: .control(.levelRaised(LevelRaise(level: 5, software: "esep 5.0.0"))))
+        let proposal = Proposal(leaderMilliseconds: 1, payload: .own([EntryCodec.encode(raise)]))
+        try raft.write([.proposal(proposal.encoded()), .nothing])
+        let (path, owner) = (scratch.file("store.sqlite"), RaftLogFixture.owner)
+        try CentreDowngrade.check(path: path, log: scratch.file("empty"), owner: owner, for: .fourth)
+        #expect(throws: StorageError.heldBack(at: 4, group: 5)) {
+            try CentreDowngrade.check(path: path, log: raft.path, owner: owner, for: .fourth)
+        }
+    }
+}

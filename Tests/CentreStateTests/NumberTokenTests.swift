@@ -1,0 +1,70 @@
+import Accounts
+import CentreState
+import Foundation
+import Law
+import Storage
+import Testing
+
+/// Numbers of cases in the rows that the centre derives.
+struct NumberTokenTests {
+    private static let number = "267500031000417"
+    private static let accused = person(iin: "850707100017", "Абенова", "Асел")
+
+    private func accuse(_ territory: TestTerritory, in number: String) {
+        territory.register(
+            "CR-2", "P1",
+            [("case_no", .text(number)), ("status", .text("ACCU")), ("doc_date", .day(Day(20_480)))] + Self.accused)
+    }
+
+    private func convict(_ territory: TestTerritory, in number: String) {
+        territory.register(
+            "CT-1", "A1",
+            [
+                ("case_no", .text(number)), ("outcome", .text("CONV")), ("court.act_no", .text("7500-26-1/204")),
+                ("court.act_date", .day(Day(20_500))), ("court.in_force", .day(Day(20_500))),
+            ] + Self.accused)
+    }
+
+    private func states(_ fixture: CentreFixture) throws -> [String] {
+        try fixture.store.accounts.list(type: "1", limit: 9).map(\.state)
+    }
+
+    @Test func noFileHasTheNumberOfACaseAndTheVerdictFindsIt() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        accuse(almaty, in: "26-7500-0310 00417")
+        convict(almaty, in: Self.number)
+        try fixture.send(almaty)
+        #expect(try states(fixture) == ["CONV"], "both spellings are one case")
+        #expect(try fixture.store.check.accounts().holds)
+        let tokens = try ["cr_2", "ct_1"].map { try fixture.rows("SELECT f_case_no FROM fact_\($0)") }
+        #expect(tokens[0].count == 1 && tokens[0] == tokens[1], "reports join the cards of one case")
+        try fixture.reopen()
+        for file in try fixture.files {
+            let bytes = try Data(contentsOf: file)
+            for number in [Self.number, "26-7500-0310", "7500-26-1/204"] {
+                #expect(bytes.range(of: Data(number.utf8)) == nil, "\(number) in \(file.lastPathComponent)")
+            }
+        }
+    }
+
+    /// Release 3 stored the numbers in clear. A card that arrives during the derivation must find its entry.
+    @Test func aRaiseReplacesTheNumbersAndKeepsTheEntries() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        func keys() throws -> [String] { try fixture.rows("SELECT scope FROM account WHERE type = '1'").map { $0[0] } }
+        accuse(almaty, in: Self.number)
+        try fixture.send(almaty)
+        try fixture.damage("UPDATE account SET scope = '#\(Self.number)' WHERE type = '1'")
+        try fixture.rewindToLevelThree()
+        try fixture.raise()
+        convict(almaty, in: Self.number)
+        try fixture.send(almaty)
+        try fixture.finishDeferredWork()
+        #expect(try states(fixture) == ["CONV"])
+        #expect(try keys().filter { $0.contains(Self.number) } == [])
+        let former = try fixture.store.accounts.changes(limit: 9).compactMap(\.former).filter { $0.scope.type == "1" }
+        #expect(former.map(\.state) == ["ACCU"], "the entry with the number in clear is the former one")
+        #expect(try fixture.store.check.accounts().holds)
+    }
+}
