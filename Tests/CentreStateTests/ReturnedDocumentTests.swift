@@ -1,8 +1,10 @@
 import CentreState
 import Law
 import Records
+import Roles
 import Testing
 import Vault
+import Wire
 
 /// Documents that the centre has lost, and that territories bring back.
 struct ReturnedDocumentTests {

@@ -9,6 +9,8 @@ import esep
 
 @testable import Portal
 
+import struct Portal.Reply
+
 /// Lines and values for journals, monitoring systems and supporters.
 @Suite struct WatchingTests {
     private static func event(_ message: String, _ values: Logger.Metadata = [:]) -> LogEvent {

@@ -357,7 +357,7 @@ struct ClerkPagesTests {
 
     @Test func formerValuesAreThoseThatALaterDocumentReplaced() throws {
         let kind = try #require(try CardDesk.catalogue.get().newest.kind("CR-1"))
-        let former = FormerValues(Self.history, of: kind)
+        let former = ReplacedValues(Self.history, of: kind)
         #expect(former.last == ["victims_count": .init(value: .integer(1), until: "2026-03-02T14:40:00Z")])
         #expect(former.byDocument == [[:], ["victims_count": .integer(1)]])
     }

@@ -7,7 +7,7 @@ import TerritoryShard
 /// Consequences of a block or a destruction for other cards about the person (level 4).
 ///
 /// A new card about such a person is late: voters note it in `late_card`. The leader then blocks it by an act
-/// (`LateCardBlocking`), so that every territory hides it, too. A body that searches for a blocked person
+/// (`LateCardRestriction`), so that every territory hides it, too. A body that searches for a blocked person
 /// gets a finding.
 struct RestrictionWork: CentreDuty {
     let apply: CentreApply

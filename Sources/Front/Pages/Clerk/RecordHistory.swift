@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Values that later documents of a record have replaced.
-struct FormerValues {
+struct ReplacedValues {
     struct Former: Hashable, Sendable {
         var value: JSONValue
         /// Time of the document that replaced the value, as the node answers it.
@@ -47,7 +47,7 @@ struct RecordHistory {
 
     var panel: HTML {
         guard !lines.isEmpty, let kind = words.edition(of: record.kind).kind(record.kind) else { return .empty }
-        let former = FormerValues(lines, of: kind).byDocument
+        let former = ReplacedValues(lines, of: kind).byDocument
         let rows = zip(lines, former).map { row($0, changes: changes($0, $1, of: kind)) }
         let table = words.table(visit(Self.title), [Self.time, Self.act, Self.sender, Self.changes], rows)
         return "<div class=\"panel part\">\(table)</div>"
@@ -69,14 +69,14 @@ struct RecordHistory {
     /// Returns the changed fields with the old and the new value. The first document changes nothing.
     private func changes(_ line: HistoryAnswer, _ former: [String: JSONValue], of kind: CardKind) -> HTML {
         guard line.act == "correct", let view = words.view(of: record) else { return "–" }
-        let written = FormerValues.members(line.written).compactMap { member -> HTML? in
+        let written = ReplacedValues.members(line.written).compactMap { member -> HTML? in
             guard let field = kind.field(path: member.name), !field.isOfAct else { return nil }
             let new = view.text(member.value, at: field.path)
             let before = (former[field.path].map { view.text($0, at: field.path) } ?? "–") + " → "
             let old = field.isSet ? "+ " : before
             return "<li>\(view.name(of: field.path)): \(old)\(new)</li>"
         }
-        let removed = FormerValues.members(line.removed).map { member -> HTML in
+        let removed = ReplacedValues.members(line.removed).map { member -> HTML in
             "<li>\(view.name(of: member.name)): \(view.text(member.value, at: member.name)) → –</li>"
         }
         return "<ul class=\"plain\">\(removed)\(written)</ul>"

@@ -140,7 +140,7 @@ struct RecordSheet {
             notes[finding.field, default: .empty] += remark(words.translated(finding), isError: isError)
         }
         for one in record.discrepancies { notes[one.field, default: .empty] += disputed(one) }
-        for (path, former) in FormerValues(history, of: kind).last {
+        for (path, former) in ReplacedValues(history, of: kind).last {
             let text = words.view(of: record)?.text(former.value, at: path) ?? former.value.line
             let until = visit(Self.until) + " " + words.time(former.until)
             notes[path, default: .empty] += "<p class=\"remark\">\(visit(Self.was)): \(text) (\(until))</p>"

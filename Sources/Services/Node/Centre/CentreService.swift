@@ -184,7 +184,7 @@ final class CentreService: SignalledNode {
 
     private func startLegalDuties(in group: inout ThrowingTaskGroup<Void, any Error>) {
         let returned = ReturnedDestructions(store: store, law: law, node: node, decisions: decisions, logger: logger)
-        let late = LateCardBlocking(store: store, law: law, node: node, decisions: decisions, logger: logger)
+        let late = LateCardRestriction(store: store, law: law, node: node, decisions: decisions, logger: logger)
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }

@@ -58,7 +58,7 @@ struct RestrictionPage: LookPage {
         let plan = try PersonalPlanAnswer(json: kept.answer)
         let visit = form.visit
         guard !plan.records.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
-        return PersonalBlockForm(plan: plan, kept: kept, form: form).html
+        return RestrictionForm(plan: plan, kept: kept, form: form).html
     }
 
     /// Blocks the ticked records, or bars their destruction.
@@ -66,7 +66,7 @@ struct RestrictionPage: LookPage {
         guard let kept = await KeptAnswers.shared.answer(visit.field("answer"), for: visit) else {
             throw .invalid("The answer is no longer kept. Nothing was changed.")
         }
-        let isHold = visit.field("decision") == PersonalBlockForm.hold
+        let isHold = visit.field("decision") == RestrictionForm.hold
         let records = visit.fields("record")
         guard !records.isEmpty else { throw ActRows.missing("record", Self.noRecord) }
         guard !visit.field("ground").isEmpty else { throw ActRows.missing("ground", Self.noGround) }

@@ -2,7 +2,7 @@ import Contract
 import Law
 
 /// Found records of a person, with the form that blocks them or bars their destruction.
-struct PersonalBlockForm {
+struct RestrictionForm {
     let plan: PersonalPlanAnswer
     let kept: KeptAnswers.Kept
     let form: LookForm

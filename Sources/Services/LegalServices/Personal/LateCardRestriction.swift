@@ -7,7 +7,7 @@ package import Replication
 package import TerritoryShard
 
 /// Background task that blocks late cards of blocked and destroyed persons (`RestrictionWork`).
-package struct LateCardBlocking {
+package struct LateCardRestriction {
     let store: CentreStore
     let law: LawInForce
     let node: CentreNode
