@@ -144,6 +144,7 @@ let package = Package(
         .executableTarget(
             name: "simulate", dependencies: ["Simulation", "SystemSimulation", "TestSupport"],
             path: "Tests/Support/Simulate"),
+        tests("Basics", ["Basics"]),
         tests("JSON", ["JSON", "TestSupport"]),
         tests("Law", ["Law", "JSON", "TestSupport"]),
         tests("Records", ["Records", "Basics", "TestSupport"]),

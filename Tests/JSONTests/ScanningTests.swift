@@ -67,11 +67,6 @@ private func problem(_ text: String) -> ScanProblem? { problem(Array(text.utf8))
         }
     }
 
-    @Test func signsAreEscapedAlsoBesideCombiningMarks() {
-        let escaped = "a'\u{301}\u{D4E}'b".escaping(["'": "''", "b": ""])
-        #expect(Array(escaped.utf8) == Array("a''\u{301}\u{D4E}''".utf8))
-    }
-
     @Test func aByteOrderMarkIsRefused() {
         #expect(problem([0xEF, 0xBB, 0xBF, 0x7B, 0x7D]) == ScanProblem(.unexpectedByte, at: 0))
     }

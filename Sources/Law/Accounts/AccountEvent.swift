@@ -22,7 +22,7 @@ package struct AccountRecord: Sendable {
 }
 
 /// Values of a record before a correction.
-package struct FormerVersion: Sendable {
+package struct ReplacedVersion: Sendable {
     package var values: Values
     /// Stamp of the entry that gave the record these values.
     package var from: Stamp

@@ -179,7 +179,7 @@ package struct AccountRules: Sendable {
     /// not, is cancelled: it was given out under a number, so it does not disappear.
     ///
     /// - Parameter former: earlier versions of the record, oldest first.
-    package func claims(of record: AccountRecord, former: [FormerVersion]) -> [AccountClaim] {
+    package func claims(of record: AccountRecord, former: [ReplacedVersion]) -> [AccountClaim] {
         var claims = claims(of: record)
         guard let last = former.last else { return claims }
         for place in claims.indices where claims[place].effect == .open { claims[place].opened = last.until }

@@ -9,7 +9,7 @@ extension CentrePreparer {
     /// - Parameters:
     ///   - slots: slots of its persons and entities, ascending.
     ///   - former: its earlier versions.
-    func claims(of record: DescribedRecord, _ slots: [UInt16], _ former: [FormerVersion]) -> [AccountClaim] {
+    func claims(of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion]) -> [AccountClaim] {
         let own = AccountRecord(
             kind: record.kind.code, reference: record.name, accounted: record.accounted, values: record.values,
             slots: slots)
@@ -17,7 +17,7 @@ extension CentrePreparer {
     }
 
     /// Returns the earlier versions of a record, oldest first.
-    func formerVersions(of record: DescribedRecord, _ documents: [CentreDocument]) -> [FormerVersion] {
+    func formerVersions(of record: DescribedRecord, _ documents: [CentreDocument]) -> [ReplacedVersion] {
         guard documents.count > 1, let plan = plans[ObjectIdentifier(record.kind)] else { return [] }
         let author = documents[0].at.author
         let stamps = documents.map(\.stamp).sorted()
@@ -26,7 +26,7 @@ extension CentrePreparer {
             var values = history[place].values
             if names.areOwn(to: author) { values = names.values(values, of: record.kind, in: author) }
             values = names.values(values, of: record.kind, naming: documents.numberedCards, in: catalogue)
-            return FormerVersion(
+            return ReplacedVersion(
                 values: record.kind.compared(values), from: stamps[place], until: stamps[place + 1])
         }
     }
