@@ -185,14 +185,14 @@ struct HousePagesTests {
     @Test(arguments: Language.allCases) func eachRuleIsExplainedInTheWordsOfTheCatalogue(language: Language)
         async throws
     {
-        let visit = try Visit.ofOperator(language, "help/v202", names: ["code": "v202"])
-        let rule = try #require(visit.catalogue.newest.rule("V202"))
+        let visit = try Visit.ofOperator(language, "help/v208", names: ["code": "v208"])
+        let rule = try #require(visit.catalogue.newest.rule("V208"))
         let html = try await HelpOnRule().show(visit).html
         #expect(html.contains(rule.message[language].dropFirst()))
-        let field = try #require(visit.catalogue.newest.kind("CR-1")?.field(path: "severity_reason"))
-        #expect(html.contains("«\(field.labels[language].capitalizedFirst)»") && !html.contains("severity_reason"))
+        let field = try #require(visit.catalogue.newest.kind("CR-2")?.field(path: "victim_age"))
+        #expect(html.contains("«\(field.labels[language].capitalizedFirst)»") && !html.contains("victim_age"))
         let list = try await HelpOnRules().show(visit).html
-        #expect(list.contains("/\(language.rawValue)/help/V202"))
+        #expect(list.contains("/\(language.rawValue)/help/V208"))
     }
 
     @Test(arguments: [

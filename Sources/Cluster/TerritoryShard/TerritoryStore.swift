@@ -17,8 +17,8 @@ package final class TerritoryStore: Sendable {
     package let recovered: TerritoryState
 
     let file: DatabaseFile
-    /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the store
-    /// was replaced by an older copy or has lost entries, and the role refuses to continue it.
+    /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the
+    /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
     private let toldMark: ReportedMark
     private let level: LevelInForce

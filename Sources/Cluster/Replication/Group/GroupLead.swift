@@ -7,7 +7,8 @@ import Storage
 import Synchronization
 import Wire
 
-/// Lead of the centre's group as this node sees it: whether the node may answer as leader, and the way to another leader.
+/// Lead of the centre's group as this node sees it: whether the node may answer as leader, and the way to another
+/// leader.
 package final class GroupLead: Sendable {
     private let store: CentreStore
     private let node: CentreNode

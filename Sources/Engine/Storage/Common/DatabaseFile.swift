@@ -349,8 +349,8 @@ package final class DatabaseFile: Sendable {
         }
     }
 
-    /// Puts the file into WAL mode, and starts an empty log with a commit that changes no value. SQLite silently opens a
-    /// protected file read-only, so this commit reports missing rights or a full disk before the first turn.
+    /// Puts the file into WAL mode, and starts an empty log with a commit that changes no value. SQLite silently opens
+    /// a protected file read-only, so this commit reports missing rights or a full disk before the first turn.
     private static func startLog(_ connection: Connection) throws {
         try connection.execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL")
         guard try SmallFile.length(connection.file + "-wal") == 0 else { return }

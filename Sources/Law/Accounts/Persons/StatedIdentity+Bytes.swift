@@ -1,4 +1,5 @@
-/// Bytes of a `StatedIdentity`: some 120 for a usual card. The first byte is the version, the second says which facts follow.
+/// Bytes of a `StatedIdentity`: some 120 for a usual card. The first byte is the version, the second says which facts
+/// follow.
 extension StatedIdentity {
     package enum Damage: Error, Hashable, Sendable {
         /// The bytes are of a later release.
