@@ -7,6 +7,7 @@ package import Uplink
 /// Calls from the turns of `CentreNode` into the rest of the node. Each call runs on the thread of the turns and
 /// returns at once. Only `plant` runs on the applier's thread; its effect is durable when it returns.
 package struct CentreCallbacks: Sendable {
+    /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias Failure = StorageError
 
     var send: @Sendable (RaftMessage) -> Void

@@ -48,6 +48,7 @@ extension LawInForce {
 
 /// Operations that show the decisions of the centre, as far as a node knows them.
 package struct KnownDecisions {
+    /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias Failure = StorageError
 
     let law: LawInForce

@@ -13,6 +13,7 @@ import Vault
 /// Answer to a person who asks for the own data. The journal gets the digest of the sheet before the sheet leaves, so
 /// that the person can later prove what the sheet said. No node stores the sheet.
 package struct Disclosure {
+    /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias Failure = StorageError
 
     let persons: PersonOperations

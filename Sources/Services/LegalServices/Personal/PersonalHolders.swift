@@ -14,6 +14,7 @@ import Wire
 /// A territory that has ever had a node counts until it has confirmed. The leader can have started a moment ago, and
 /// has then heard of no territory yet.
 package struct PersonalHolders {
+    /// Name for the error of a closure. The compiler does not count such an error as a use of its import.
     package typealias Failure = StorageError
 
     let store: CentreStore

@@ -19,8 +19,6 @@ extension TerritoryService {
         health.lastContactSeconds = line.isOpen ? 0 : contact.map { (now() - min(now(), $0)) / 1_000 }
         return health
     }
-}
 
-extension TerritoryService {
     var expiryWarnings: [ExpiryWarning] { own.warnings.map { ExpiryWarning(kind: .node, sentence: $0) } }
 }

@@ -12,9 +12,7 @@ extension TerritoryService {
             do { try await Task.sleep(for: .seconds(1)) } catch { return }
         }
     }
-}
 
-extension TerritoryService {
     func noteRefusal(of operation: Contract.Operation, _ caller: Caller) async {
         await RefusedRequests(journal: ownJournal, logger: logger).note(operation, caller)
     }
