@@ -347,30 +347,6 @@ package struct PersonOperations {
     }
 }
 
-extension SubjectQuery {
-    fileprivate init(_ query: PersonQuery) {
-        switch query {
-        case .iin(let number): self = .iin(number)
-        case .bin(let number): self = .bin(number)
-        case .name(let surname, let name, let birth, let patronymic, let document):
-            self = .name(surname: surname, name: name, birth: birth, patronymic: patronymic, document: document)
-        }
-    }
-}
-
-extension PersonQuery {
-    /// Search terms for the journal. Only the sealed block of the access entry contains them.
-    fileprivate var words: String {
-        switch self {
-        case .iin(let number): "iin \(number)"
-        case .bin(let number): "bin \(number)"
-        case .name(let surname, let name, let birth, let patronymic, let document):
-            (["name", surname, name, birth?.text ?? ""] + [patronymic, document].filter { !$0.isEmpty })
-                .joined(separator: " ")
-        }
-    }
-}
-
 extension PartyIdentity.Name {
     fileprivate var text: String {
         [surname, name, patronymic].filter { !$0.isEmpty }.joined(separator: " ")
