@@ -64,6 +64,7 @@ def wrong_severity(stage):
     window.until("the live check shows the note", lambda: window.all("#f-severity .remark.warn"))
     window.press(f'button[value="take:severity:{document["severity"]}"]')
     fill(window, {"victims_count": "many"})
+    window.keys(Keys.TAB)  # The live check waits until the clerk leaves the field.
     window.until("the state at the buttons leads to an error", lambda: window.all('#state a[href="#f-victims_count"]'))
     window.press("#register")
     assert window.text(".index .stop") == "1", "the index does not count the error"
