@@ -18,6 +18,7 @@ extension CentreApply {
         let insert = try connection.statement("INSERT INTO level(number, software, at) VALUES(?, ?, ?)")
         try insert.run(Int64(level.number), raise.software, at.packed)
         let isFromBelowFour = raised < .fourth
+        try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()
         try derivation.begin(isFromBelowFour ? Derivation.ofLevel : "")

@@ -58,7 +58,7 @@ struct CentreLaw: Sendable {
         let catalogue = nation.catalogue
         self.catalogue = catalogue
         rules = AccountRules(catalogue: catalogue)
-        tables = Self.tables(of: catalogue)
+        tables = Self.tables(of: catalogue, at: nation.level)
         plans = KindLookup.all(of: catalogue)
         askedOfOthers = catalogue.editions.reduce(into: [:]) { asked, edition in
             asked.merge(edition.askedOfOthers) { $0.union($1) }
@@ -120,8 +120,8 @@ struct CentreLaw: Sendable {
         return references
     }
 
-    private static func tables(of catalogue: Catalogue) -> [String: FactTable] {
-        Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue).map { ($0.kind, $0) })
+    private static func tables(of catalogue: Catalogue, at level: Level) -> [String: FactTable] {
+        Dictionary(uniqueKeysWithValues: FactTable.all(of: catalogue, at: level).map { ($0.kind, $0) })
     }
 
     /// Returns the edition whose rules judge a card: that of the card's own day, or the edition by which its territory

@@ -19,7 +19,7 @@ struct NationalDecisions: CentreDuty {
             return .refused(code: error.code, reason: "\(error)")
         }
         if case .editionEnacted = decision.matter,
-            let table = FactTable.all(of: nation.catalogue).first(where: { !$0.isPossible })
+            let table = FactTable.all(of: nation.catalogue, at: nation.level).first(where: { !$0.isPossible })
         {
             return .refused(code: "edition", reason: "\(table.kind) has more facts than a table has columns")
         }

@@ -1,9 +1,13 @@
 package import Law
 import Storage
+import Wire
 
 /// Fact table of a card kind. The catalogue defines its columns.
 package struct FactTable: Sendable {
-    package let name: String
+    /// Name in the store (`SchemaNames`).
+    let name: String
+    /// Name in the databases of analysts.
+    package let feedName: String
     package let kind: String
     /// Slots of the kind's persons and entities: `subject_1`, …
     package let slots: [UInt16]
@@ -22,9 +26,10 @@ package struct FactTable: Sendable {
     let days: String
 
     /// - Parameter dates: fields by whose days forms select cards of this kind.
-    init(kind: String, editions: [CardKind], dates: Set<FieldNumber> = []) {
+    private init(kind: String, editions: [CardKind], dates: Set<FieldNumber>, level: Level) {
         self.kind = kind
-        name = "fact_" + kind.lowercased().map { $0.isLetter || $0.isNumber ? String($0) : "_" }.joined()
+        name = SchemaNames.table(of: kind, at: level)
+        feedName = SchemaNames.readableTable(of: kind)
         var slots: Set<UInt16> = []
         var columns: [FactColumn] = []
         for edition in editions {
@@ -50,7 +55,7 @@ package struct FactTable: Sendable {
         self.days = "SELECT \(days.joined(separator: ", ")) FROM \(name) WHERE record = ?"
     }
 
-    static func all(of catalogue: Catalogue) -> [FactTable] {
+    static func all(of catalogue: Catalogue, at level: Level) -> [FactTable] {
         var codes: [String] = []
         for edition in catalogue.editions {
             for kind in edition.kinds where !codes.contains(kind.code) { codes.append(kind.code) }
@@ -58,7 +63,8 @@ package struct FactTable: Sendable {
         let dates = datesOfForms(in: catalogue)
         return codes.map { code in
             FactTable(
-                kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, dates: dates[code] ?? [])
+                kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, dates: dates[code] ?? [],
+                level: level)
         }
     }
 
@@ -109,40 +115,80 @@ package struct FactTable: Sendable {
         let info = try connection.statement("SELECT name FROM pragma_table_info('\(name)')")
         while try info.next() { have.insert(info.text(0).asciiLowercased) }
         if have.isEmpty {
-            let columns = wanted.map(\.declaration).joined(separator: ", ")
-            try connection.execute("CREATE TABLE \(name)(\(columns))")
-            try connection.execute("CREATE INDEX \(name)_day ON \(name)(day)")
-            try makeIndexes(in: connection)
-            return
+            return try create(as: name, in: connection)
         }
         for column in wanted where !have.contains(column.name.asciiLowercased) {
             try connection.execute("ALTER TABLE \(name) ADD COLUMN \(column.declaration)")
         }
     }
 
-    /// Indexes beside that of the accounting days: name, and text after the name of the table.
-    private var indexes: [(name: String, text: String)] {
+    private func create(as table: String, in connection: Connection) throws {
+        try connection.execute("CREATE TABLE \(table)(\(wanted.map(\.declaration).joined(separator: ", ")))")
+        try makeIndexes(of: table, in: connection)
+    }
+
+    /// Indexes: the end of the name, and the text after the name of the table.
+    private var indexes: [(suffix: String, text: String)] {
         // With all that the list of late cards shows. A body with few of them would wait for a look at all cards.
         let late = "(record, is_late, territory, sender, day) WHERE is_late = 1"
-        return [("\(name)_late", late)]
+        return [("day", "(day)"), ("late", late)]
             + datesOfForms.map { column in
                 // Without the path of the field, which may contain any character.
-                ("\(name)_\(column.path.field)", "(\(column.quotedName)) WHERE \(column.quotedName) IS NOT NULL")
+                ("\(column.path.field)", "(\(column.quotedName)) WHERE \(column.quotedName) IS NOT NULL")
             }
     }
 
     /// Creates the indexes that the table lacks. An index keeps its name when its table takes the place of another one,
     /// so names do not tell what a table has.
-    func makeIndexes(in connection: Connection) throws {
+    func makeIndexes(in connection: Connection) throws { try makeIndexes(of: name, in: connection) }
+
+    private func makeIndexes(of table: String, in connection: Connection) throws {
         var have: Set<String> = []
         let known = try connection.statement(
             "SELECT substr(sql, instr(sql, '(')) FROM sqlite_schema WHERE type = 'index' AND tbl_name = ?")
-        known.bind(name)
+        known.bind(table)
         while try known.next() { have.insert(known.text(0)) }
         known.reset()
         for index in indexes where !have.contains(index.text) {
-            try connection.execute("CREATE INDEX IF NOT EXISTS \(index.name) ON \(name)\(index.text)")
+            let free = try SchemaNames.freeIndex("\(table)_\(index.suffix)", in: connection)
+            try connection.execute("CREATE INDEX \(free) ON \(table)\(index.text)")
         }
+    }
+
+    // MARK: Raise of the level
+
+    /// Moves the rows of all kinds whose table has another name at the new level. Call it before the tables of that
+    /// level are made, because an index of a former table can have the name of a new table.
+    ///
+    /// - Parameter tables: tables of the level before, by kind.
+    static func rename(_ tables: [String: FactTable], for level: Level, in connection: Connection) throws {
+        let names = tables.mapValues { SchemaNames.table(of: $0.kind, at: level) }
+        let moved = tables.values.filter { $0.name != names[$0.kind] }.sorted { $0.kind < $1.kind }
+        for table in moved {
+            for set in TableSet.allCases {
+                try table.moveRows(to: SchemaNames.table(of: table.kind, at: level), in: set, connection)
+            }
+        }
+        connection.endReads()
+        for former in Set(moved.map(\.name)).subtracting(names.values).sorted() {
+            for left in TableSet.allCases.map({ $0.name(former) }) + [NextTables.replaced + former] {
+                try connection.execute("DROP TABLE IF EXISTS \(left)")
+            }
+        }
+    }
+
+    /// Moves the rows of this kind only: below level 5, `DS-1` and `ds-1` share a table.
+    private func moveRows(to table: String, in set: TableSet, _ connection: Connection) throws {
+        let (former, new) = (set.name(name), set.name(table))
+        guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?", former) else {
+            return
+        }
+        try create(as: new, in: connection)
+        let columns = wanted.map { SQLText.name($0.name) }.joined(separator: ", ")
+        let isOwn = "(SELECT kind FROM record WHERE at = \(former).record) = ?"
+        try connection.statement("INSERT INTO \(new)(\(columns)) SELECT \(columns) FROM \(former) WHERE \(isOwn)")
+            .run(kind)
+        try connection.statement("DELETE FROM \(former) WHERE \(isOwn)").run(kind)
     }
 }
 

@@ -24,7 +24,7 @@ struct NextTables {
     let connection: Connection
 
     /// Prefix of tables that were replaced. Their rows are deleted in small steps.
-    private static let replaced = "old_"
+    static let replaced = "old_"
 
     /// Creates an empty table for each of these, with the same columns and indexes. Tables that another derivation has
     /// left are deleted, but not the next ones of `kept`.
@@ -47,16 +47,17 @@ struct NextTables {
             for part in parts {
                 try connection.execute(
                     part.isIndex
-                        ? "CREATE INDEX \(Self.other(part.name)) ON \(name)\(part.text)"
+                        ? "CREATE INDEX \(try freeName(like: part.name)) ON \(name)\(part.text)"
                         : "CREATE TABLE \(name)\(part.text)")
             }
         }
     }
 
     /// Returns a free name for the same index of the other set. An index keeps its name when its table is renamed.
-    private static func other(_ index: String) -> String {
+    private func freeName(like index: String) throws -> String {
         let prefix = TableSet.next.name("")
-        return index.hasPrefix(prefix) ? String(index.dropFirst(prefix.count)) : prefix + index
+        let other = index.hasPrefix(prefix) ? String(index.dropFirst(prefix.count)) : prefix + index
+        return try SchemaNames.freeIndex(other, in: connection)
     }
 
     /// Makes the second set the one that answers.

@@ -34,7 +34,7 @@ struct FeedTable {
 
     init(_ table: FactTable, in catalogue: Catalogue) {
         kind = table.kind
-        name = "esep." + table.name
+        name = "esep." + table.feedName
         let kinds = Array(catalogue.editions.compactMap { $0.kind(table.kind) }.reversed())
         comment = ([table.kind] + (kinds.first.map { [$0.labels.all] } ?? [])).joined(separator: ": ")
         for slot in table.slots {
