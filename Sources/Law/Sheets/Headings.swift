@@ -15,12 +15,12 @@ package struct Headings: Sendable {
     package init(catalogue: Catalogue, kind: String?) {
         self.catalogue = catalogue
         self.kind = kind
-        ownNames = kind.flatMap { catalogue.newest.kind($0) }.map { FieldNames(of: $0) }
+        ownNames = kind.flatMap { code in catalogue.findLast { $0.kind(code) } }.map { FieldNames(of: $0) }
         // Most fields are on many cards, so each name is normalised once.
         var paths: Set<String> = []
         var labels: Set<Labels> = []
         var ofKind: Set<String> = []
-        for card in catalogue.newest.kinds where kind == nil || card.code == kind {
+        for card in catalogue.allKinds where kind == nil || card.code == kind {
             for field in card.writableFields {
                 paths.insert(field.path)
                 labels.insert(field.labels)
@@ -43,7 +43,7 @@ package struct Headings: Sendable {
 
     /// Returns nil if there is no such card kind, or if all rows have another.
     func names(of kind: String) -> FieldNames? {
-        guard let only = self.kind else { return catalogue.newest.kind(kind).map { FieldNames(of: $0) } }
+        guard let only = self.kind else { return catalogue.findLast { $0.kind(kind) }.map { FieldNames(of: $0) } }
         return kind == only ? ownNames : nil
     }
 

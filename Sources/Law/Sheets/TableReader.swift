@@ -149,7 +149,8 @@ package struct TableReader: Sendable {
 
     private mutating func columns(ofKind code: String) throws(FileProblem) -> CardColumns {
         if let known = columns[code] { return known }
-        let edition = head.known.catalogue.newest
+        let catalogue = head.known.catalogue
+        let edition = catalogue.findLast { $0.kind(code) == nil ? nil : $0 } ?? catalogue.newest
         let kind = edition.kind(code)
         if kind == nil, let known = columns[""] { return known }
         let found = CardColumns(try head.columns(ofKind: code), of: kind, in: edition)

@@ -55,7 +55,7 @@ struct AccountList: NodeCommand {
 
     /// Throws for an unknown account type or state, so that a typing error does not look like an empty account.
     static func prove(_ type: String?, _ state: String?, _ names: Names) throws {
-        let types = names.catalogue.newest.accountTypes
+        let types = names.catalogue.allAccountTypes
         if let type, names.accountType(type) == nil {
             throw Failure(
                 "There is no account \(type).", remedy: "Use one of \(list(types.map(\.code))).", exit: 64)

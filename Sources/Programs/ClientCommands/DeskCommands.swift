@@ -150,9 +150,8 @@ struct DeskTake: NodeCommand {
 
     /// Returns the card kinds that the step can have.
     private static func kinds(of kind: String?, _ catalogue: Catalogue) -> [CardKind] {
-        let edition = catalogue.newest
-        if let kind { return edition.kind(kind).map { [$0] } ?? [] }
-        return edition.proceedings.flatMap(\.stepKinds).compactMap { edition.kind($0) }
+        let codes = kind.map { [$0] } ?? catalogue.all(\.proceedings, by: \.code).flatMap(\.stepKinds)
+        return codes.compactMap { code in catalogue.findLast { $0.kind(code) } }
     }
 }
 

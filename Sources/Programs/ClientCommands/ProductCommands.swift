@@ -79,7 +79,7 @@ struct ProductBuild: Command {
         if let unknown = form.first(where: { key in !catalogue.editions.contains { $0.form(key) != nil } }) {
             throw Failure(
                 "There is no form \(unknown). Only the list of persons was written.",
-                remedy: "Use one of \(catalogue.newest.forms.map(\.key).joined(separator: ", ")).", exit: 64)
+                remedy: "Use one of \(catalogue.all(\.forms, by: \.key).map(\.key).joined(separator: ", ")).", exit: 64)
         }
         // Readers have the pages of forms that an earlier command named.
         let former = folder.names.filter { name in

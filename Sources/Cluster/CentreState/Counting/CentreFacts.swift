@@ -138,7 +138,7 @@ private struct ClosedCards {
         let common = shared[id]
         let parts = register.closures(of: common ?? id).flatMap(\.parts)
         guard !parts.isEmpty else { return false }
-        let kind = catalogue.newest.kind(code)
+        let kind = catalogue.kind(code, writtenUnder: catalogue.editions.map(\.from))
         return parts.contains { part in
             guard part.record == common ?? id, part.slot > 0 else { return false }
             // An act about a shared id names single entries. Here it closes all records with this id.

@@ -16,7 +16,7 @@ package struct PunctualityCounts {
 
     /// Tables of the cards that senders hand in.
     private var tables: [FactTable] {
-        let others = law.catalogue.newest.kindsOfOfficers
+        let others = Set(law.catalogue.editions.flatMap(\.kindsOfOfficers))
         return law.tables.values.filter { !others.contains($0.kind) }
     }
 

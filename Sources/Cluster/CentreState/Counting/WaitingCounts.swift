@@ -84,9 +84,10 @@ package struct WaitingCounts {
 
     /// Counts findings of national rules that are not withdrawn and need work.
     package func findings(of territory: String?) throws(StorageError) -> Count {
-        let notes = store.catalogue.newest.rules.filter(\.isNote).map(\.code)
-        return try store.file.read { connection in
-            try count(Self.findings(except: notes), connection, territory)
+        try store.file.read { connection in
+            let rules = store.catalogue.all(\.rules, by: \.code, on: try CentreStore.day(connection))
+            let notes = rules.filter(\.isNote).map(\.code)
+            return try count(Self.findings(except: notes), connection, territory)
         }
     }
 

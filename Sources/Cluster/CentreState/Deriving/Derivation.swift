@@ -90,7 +90,7 @@ struct Derivation: CentreDuty {
         statements.sets = [.present]
         statements.forgetFacts()
         apply.likeness.table = try store.likenessTable(
-            connection, rules: law.catalogue.newest.likeness, preparer: apply.preparer)
+            connection, rules: law.edition(decidingOn: apply.today).likeness, preparer: apply.preparer)
         try tasks.put(off: .replaced, on: 0)
     }
 

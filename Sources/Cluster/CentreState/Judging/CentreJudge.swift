@@ -149,7 +149,7 @@ struct CentreJudge: CentreDuty {
         // The edition of the card's day does not have the test.
         if test(of: finding, record.kind.code, record.edition) != nil { return true }
         if finding.code == "V011" { return true }
-        let rule = record.edition.rule(finding.code) ?? law.catalogue.newest.rule(finding.code)
+        let rule = record.edition.rule(finding.code) ?? law.find(on: today) { $0.rule(finding.code) }
         guard rule?.scope == .document else { return false }
         return !record.edition.problems(ofMerged: record.written, kind: record.kind, received: today)
             .contains { $0.code == finding.code && $0.path == finding.path }

@@ -7,14 +7,14 @@ import Storage
 extension LikenessReview {
     /// Schedules the test of a proposed pair. It runs when the days that the rule allows for a review have passed.
     func scheduleReview(of anchor: Int64, proposed day: Day) throws {
-        guard let review = law.catalogue.newest.likeness.review else { return }
+        guard let review = law.edition(decidingOn: today).likeness.review else { return }
         let insert = try statements[.insertDue]
         try insert.run(Int64(day.adding(days: review.days).number), anchor, review.rule, review.path)
     }
 
     /// Notes that the pairs of these records have changed, so their findings must be judged again.
     func noteReview(of anchors: [Int64]) {
-        guard let review = law.catalogue.newest.likeness.review else { return }
+        guard let review = law.edition(decidingOn: today).likeness.review else { return }
         for anchor in anchors {
             apply.judging.again.insert(Judging.Key(anchor: anchor, code: review.rule, path: review.path))
         }
@@ -23,7 +23,7 @@ extension LikenessReview {
     /// Raises findings on overdue pairs of a record and withdraws the others. Returns false if the key belongs to
     /// another rule.
     func judgeReview(_ key: Judging.Key) throws -> Bool {
-        guard let review = law.catalogue.newest.likeness.review, key.code == review.rule else { return false }
+        guard let review = law.edition(decidingOn: today).likeness.review, key.code == review.rule else { return false }
         let view = CentreNation(apply: apply)
         guard let standing = try apply.standing(key.anchor), standing.isAccounted,
             let record = try view.whole(key.anchor)

@@ -55,8 +55,8 @@ struct LikenessReview: CentreDuty {
 
     /// Takes the table out of the transaction. If two variables had it, its first change would copy all records.
     private func takeTable() throws -> LikenessTable {
-        // The rules of the newest edition apply, so a table by older rules is replaced.
-        let rules = law.catalogue.newest.likeness
+        // The rules of today apply, so a table by older rules is replaced.
+        let rules = law.edition(decidingOn: today).likeness
         let held = try apply.likeness.table.take() ?? store.likeness.take()
         if let held, held.rules == rules { return held }
         return try store.likenessTable(connection, rules: rules, preparer: apply.preparer)
@@ -64,7 +64,7 @@ struct LikenessReview: CentreDuty {
 
     /// Notes a record to be compared again, because its accounts follow new rules.
     func noteAgain(_ anchor: Int64) throws {
-        let types = law.catalogue.newest.likeness.accounts
+        let types = law.edition(decidingOn: today).likeness.accounts
         let scopes = try apply.describe(anchor)?.claims.map(\.scope).filter { types.contains($0.type) } ?? []
         apply.likeness.touched.formUnion(scopes)
         if scopes.isEmpty { apply.likeness.gone.insert(anchor) }
@@ -129,12 +129,13 @@ struct LikenessReview: CentreDuty {
 extension CentreStore {
     /// Begins to read the table of open records as the store is now.
     func beginLikeness() {
-        let (rules, preparer) = (law.catalogue.newest.likeness, preparer(salts: AuthorSalts()))
+        let (law, preparer) = (law, preparer(salts: AuthorSalts()))
         likeness.begin { [self] hasSnapshot throws(StorageError) in
             try file.read { connection in
                 // SQLite takes the snapshot with the first query.
                 _ = try Self.applied(connection)
                 hasSnapshot()
+                let rules = law.edition(decidingOn: try Self.day(connection)).likeness
                 return try likenessTable(connection, rules: rules, preparer: preparer)
             }
         }

@@ -193,7 +193,7 @@ package struct CentrePersonalData {
     private func line(_ anchor: Int64, _ connection: Connection, slots: [UInt16]) throws -> Line? {
         let reading = CentreReading(store: store, connection: connection)
         guard let stored = try reading.record(anchor), let first = stored.documents.first,
-            let kind = store.catalogue.newest.kind(stored.kind)
+            let kind = stored.kind(in: store.catalogue)
         else { return nil }
         let record = first.entry.record
         let subjects = try reading.subjects(of: anchor)

@@ -36,21 +36,25 @@ package struct CentreTexts {
             while try select.next() {
                 count += 1
                 next = Serial(year: UInt16(select.integer(2)), serial: UInt32(select.integer(3)))
-                guard let kind = store.catalogue.newest.kind(select.text(1)) else { continue }
-                if isWanted(kind, try texts(of: select.integer(0), reading)) { found.append(select.integer(0)) }
+                let (editions, writes) = try texts(of: select.integer(0), reading)
+                guard let kind = store.catalogue.kind(select.text(1), writtenUnder: editions) else { continue }
+                if isWanted(kind, writes) { found.append(select.integer(0)) }
             }
             return (found, count, count == examined ? next : nil)
         }
     }
 
-    /// Returns what the documents of a record have written into their blocks. Destroyed blocks are left out.
-    private func texts(of anchor: Int64, _ reading: CentreReading) throws -> [Write] {
+    /// Returns the editions of a record's documents, and the content of their blocks. Destroyed blocks are left out.
+    private func texts(of anchor: Int64, _ reading: CentreReading) throws -> (editions: [Day], writes: [Write]) {
+        var editions: [Day] = []
         let closure = try reading.closure(of: anchor)
-        return try CentreStore.addresses(of: anchor, reading).flatMap { at -> [Write] in
+        let writes = try CentreStore.addresses(of: anchor, reading).flatMap { at -> [Write] in
             guard case .document(var document) = try reading.entry(at).body else { return [] }
+            editions.append(document.edition)
             let opens = document.act.opens
             document.blocks.removeAll { closure?.closes($0.slot, in: at, opens: opens) ?? false }
             return store.opening.open(document, at: at, salt: try reading.salt(of: at)).flatMap(\.writes)
         }
+        return (editions, writes)
     }
 }

@@ -233,7 +233,7 @@ struct RestrictionWork: CentreDuty {
 
     /// Returns true for a claim or a consent of a person.
     private func isAboutOwnData(_ kind: String) -> Bool {
-        law.catalogue.newest.proceeding(openedBy: kind)?.isAboutOwnData == true
+        law.find(on: today) { $0.proceeding(openedBy: kind) }?.isAboutOwnData == true
     }
 
     private func insert(_ subject: SubjectNumber, _ anchor: Int64, _ matter: UInt32) throws {

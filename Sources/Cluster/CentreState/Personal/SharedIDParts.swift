@@ -86,7 +86,7 @@ extension PersonalWork {
     /// Returns the parts that concern this record, of parts with an id that several records have.
     func own(_ parts: [PersonalAct.Part], of anchor: Int64, isFirst: Bool) throws -> [PersonalAct.Part] {
         let reading = CentreReading(store: store, connection: connection)
-        guard let stored = try reading.record(anchor), let kind = law.catalogue.newest.kind(stored.kind) else {
+        guard let stored = try reading.record(anchor), let kind = law.kind(of: stored) else {
             return []
         }
         return parts.concerning(stored.documents, isFirst: isFirst).whole(in: stored.documents, kind)

@@ -211,7 +211,9 @@ struct PersonQuestions: CentreDuty {
     /// Returns the path of the field with the number of a person.
     private func path(in anchor: Int64, of pair: SubjectBonds.Bond) throws -> String {
         let persons = apply.persons()
-        guard let kind = try apply.standing(anchor).flatMap({ law.catalogue.newest.kind($0.kind) }) else { return "" }
+        guard let code = try apply.standing(anchor)?.kind, let kind = law.find(on: today, { $0.kind(code) }) else {
+            return ""
+        }
         let slot = try apply.parties(of: anchor, in: set).first { party in
             let person = try persons.person(of: party.subject)
             return person == pair.first || person == pair.second

@@ -64,7 +64,7 @@ package struct CentreAccounts {
     package func list(
         type: String? = nil, state: String? = nil, limit: Int
     ) throws(StorageError) -> [StoredAccount] {
-        let termed = Set(law.nation.catalogue.newest.accountTypes.filter { $0.termState == state }.map(\.code)).sorted()
+        let termed = Set(law.nation.catalogue.allAccountTypes.filter { $0.termState == state }.map(\.code)).sorted()
         return try file.readDerived { connection in
             let day = try CentreStore.day(connection)
             let list = termed.map { "'\($0)'" }.joined(separator: ",")

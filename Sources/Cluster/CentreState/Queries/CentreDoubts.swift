@@ -12,8 +12,8 @@ package struct CentreDoubts {
     ///
     /// - Parameter isOfDamage: true for damaged values, false for warnings.
     package func list(_ filter: FindingFilter, isOfDamage: Bool) throws(StorageError) -> [FindingLine] {
-        let edition = store.catalogue.newest
-        let codes = edition.doubtCodes.filter {
+        let edition = store.catalogue.edition(on: try store.file.read(CentreStore.day))
+        let codes = store.catalogue.all(\.doubtCodes, by: \.self).filter {
             (filter.code ?? $0) == $0 && ($0 == Edition.damageCode) == isOfDamage
                 && !(filter.leavesOutNotes && edition.rule($0)?.isNote == true)
         }

@@ -88,7 +88,7 @@ package struct CentreDuties {
     /// Returns submissions by month. Documents count for the month in which they were accepted. A figure that the
     /// sender itself computed arrives after its period, so it counts for the last month of the period.
     private func handed(in months: ClosedRange<Int>, _ connection: Connection) throws -> Set<Handed> {
-        let figures = law.nation.catalogue.newest.kinds.filter(\.isOwed)
+        let figures = law.nation.catalogue.allKinds.filter(\.isOwed)
         let select = try connection.statement(
             "SELECT month, sender, kind, zeros FROM handed WHERE month BETWEEN ? AND ?")
         select.bind(Int64(months.lowerBound), Int64(months.upperBound))

@@ -132,7 +132,9 @@ final class CentreNation: NationView {
 
     private func has(_ record: NationRecord, _ path: String, _ text: String) -> Bool {
         // A field's number is the same in every edition.
-        guard let field = apply.law.catalogue.newest.kind(record.kind)?.field(path: path) else { return false }
+        guard let field = apply.law.find(on: apply.today, { $0.kind(record.kind)?.field(path: path) }) else {
+            return false
+        }
         return record.values[field.number].contains { $0.value == .text(text) }
     }
 

@@ -168,7 +168,7 @@ package struct CentreSubjects {
     ) throws -> [PartyIdentity] {
         let slots = try slots(of: subjects, in: anchor, connection)
         let reading = CentreReading(store: store, connection: connection)
-        guard var record = try reading.record(anchor), let kind = store.catalogue.newest.kind(record.kind)
+        guard var record = try reading.record(anchor), let kind = record.kind(in: store.catalogue)
         else { return [] }
         if !showsBlocked {
             let blocked = try closures(of: anchor, reading).filter { $0.state == .blocked }.flatMap(\.parts)

@@ -159,7 +159,7 @@ extension CentreSubjects {
         _ persons: some Sequence<SubjectNumber>, _ connection: Connection
     ) throws -> Set<SubjectNumber> {
         // Accounts that can also name organisations are about fines and debts.
-        let types = store.law.catalogue.newest.accountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
+        let types = store.law.catalogue.allAccountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
         let select = try connection.statement(
             """
             SELECT 1 FROM account WHERE subject = ? AND subject > 0 AND is_ended = 0

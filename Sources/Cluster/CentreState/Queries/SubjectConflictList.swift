@@ -27,7 +27,7 @@ extension CentreSubjects {
     /// open search, accusation or conviction come before others.
     package func conflicts(limit: Int) throws(StorageError) -> [Conflict] {
         // Accounts that can also name organisations are about fines and debts.
-        let types = store.catalogue.newest.accountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
+        let types = store.catalogue.allAccountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
         return try store.file.readDerived { connection in
             let rows = try connection.statement(
                 """

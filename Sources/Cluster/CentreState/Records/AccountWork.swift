@@ -253,7 +253,7 @@ struct AccountWork: CentreDuty {
             let sealed = apply.sealed(scope)
             try ChangedAccounts(connection: connection).note(sealed, former: law.persons == .present ? sealed : scope)
         }
-        if statements.sets.contains(.present), law.catalogue.newest.likeness.accounts.contains(scope.type) {
+        if statements.sets.contains(.present), law.edition(decidingOn: today).likeness.accounts.contains(scope.type) {
             apply.likeness.touched.insert(scope)
         }
     }

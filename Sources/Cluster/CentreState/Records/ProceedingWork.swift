@@ -138,7 +138,7 @@ struct ProceedingWork: CentreDuty {
     private func raise(_ code: String, of anchor: Int64, body: String, other: String = "") throws {
         let open = try apply.judge.openFindings(of: anchor)
         guard !open.contains(where: { $0.finding.code == code }) else { return }
-        let severity = law.catalogue.newest.rule(code)?.severity ?? .warning
+        let severity = law.find(on: today) { $0.rule(code) }?.severity ?? .warning
         let finding = Law.Finding(code: code, severity: severity, path: "", other: other)
         try apply.judge.raise(finding, of: anchor, body: body, at: anchor, waits: [])
         apply.judging.reports.append(

@@ -130,7 +130,7 @@ package struct CardHeadings {
     let language: Language
 
     package init(catalogue: Catalogue, kind code: String, language: Language) {
-        kind = catalogue.newest.kind(code)
+        kind = catalogue.findLast { $0.kind(code) }
         known = Headings(catalogue: catalogue, kind: code)
         self.language = language
     }

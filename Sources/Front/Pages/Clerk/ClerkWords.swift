@@ -33,7 +33,7 @@ struct ClerkWords {
     }
 
     func territory(_ code: String) -> String {
-        visit.catalogue.newest.region(code).map { visit($0.labels) } ?? code
+        visit.catalogue.find(on: visit.today) { $0.region(code) }.map { visit($0.labels) } ?? code
     }
 
     /// Returns name and code of a sender. A sender that is not registered has only its code.
@@ -63,7 +63,7 @@ struct ClerkWords {
 
     /// Returns a problem with the rule's words in the language of the page.
     func translated(_ problem: DocumentProblemAnswer) -> DocumentProblemAnswer {
-        guard let rule = visit.catalogue.newest.rule(problem.code) else { return problem }
+        guard let rule = visit.catalogue.find(on: visit.today, { $0.rule(problem.code) }) else { return problem }
         return DocumentProblemAnswer(
             code: problem.code, field: problem.field, message: visit(rule.message), remedy: visit(rule.remedy))
     }

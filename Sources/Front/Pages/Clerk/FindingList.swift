@@ -127,9 +127,10 @@ private struct FindingGroup {
 
     /// - Parameter most: number of findings to show. A link leads to the others.
     func panel(most: Int) -> HTML {
-        let rule = visit.catalogue.newest.rule(code)
+        let rule = visit.catalogue.find(on: visit.today) { $0.rule(code) }
         let message = rule.map { visit($0.message) } ?? findings.first?.message ?? ""
-        let remedy = rule.map { HelpOnRule.named(visit($0.remedy), $0, visit.catalogue.newest, visit) } ?? ""
+        let remedy =
+            rule.map { HelpOnRule.named(visit($0.remedy), $0, visit.catalogue.edition(on: visit.today), visit) } ?? ""
         let severity = visit(isError ? Self.error : Self.warning)
         let title: HTML = "<h2>\(CardRemarks.sentence(message))</h2>"
         let kind: HTML =

@@ -30,7 +30,7 @@ struct DueDates: Page {
     private static func table(_ caption: String, _ rows: [ReportDueAnswer], _ visit: Visit) -> HTML {
         let columns = [due, FormTexts.form, FormTexts.period].map { visit($0) }
         let lines: [HTML] = rows.map { row in
-            let known = visit.catalogue.newest.form(row.form)
+            let known = visit.catalogue.find(on: visit.today) { $0.form(row.form) }
             let name = known.map { FormTexts.name(of: $0, visit.language) } ?? row.form
             let link: HTML = "<a href=\"\(FormAddress(form: row.form, period: row.period).link(visit))\">\(name)</a>"
             let day = visit.day(row.due)

@@ -35,7 +35,7 @@ struct FilingForm: Page {
     private static func page(_ visit: Visit, _ problem: ProblemAnswer?) async -> PageReply {
         let (key, period) = (visit.name("form"), visit.name("period"))
         let figures = await counted(visit)
-        let form = visit.catalogue.newest.form(key)
+        let form = visit.catalogue.find(on: visit.today) { $0.form(key) }
         let name = form.map { FormTexts.name(of: $0, visit.language) } ?? key
         let title = visit(Labels(en: "Place the form", kk: "Нысанды орналастыру", ru: "Разместить форму"))
         let date = visit.form.isEmpty ? visit.day(visit.today) : visit.field("date")

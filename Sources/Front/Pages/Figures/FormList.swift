@@ -29,7 +29,7 @@ struct FormList: Page {
     }
 
     private static func row(_ answer: ReportFormAnswer, _ visit: Visit) -> HTML {
-        guard let form = visit.catalogue.newest.form(answer.form) else {
+        guard let form = visit.catalogue.find(on: visit.today, { $0.form(answer.form) }) else {
             return "<tr><th scope=\"row\">\(answer.form)</th><td colspan=\"4\">\(answer.name)</td></tr>"
         }
         let address = FormAddress(form: form.key, period: FormPeriods.ended(form, on: visit.today).text).link(visit)
@@ -45,7 +45,7 @@ struct FormList: Page {
     private static func lacking(_ forms: [ReportFormAnswer], _ visit: Visit) -> HTML {
         let title = visit(Labels(en: "Not counted yet", kk: "Әзірге есептелмейді", ru: "Пока не считаются"))
         let rows: [HTML] = forms.map { answer in
-            let form = visit.catalogue.newest.form(answer.form)
+            let form = visit.catalogue.find(on: visit.today) { $0.form(answer.form) }
             let name = form.map { FormTexts.subject($0.labels, visit.language) } ?? answer.name
             let reason = form?.lacks.map { visit($0) } ?? answer.lacks ?? ""
             return

@@ -61,7 +61,7 @@ struct FormChoice: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let key = visit.name("form")
-        guard let form = visit.catalogue.edition(on: visit.today).form(key) ?? visit.catalogue.newest.form(key) else {
+        guard let form = visit.catalogue.find(on: visit.today, { $0.form(key) }) else {
             throw .noSuchPage(visit)
         }
         let chosen = ReportPeriod(visit.query["period"] ?? "") ?? FormPeriods.ended(form, on: visit.today)

@@ -63,7 +63,7 @@ struct RecordComparison {
             "<td>\(words.record(record.number ?? record.provisional))<br>\(words.kind(record.kind))</td>"
         }
         let head: HTML = "<tr><th scope=\"row\">\(visit(Self.record))</th>\(numbers)<td></td></tr>"
-        let rows = visit.catalogue.newest.likeness.features.compactMap(row)
+        let rows = visit.catalogue.edition(on: visit.today).likeness.features.compactMap(row)
         let heads: [Labels?] = [Self.feature, Self.first, Self.second, Self.agreement]
         return LookText.table(visit(Self.feature), heads, [head] + rows, visit)
     }

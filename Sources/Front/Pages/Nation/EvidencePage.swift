@@ -13,7 +13,7 @@ struct EvidencePage: LookPage {
 
     func fields(_ form: LookForm) -> HTML {
         let visit = form.visit
-        let kinds = visit.catalogue.newest.kinds.map { ($0.code, $0.code + " " + $0.labels[visit.language]) }
+        let kinds = visit.catalogue.allKinds.map { ($0.code, $0.code + " " + $0.labels[visit.language]) }
         return """
             \(form.choice("policies", Self.policies, [("", "–")] + kinds, isOptional: false))\
             \(JournalPage.dayRows(form))\(LineLimit.row(form))

@@ -54,7 +54,7 @@ struct LookForm {
 
     /// Returns a row with the territories to choose from.
     func territory(_ name: String, _ label: Labels, isOptional: Bool = true) -> HTML {
-        let regions = visit.catalogue.newest.regions.map { ($0.code, visit($0.labels)) }
+        let regions = visit.catalogue.edition(on: visit.today).regions.map { ($0.code, visit($0.labels)) }
         return choice(name, label, [("", "–")] + regions, isOptional: isOptional)
     }
 

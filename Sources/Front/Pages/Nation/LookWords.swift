@@ -8,12 +8,12 @@ struct LookWords {
     init(_ visit: Visit) { self.visit = visit }
 
     func kind(_ code: String) -> HTML {
-        guard let labels = newest({ $0.kind(code)?.labels }) else { return "\(code)" }
+        guard let labels = known({ $0.kind(code)?.labels }) else { return "\(code)" }
         return "\(visit(labels).capitalizedFirst) <span class=\"hint\">\(code)</span>"
     }
 
     func territory(_ code: String) -> String {
-        code == "centre" ? visit(Self.centre) : newest { $0.region(code)?.labels }.map { visit($0) } ?? code
+        code == "centre" ? visit(Self.centre) : known { $0.region(code)?.labels }.map { visit($0) } ?? code
     }
 
     /// Returns name and login of `officer:a.serikova at KZ-75`, with the territory that forwarded the request.
@@ -34,7 +34,7 @@ struct LookWords {
     /// Returns the account type in force today, or else the newest one with this code.
     func accountType(_ code: String) -> AccountType? {
         visit.catalogue.edition(on: visit.today).accountType(code, on: visit.today)
-            ?? newest { edition in edition.accountTypes.last { $0.code == code } }
+            ?? known { edition in edition.accountTypes.last { $0.code == code } }
     }
 
     func account(_ type: String) -> String { accountType(type).map { visit($0.labels).capitalizedFirst } ?? type }
@@ -50,13 +50,13 @@ struct LookWords {
     }
 
     private func knownState(_ code: String, of type: String) -> AccountType.State? {
-        newest { edition in
+        known { edition in
             edition.accountTypes.lazy.filter { $0.code == type }.flatMap(\.states).first { $0.code == code }
         }
     }
 
     /// Returns the message of a rule; empty for an unknown rule.
-    func rule(_ code: String) -> String { newest { $0.rule(code)?.message }.map { visit($0).capitalizedFirst } ?? "" }
+    func rule(_ code: String) -> String { known { $0.rule(code)?.message }.map { visit($0).capitalizedFirst } ?? "" }
 
     /// Returns the day on which an account entry ended, or its last day, and what stands against it.
     ///
@@ -147,8 +147,8 @@ struct LookWords {
         return "<div class=\"known\"><p class=\"warn\">\(visit(Self.deriving)) \(visit(done))</p></div>"
     }
 
-    private func newest<Value>(_ find: (Edition) -> Value?) -> Value? {
-        visit.catalogue.editions.reversed().lazy.compactMap(find).first
+    private func known<Value>(_ find: (Edition) -> Value?) -> Value? {
+        visit.catalogue.find(on: visit.today, find)
     }
 
     private static let deriving = Labels(

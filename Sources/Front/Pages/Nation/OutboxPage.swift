@@ -95,7 +95,7 @@ struct OutboxPage: Page {
 
     /// Returns the name of a proceeding, of an act on personal data, or of a look.
     private static func title(ofKind kind: String, _ visit: Visit) -> Labels {
-        visit.catalogue.newest.proceedings.first { $0.code == kind }?.labels ?? kinds[kind]
+        visit.catalogue.find(on: visit.today) { $0.proceedings.first { $0.code == kind } }?.labels ?? kinds[kind]
             ?? CodeNames.known(.action, "personal." + kind) ?? CodeNames.name(.action, kind)
     }
 }

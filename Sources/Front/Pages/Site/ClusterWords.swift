@@ -5,7 +5,7 @@ import Law
 enum ClusterWords {
     /// Returns the name of a territory.
     static func place(_ code: String, _ visit: Visit) -> String {
-        visit.catalogue.newest.region(code).map { visit($0.labels) } ?? code
+        visit.catalogue.find(on: visit.today) { $0.region(code) }.map { visit($0.labels) } ?? code
     }
 
     /// Returns a number that is higher for a state that needs an operator sooner.

@@ -232,6 +232,8 @@ package struct Catalogue: Sendable {
         editions.last { $0.from <= day } ?? editions[0]
     }
 
+    /// The edition with the last first day, which can lie in the future. It decides nothing about a stored card or
+    /// about today: use `kind(_:writtenUnder:)`, `edition(on:)` or `find(on:_:)` for those.
     package var newest: Edition { editions[editions.count - 1] }
 }
 

@@ -43,7 +43,7 @@ package struct CentreCards: DocumentService {
     {
         // The centre decides in proceedings, and its decisions are cards.
         let form = (try? JSONFields(JSONReader.read(document)))?.value(Self.formField)
-        guard case .string(let code)? = form, catalogue.newest.proceeding(withStep: code) != nil else {
+        guard case .string(let code)? = form, catalogue.findLast({ $0.proceeding(withStep: code) }) != nil else {
             throw Self.onlyTerritoriesRegister
         }
         return try await take(document, kind: kind, caller: caller)

@@ -70,11 +70,14 @@ struct EntrySubstances {
     /// Returns what an entry is about in the words of a paper; empty if nothing of it can be shown.
     func words(about entry: AccountEntry, in language: Language) throws(NodeError) -> String {
         guard let substance = try substance(of: entry) else { return "" }
-        let edition = queries.law.catalogue.newest
+        let catalogue = queries.law.catalogue
         var texts: [String] = []
         for fact in substance.facts {
             for shown in fact.fields {
-                guard let field = edition.kind(fact.kind)?.field(shown.number) else { continue }
+                let found = catalogue.find(on: SystemClock.today) { edition in
+                    edition.kind(fact.kind)?.field(shown.number).map { (edition, $0) }
+                }
+                guard let (edition, field) = found else { continue }
                 let values = shown.values.map { edition.paperWords(for: $0, of: field, on: Values([]), in: language) }
                 texts.append("\(field.labels[language]): \(values.joined(separator: ", "))")
             }

@@ -108,7 +108,7 @@ package struct FindingOperations {
         lines += try store.findings.list(rest)
         rest.limit = filter.limit - lines.count
         lines += try store.doubts.list(rest, isOfDamage: false)
-        let isNote = store.catalogue.newest.rule(Edition.lateCode)?.isNote == true
+        let isNote = store.catalogue.edition(on: SystemClock.today).rule(Edition.lateCode)?.isNote == true
         if filter.leavesOutNotes && isNote { return lines }
         rest.limit = filter.limit - lines.count
         return lines + (try store.findings.lateCards(rest))

@@ -145,7 +145,7 @@ package struct RecordQueries {
         var record = ReadRecord(
             documents: documents, confirmed: stored.confirmed,
             findings: stored.findings.map {
-                law.catalogue.newest.problem($0.finding.code, path: $0.finding.path)
+                law.catalogue.problem($0.finding.code, path: $0.finding.path, on: SystemClock.today)
             }, names: names, law: law.current, isApart: stored.id != stored.documents.first?.entry.record)
         record?.accounted = stored.accounted
         return record

@@ -217,7 +217,7 @@ package struct CollectionDelivery {
                 .invalid, "\(day.text) to \(last.text) is not a span of at most ten years.",
                 remedy: "Give a later first day.", field: "from")
         }
-        if let defect = law.catalogue.newest.collections.defect {
+        if let defect = law.catalogue.edition(on: today).collections.defect {
             throw NodeError(.damaged, "The collections of the edition cannot be read: \(defect.sentence).")
         }
         return ReportSchedule.collections(of: law.catalogue, due: day...last).filter { $0.period.lastDay < today }

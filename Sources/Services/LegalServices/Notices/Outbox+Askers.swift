@@ -36,7 +36,7 @@ extension Outbox {
 
     /// Card kinds by which bodies ask about persons.
     private var questionKinds: Set<String> {
-        let proceedings = queries.law.catalogue.newest.proceedings.filter { proceeding in
+        let proceedings = queries.law.catalogue.all(\.proceedings, by: \.code, on: today).filter { proceeding in
             proceeding.steps.contains { $0.answer?.content == .person }
         }
         return Set(proceedings.map(\.opening))

@@ -29,7 +29,7 @@ extension Outbox {
     }
 
     /// Code list with the texts of notices.
-    var notices: CodeList? { queries.law.catalogue.newest.codeList("data_notice") }
+    var notices: CodeList? { queries.law.catalogue.find(on: today) { $0.codeList("data_notice") } }
 
     /// Returns the notice to the persons whose data an act has blocked, unblocked or destroyed. It has no paper if
     /// nobody knows any more whose data were destroyed.
@@ -122,7 +122,8 @@ extension Outbox {
 
     var questions: QuestionLists {
         QuestionLists(
-            cards: cards, store: store, proceedings: queries.law.catalogue.newest.proceedings, today: today)
+            cards: cards, store: store, proceedings: queries.law.catalogue.all(\.proceedings, by: \.code, on: today),
+            today: today)
     }
 
     /// Returns a list of questions, with a paper for each official who answers for them.

@@ -274,7 +274,7 @@ package struct Outbox {
                 && taken.contains(Self.id(matter, .blocked)) && !taken.contains(Self.id(matter, .destroyed))
             return matter.day >= first && !isAnnounced
         }
-        let kinds = law.catalogue.newest.proceedings.filter(\.usesOutbox)
+        let kinds = law.catalogue.all(\.proceedings, by: \.code, on: today).filter(\.usesOutbox)
             .flatMap { proceeding in proceeding.letters.map(\.kind) }
         let cards = try NodeError.translated(store.outbox.records(of: Set(kinds).sorted(), since: first))
         var causes: [(id: String, cause: Cause)] = matters.map { (Self.id($0, $0.state), .matter($0)) }

@@ -53,7 +53,9 @@ struct SenderBox {
 
     /// Returns the numbers of all cards after a place that can have a letter, ascending.
     private func numbers(after place: UInt64) throws(NodeError) -> [Serial] {
-        let proceedings = outbox.queries.law.catalogue.newest.proceedings.filter { $0.box != nil }
+        let proceedings = outbox.queries.law.catalogue.all(\.proceedings, by: \.code, on: outbox.today).filter {
+            $0.box != nil
+        }
         let kinds = Set(proceedings.flatMap { $0.letters.map(\.kind) }).sorted()
         let store = outbox.queries.store.outbox
         let day = try NodeError.translated(store.firstDay())

@@ -52,7 +52,8 @@ struct DestructionChecks {
     ) throws(NodeError) {
         var claims: [FoundProceeding] = []
         for line in try scope.persons(in: lines).flatMap(\.records)
-        where law.catalogue.newest.proceeding(openedBy: line.kind)?.isAboutOwnData == true {
+        where law.catalogue.find(on: SystemClock.today, { $0.proceeding(openedBy: line.kind) })?.isAboutOwnData == true
+        {
             let stored = try NodeError.translated(store.records.record(at: line.anchor))
             guard let opening = stored.flatMap(queries.read), let claim = try cards.proceeding(openedBy: opening) else {
                 continue

@@ -180,7 +180,7 @@ package struct Disclosure {
                 ground.labels[language])
         }
         // Looks from before the list of grounds have only typed reasons.
-        let investigation = InvestigationReason(edition: law.catalogue.newest)
+        let investigation = InvestigationReason(edition: law.catalogue.edition(on: SystemClock.today))
         return investigation.isNamed(in: line.basis, line.purpose) ? nil : Self.words(line.day.words, body)
     }
 

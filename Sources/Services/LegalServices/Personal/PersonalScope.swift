@@ -143,7 +143,7 @@ struct PersonalScope {
 
     /// Returns true for a claim or a consent of a person about their own data.
     func isClaim(_ line: CentrePersonalData.Line) -> Bool {
-        law.catalogue.newest.proceeding(openedBy: line.kind)?.isAboutOwnData ?? false
+        law.catalogue.find(on: SystemClock.today) { $0.proceeding(openedBy: line.kind) }?.isAboutOwnData ?? false
     }
 
     /// Returns the data of a person, of records, or of a person in these records only. Other records belong to the act

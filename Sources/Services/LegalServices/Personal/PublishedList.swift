@@ -39,7 +39,7 @@ package struct PublishedList {
         let after = try call.after()
         let position = try await acts.vouched()
         var anchors: [Int64] = []
-        for proceeding in law.catalogue.newest.proceedings where proceeding.publication != nil {
+        for proceeding in law.catalogue.edition(on: today).proceedings where proceeding.publication != nil {
             anchors += try NodeError.translating { () throws(StorageError) in
                 try store.proceedings.openings(code: proceeding.code, after: after, limit: limit)
             }
@@ -68,7 +68,7 @@ package struct PublishedList {
         let new = journaled.missing(subjects, by: caller.officer, on: today)
         guard !new.isEmpty else { return }
         var caller = caller
-        caller.basis = law.catalogue.newest.proceedings.first { $0.publication != nil }?.law ?? ""
+        caller.basis = law.catalogue.edition(on: today).proceedings.first { $0.publication != nil }?.law ?? ""
         caller.purpose = "publication by law"
         try await acts.journal("published.list", new.sorted(), at: position, terms: "", caller)
         journaled.add(new, by: caller.officer, on: today)

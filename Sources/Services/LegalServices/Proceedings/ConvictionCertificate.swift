@@ -48,7 +48,7 @@ package struct ConvictionCertificate {
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
         let named = try await persons.findPersons(byName, caller: caller)
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
-        let edition = law.catalogue.newest
+        let edition = law.catalogue.edition(on: SystemClock.today)
         let convictions = try lines(Self.convictions(of: found, among: named, in: edition), edition, language)
 
         let official = law.current.officers.officer(named: caller.officer)

@@ -116,14 +116,15 @@ package struct ReleaseGate {
         switch content {
         case .figures:
             guard let indicator = text(Asked.indicator, of: found), let period = text(Asked.period, of: found),
-                let form = law.catalogue.newest.forms.first(where: { $0.indicators.contains { $0.code == indicator } })
+                let form = law.catalogue.find(
+                    on: today, { $0.forms.first { $0.indicators.contains { $0.code == indicator } } })
             else {
                 throw NodeError(
                     .refused, "The request names no indicator or no period, so there is nothing to count.",
                     remedy: "Return the request to be completed.")
             }
             let question = ReportQuestion(form: form.key, period: period, indicator: indicator, language: language)
-            // The period is free text, and the newest form can have an indicator that the asked period lacks.
+            // The period is free text, and today's form can have an indicator that the asked period lacks.
             let cut = text(Asked.cut, of: found)
             try reports.check(question, cut: cut)
             let answer = found.state.proceeding.step(for: found.state.last, in: found.edition)?.answer
@@ -174,7 +175,7 @@ package struct ReleaseGate {
         let report = try await reports.runReport(question)
         let released = ReleasedFigures(report: report.withoutZerosOfMissingData, cut: cut)
         let language = question.language
-        let unit = report.figures.first.map { law.catalogue.newest.unitLabels($0.unit) }
+        let unit = report.figures.first.map { law.catalogue.edition(on: today).unitLabels($0.unit) }
         let head = released.head(in: language, unit: unit)
         let answer = place.map { [$0[language]] } ?? released.gaps(in: language) + [released.text]
         return ReleaseAnswer(
@@ -189,7 +190,7 @@ package struct ReleaseGate {
     ) async throws(NodeError) -> ReleaseAnswer {
         let position = try position()
         let answer = try await persons.findPersons(query, caller: caller)
-        let edition = law.catalogue.newest
+        let accountTypes = law.catalogue.all(\.accountTypes, by: \.code, on: today)
         func nothing(_ reason: Labels) -> ReleaseAnswer {
             let none: [SubjectAnswer.Account] = []
             return ReleaseAnswer(
@@ -217,7 +218,7 @@ package struct ReleaseGate {
         }
         func open(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
-                let states = edition.accountTypes.filter { $0.code == account.type }.flatMap(\.states)
+                let states = accountTypes.filter { $0.code == account.type }.flatMap(\.states)
                 return (types.isEmpty || types.contains(account.type)) && account.ended == nil
                     && account.state != AccountType.cancelledState
                     && !states.contains { $0.code == account.state && $0.isEnd }
@@ -236,10 +237,12 @@ package struct ReleaseGate {
             return nothing(isSpelledDifferently ? Self.uncertain : noEntry)
         }
         let lines = try held.map { account throws(NodeError) -> String in
-            let type = edition.accountTypes.first { $0.code == account.type }
+            let type = accountTypes.first { $0.code == account.type }
             let state = type?.states.first { $0.code == account.state }?.labels[language] ?? account.state
             let last = account.until.flatMap { Day(text: $0) }.map { [" – \($0.words)"] } ?? []
-            let remarks = account.remarks.map { ". " + (edition.rule($0)?.message[language] ?? $0) }
+            let remarks = account.remarks.map {
+                ". " + (law.catalogue.edition(on: today).rule($0)?.message[language] ?? $0)
+            }
             let beside = (last + remarks).joined()
             let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
             let about = try persons.about(account, in: language)

@@ -408,7 +408,7 @@ package struct ReportOperations {
         // A form runs if the edition of today counts the form, even if a later edition lacks it.
         let editions = [law.catalogue.edition(on: today)] + law.catalogue.editions.filter { $0.from > today }
         let running = Set(editions.flatMap(\.forms).filter { !$0.indicators.isEmpty }.map(\.key))
-        return law.catalogue.newest.forms.map { form in
+        return law.catalogue.all(\.forms, by: \.key, on: today).map { form in
             ReportFormAnswer(
                 form: form.key, name: form.labels.en,
                 frequency: ReportSchedule.length(of: form) == .month ? "month" : "quarter",

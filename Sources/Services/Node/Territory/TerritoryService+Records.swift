@@ -114,7 +114,7 @@ extension TerritoryService {
             names[document.at.author] = AuthorName(place: "author \(document.at.author.number)", seat: 1)
         }
         let findings = stored.flatMap(\.findings).map { finding in
-            catalogue.newest.problem(finding.code, path: finding.field)
+            catalogue.problem(finding.code, path: finding.field, on: Day(milliseconds: now()))
         }
         return ReadRecord(
             documents: documents, confirmed: stored.first?.confirmed ?? held?.confirmed, findings: findings,

@@ -146,7 +146,7 @@ extension ImportReport {
     }
 
     private func fieldName(_ path: String) -> String {
-        let edition = visit.catalogue.newest
+        let edition = visit.catalogue.edition(on: visit.today)
         let own = run.kind.flatMap { edition.kind($0) }?.fieldLabels(at: path)
         let labels = own ?? edition.kinds.lazy.compactMap { $0.fieldLabels(at: path) }.first
         return labels.map { visit($0).capitalizedFirst } ?? path

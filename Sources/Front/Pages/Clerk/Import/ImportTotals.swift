@@ -48,7 +48,7 @@ struct ImportTotals {
     }
 
     private func differing(_ numbers: String) -> FileProblem {
-        let rule = visit.catalogue.newest.rule("V014")
+        let rule = visit.catalogue.edition(on: visit.today).rule("V014")
         func text(_ language: Language) -> String {
             let message = rule.map { CardRemarks.sentence($0.message[language]) } ?? ""
             return message + " " + numbers + "."

@@ -42,7 +42,7 @@ struct PersonalExpiredPage: LookPage {
     }
 
     private static func row(_ record: PersonalExpiredAnswer.Record, _ visit: Visit) -> HTML {
-        let kind = visit.catalogue.newest.kind(record.kind).map { visit($0.labels) } ?? ""
+        let kind = visit.catalogue.find(on: visit.today) { $0.kind(record.kind) }.map { visit($0.labels) } ?? ""
         let others = ([record.other].compactMap(\.self) + record.together).joined(separator: ", ")
         let state = visit(states[record.state] ?? Self.stays)
         return """

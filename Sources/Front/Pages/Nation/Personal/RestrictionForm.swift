@@ -82,9 +82,9 @@ struct RestrictionForm {
     /// Returns the texts of a record that name somebody. If they name others, they can stay without the person.
     private func texts(of record: PersonalPlanAnswer.Record) -> HTML {
         guard !record.texts.isEmpty else { return "" }
-        let kind = visit.catalogue.newest.kind(record.kind)
         let lines: [HTML] = record.texts.map { text in
-            let label = kind?.field(path: text.field).map { visit($0.labels) } ?? text.field
+            let field = visit.catalogue.find(on: visit.today) { $0.kind(record.kind)?.field(path: text.field) }
+            let label = field.map { visit($0.labels) } ?? text.field
             let pieces: [HTML] = text.pieces.map { piece in
                 switch piece.owner {
                 case PersonalTextAnswer.person: "<mark>\(piece.text)</mark>"
