@@ -53,7 +53,7 @@ package struct EditionProof {
                 } else {
                     found += brokenForms.isEmpty ? unread : unread.filter { $0.file != "forms.json" }
                 }
-                found += columns(of: edition) + brokenForms
+                found += try collisions(in: edition, NameProof(files: loader.files)) + brokenForms
             }
         } catch {
             found.append(error)
