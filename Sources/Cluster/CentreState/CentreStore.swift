@@ -1,5 +1,6 @@
 package import Accounts
 package import Consensus
+import Dispatch
 package import Law
 package import Records
 package import Roles
@@ -38,6 +39,8 @@ package final class CentreStore: Sendable {
     private let lastSums = Mutex<[StateSum]>([])
     /// True if personal data of a record was destroyed. Most centres never did that, and need no lookup.
     let hasClosures = Mutex(false)
+    /// Available between two transactions, when the law and the index have followed the last commit.
+    private let idle = DispatchSemaphore(value: 1)
 
     /// - Parameters:
     ///   - centre: name of the centre's first node, which is the first author.
@@ -286,6 +289,8 @@ package final class CentreStore: Sendable {
     package func apply(_ entries: [Application]) throws(StorageError) -> CentreApplied {
         // Otherwise the index would note these entries as its last ones, and never get the missing rows.
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
+        idle.wait()
+        defer { idle.signal() }
         var (applied, indexing, law) = try transact(entries)
         applied.durable = LogIndex(file.durableMark)
         if let law { holder.replace(with: law) }
@@ -299,6 +304,21 @@ package final class CentreStore: Sendable {
             indexTrouble.withLock { $0 = error }
         }
         return applied
+    }
+
+    /// Runs `body` in a transaction after the last applied entry, and undoes the transaction.
+    func undoing(_ body: (CentreApply) throws -> Void) throws(StorageError) {
+        if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
+        idle.wait()
+        defer { idle.signal() }
+        // `recent` may hold records of the undone transaction. The next one reads the table of `likeness` again.
+        defer { recent.withLock { $0.forget() } }
+        try file.turn(synced: false) { connection in
+            try connection.execute("SAVEPOINT trial")
+            try body(try CentreApply(store: self, connection: connection, isTrial: true))
+            connection.endReads()
+            try connection.execute("ROLLBACK TO trial")
+        }
     }
 
     private func transact(

@@ -50,9 +50,10 @@ extension Replica {
         if !mayLead { follow(nil, in: term) }
     }
 
-    /// Transfers the lead to the voter with the longest log, or becomes a follower if there is no other voter.
+    /// Transfers the lead to the voter with the longest log, or becomes a follower if there is no other voter. A
+    /// transfer that has begun keeps its target.
     mutating func giveUpLead() {
-        guard leading != nil else { return }
+        guard leading != nil, leading?.transfer == nil else { return }
         guard let target = furthestVoter, target != id else { return follow(nil, in: term) }
         leading?.transfer = Leadership.Transfer(target: target)
         finishTransfer()

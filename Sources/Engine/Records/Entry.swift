@@ -218,6 +218,9 @@ package enum MemberAction {
     /// Binds the seat of a territory's node to a key. `address` is the key's digest in hexadecimal digits. Written from
     /// level 2 on.
     package static let certified = "certified"
+    /// A recovery has left out the entry `number` of the Raft log. `name` describes the entry, and `address` says why
+    /// it could not be applied.
+    package static let entryLeftOut = "entry-left-out"
 }
 
 /// Acts on the cluster itself.

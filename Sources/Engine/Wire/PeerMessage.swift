@@ -73,6 +73,10 @@ package struct PeerState: Hashable, Sendable {
     /// First end of a certificate that the operator gave for HTTPS, in Unix milliseconds, if it is near. Otherwise 0.
     /// Sent only to programs of level 4 or higher.
     package var webEndMilliseconds: UInt64 = 0
+    /// True until the node's search index is complete. Sent only to programs of level 5 or higher.
+    package var lacksIndex = false
+    /// True if the node does not trust its clock, and refuses the lead. Sent only to programs of level 5 or higher.
+    package var hasWrongClock = false
 
     package init(
         replica: ReplicaID, name: String, address: String, applied: LogIndex, term: Term, leader: ReplicaID?,
@@ -92,8 +96,9 @@ package struct PeerState: Hashable, Sendable {
 
     /// Returns the state without the fields that a program of this level refuses.
     package func readable(at level: Level) -> PeerState {
-        guard level < .fourth else { return self }
         var state = self
+        if level < .fifth { (state.lacksIndex, state.hasWrongClock) = (false, false) }
+        guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
         (state.sums, state.wantsCopy) = ([], false)
         return state
@@ -227,6 +232,8 @@ extension PeerState: StrictMessage {
         try coder.list(11, &sums, "sums", most: Limits.stateSums)
         try coder.value(12, &wantsCopy, "copy")
         try coder.milliseconds(13, &webEndMilliseconds)
+        try coder.value(14, &lacksIndex, "index")
+        try coder.value(15, &hasWrongClock, "clock")
     }
 }
 

@@ -18,6 +18,8 @@ import Wire
 final class CentreApply {
     let store: CentreStore
     let connection: Connection
+    /// True if the transaction will be undone, so that it must leave nothing in the store's memory.
+    let isTrial: Bool
     let statements: CentreStatements
     var counters: CentreCounters
     /// Chain of an author's log up to the last entry that `MovedEntries` has compared.
@@ -67,8 +69,9 @@ final class CentreApply {
     /// Sums over the derived tables that this transaction has computed.
     private(set) var sums: [StateSum] = []
 
-    init(store: CentreStore, connection: Connection) throws {
+    init(store: CentreStore, connection: Connection, isTrial: Bool = false) throws {
         self.store = store
+        self.isTrial = isTrial
         self.connection = connection
         statements = CentreStatements(connection)
         counters = CentreCounters(connection: connection)
@@ -102,7 +105,7 @@ final class CentreApply {
     func move(to nation: NationLaw) {
         let isEnacted = nation.enacted.count != law.nation.enacted.count
         law.move(to: nation)
-        if isEnacted { store.opening.learn(nation.catalogue) }
+        if isEnacted, !isTrial { store.opening.learn(nation.catalogue) }
         adoptLaw(hasNewRules: isEnacted)
     }
 
@@ -139,7 +142,11 @@ final class CentreApply {
             case .nothing(let mark):
                 entries.append(.init(mark: mark, result: .nothing))
             case .proposal(let mark, let batch):
-                entries.append(.init(mark: mark, result: try apply(batch, at: mark.index)))
+                do {
+                    entries.append(.init(mark: mark, result: try apply(batch, at: mark.index)))
+                } catch {
+                    throw StorageError.naming(batch, at: mark.index, in: error)
+                }
                 try downlinkPacking.packNext()
             }
             if isByOtherRules || raised >= .fourth && StateWalk.isDue(at: application.mark.index) {
@@ -151,7 +158,7 @@ final class CentreApply {
         }
         if let last = entries.last { try finish(last.mark.index) }
         // Readers must know of the changes before they see them.
-        if let last = entries.last { store.counted.note(changedFacts, at: last.mark.index) }
+        if let last = entries.last, !isTrial { store.counted.note(changedFacts, at: last.mark.index) }
         let rows = CentreSeats(connection: connection)
         var seats: [CentreSeat] = []
         for (number, author) in authors.sorted(by: { $0.key < $1.key })

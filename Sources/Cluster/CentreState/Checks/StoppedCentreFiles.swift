@@ -39,7 +39,7 @@ package struct StoppedCentreFiles {
     }
 
     let file: DatabaseFile
-    private let log: RaftStore
+    let log: RaftStore
     private let cluster: [UInt8]
 
     /// - Parameters:
@@ -161,14 +161,17 @@ package struct StoppedCentreFiles {
         try file.read { try CentreStore.digest(of: author, at: index, cluster: cluster, $0) }
     }
 
-    /// Appends the entries of a recovery to the log durably.
+    /// Appends the entries of a recovery to the log durably. They replace the entries from their first index on.
     package func append(_ entries: [RaftEntry], hardState: HardState) throws(StorageError) {
         let seats = try file.read { try Self.applied($0) }.filter { $0.role == "territory" }
         try log.removeDamage()
+        let last = try stored().last
+        let replaced = entries.prefix(1).filter { $0.index <= last }.map { RaftRecord.truncate(from: $0.index) }
         // The last leader issued the current passes, and this node may not know them, so the next hello may show any
         // pass.
         try log.write(
-            entries.map { .entry($0) } + seats.map { .seat(OwnSeat(forgetting: $0.number)) }, hardState: hardState,
+            replaced + entries.map(RaftRecord.entry) + seats.map { .seat(OwnSeat(forgetting: $0.number)) },
+            hardState: hardState,
             synced: true)
     }
 }
@@ -216,7 +219,7 @@ extension StoppedCentreFiles.Line.Content {
     }
 
     /// Describes an entry of the centre without personal data.
-    private static func words(_ bytes: [UInt8]) -> String {
+    static func words(_ bytes: [UInt8]) -> String {
         guard let entry = try? EntryCodec.decode(bytes) else { return "an entry that cannot be read" }
         switch entry.body {
         case .document(let document):

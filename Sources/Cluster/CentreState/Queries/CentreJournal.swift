@@ -23,6 +23,8 @@ package struct CentreJournal {
         package var isDestroyed = false
         /// Act behind a decision, a change of a body, or a transfer of a record. Nil for other entries.
         package var act: Decision.Act?
+        /// Entry of the Raft log that a recovery has left out, with the reason. Nil for other entries.
+        package var leftOut: String?
     }
 
     /// Part of the journal that a search reads.
@@ -357,6 +359,8 @@ package struct CentreJournal {
             case .control(.decision(let decision)): row.act = decision.act
             case .control(.territory(let act)): row.act = act.act
             case .control(.transferred(let transfer)): row.act = transfer.act
+            case .control(.member(MemberAction.entryLeftOut, let index, let what, let reason, _)):
+                row.leftOut = "entry \(index) (\(what)): \(reason)"
             default: break
             }
             let select = try connection.statement("SELECT officer, action FROM journal WHERE at = ?")

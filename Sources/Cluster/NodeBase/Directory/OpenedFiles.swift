@@ -123,7 +123,7 @@ extension NodeError {
         case .wrongSecret: code = .forbidden
         case .damaged, .deletedIndex, .damagedLog, .shortLog, .failedSync: code = .damaged
         case .incompleteIndex, .derivingPersons: code = .starting
-        case .notErased, .failed: code = .inner
+        case .notErased, .cannotApply, .failed: code = .inner
         }
         self.init(code, "\(error)", isDefinite: !error.isIndefinite)
     }

@@ -106,7 +106,13 @@ package final class GroupMessages: Sendable {
         do throws(StorageError) {
             switch message {
             case .state(let state):
-                if node.published.standing?.role == .leader { node.give(.reachable(peer)) }
+                let published = node.published
+                if published.standing?.role == .leader { node.give(.reachable(peer)) }
+                // Each input costs a turn, and most reports repeat the last one.
+                let obstacle = LeadObstacle(reportedIn: state)
+                if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
+                    node.give(.reported(peer, obstacle))
+                }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
             case .refused(let refusal): rivals.take(refusal, from: peer, name: peers.name(of: peer) ?? "number \(peer)")
@@ -177,6 +183,8 @@ package final class GroupMessages: Sendable {
         state.erased = (try? keys.erased().number) ?? 0
         state.nextAddress = addresses.next
         state.sums = store.sums
+        state.lacksIndex = store.index.lacks > 0
+        state.hasWrongClock = node.published.clockFault != nil
         state.wantsCopy = states.wantsCopy && receiver.head == nil
         state.webEndMilliseconds = HTTPSCertificate.shared.nearEnd * 1_000
         return state

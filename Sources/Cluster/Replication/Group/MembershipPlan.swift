@@ -1,6 +1,7 @@
 package import Consensus
 package import Contract
 package import NodeBase
+package import Roles
 
 /// Plan for a change of the centre's group: the steps, the group before and after, and a warning. It is computed before
 /// anything is proposed, and depends only on `Knowledge`.
@@ -42,18 +43,22 @@ package struct MembershipPlan {
                 .notFound, "No node of the centre is called \(text).", remedy: "There are \(known).", field: "nodes")
         }
 
-        /// Returns the voter that gets the lead: `wanted`, or else the connected voter with the longest log.
+        /// Returns the voter that gets the lead: `wanted`, or else the connected voter that is best off and has the
+        /// longest log. A voter that is worse off than the leader is refused, because it would pass the lead back.
         package func successor(
-            _ wanted: ReplicaID?, leader: ReplicaID, followers: [(id: ReplicaID, match: LogIndex)]
+            _ wanted: ReplicaID?, leader: ReplicaID, followers: [(id: ReplicaID, match: LogIndex)],
+            obstacles: [ReplicaID: LeadObstacle] = [:]
         ) throws(NodeError) -> ReplicaID {
             let list: Sentence = "`esep centre member list` shows which nodes are connected and how far each one is."
             guard let wanted else {
                 let ready = followers.filter { membership.voters.contains($0.id) && live.contains($0.id) }
-                guard let best = ready.max(by: { ($0.match, $1.id) < ($1.match, $0.id) }) else {
+                let furthestFirst = ready.sorted { ($0.match, $1.id) > ($1.match, $0.id) }.map(\.id)
+                guard let best = furthestFirst.min(by: { LeadObstacle.isLess(obstacles[$0], than: obstacles[$1]) })
+                else {
                     throw NodeError(
                         .refused, "No other voter is connected, so no node can take the lead.", remedy: list)
                 }
-                return best.id
+                return try successor(best, leader: leader, followers: followers, obstacles: obstacles)
             }
             guard wanted != leader else {
                 throw NodeError(.conflict, "\(name(wanted)) leads already.", remedy: list, field: "node")
@@ -66,7 +71,22 @@ package struct MembershipPlan {
             guard live.contains(wanted) else {
                 throw NodeError(.refused, "\(name(wanted)) is not connected now.", remedy: list, field: "node")
             }
+            if let obstacle = obstacles[wanted], LeadObstacle.isLess(obstacles[leader], than: obstacle) {
+                throw refusal(of: name(wanted), with: obstacle)
+            }
             return wanted
+        }
+
+        private func refusal(of name: String, with obstacle: LeadObstacle) -> NodeError {
+            let sentence: Sentence =
+                switch obstacle {
+                case .differentStore: "\(name) cannot take the lead: its derived data differ from those of most voters."
+                case .incompleteIndex: "\(name) cannot take the lead: its search index is not complete yet."
+                case .wrongClock: "\(name) cannot take the lead: its clock is wrong."
+                }
+            return NodeError(
+                .refused, sentence, remedy: "`esep node status` on that node says more. Name another voter, or wait.",
+                field: "node")
         }
 
         package func name(_ replica: ReplicaID) -> String { names[replica] ?? "\(replica)" }

@@ -9,8 +9,6 @@ package final class StateWatch: Sendable {
         var comparison = StateComparison()
         var finding: StateComparison.Finding?
         var wantsCopy = false
-        /// Time of the last attempt to transfer the lead.
-        var transferred: ContinuousClock.Instant?
     }
 
     private let state = Mutex(State())
@@ -30,16 +28,6 @@ package final class StateWatch: Sendable {
             let before = state.finding?.members
             state.finding = state.comparison.finding(among: voters)
             return (state.finding, state.finding?.members != before)
-        }
-    }
-
-    /// Returns false if this node has tried to transfer the lead within the last minute. During an attempt, the group
-    /// accepts nothing.
-    func beginTransfer() -> Bool {
-        state.withLock { state in
-            if let last = state.transferred, .now - last < .seconds(60) { return false }
-            state.transferred = .now
-            return true
         }
     }
 

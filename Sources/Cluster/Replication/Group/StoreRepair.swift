@@ -9,7 +9,7 @@ import Wire
 /// Comparison of the derived tables of all members.
 ///
 /// A member that differs from most voters takes a copy of the leader's store. A leader that differs first transfers the
-/// lead. If no answer has a majority, nothing shows which one is right. No store is then replaced, and an operator must
+/// lead (`LeadHandover`). If no answer has a majority, nothing shows which one is right. No store is then replaced, and an operator must
 /// look. The exception is an upgrade from below level 4: voters that had stopped at different entries number persons
 /// differently, each in a right way, and the leader's way counts.
 package struct StoreRepair {
@@ -88,14 +88,7 @@ package struct StoreRepair {
         states.note(store.sums, of: replica)
         let (finding, isNew) = states.compare(among: membership.voters)
         if isNew, let finding { report(finding) }
-        if isStray(replica) {
-            if published.standing?.role == .leader {
-                let others = membership.voters.filter { published.caughtUp.contains($0) && !isStray($0) }
-                guard let next = others.first, states.beginTransfer() else { return }
-                _ = await node.change { .transfer($0, to: next) }.value()
-                return
-            }
-        }
+        if isNew { node.give(.strays((finding?.members ?? []).filter(isStray))) }
         if followsLeader(finding, published.standing?.role), !hasRenewedStore, states.beginWanting() {
             node.give(.awaitsCopy)
         }

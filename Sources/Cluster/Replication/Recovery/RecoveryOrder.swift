@@ -1,3 +1,4 @@
+package import CentreState
 package import NodeBase
 
 /// Input for the plan of a recovery.
@@ -12,6 +13,8 @@ package struct RecoveryOptions: Sendable {
     package var secretFile: String?
     /// True if the answer must list every lost entry, without a limit.
     package var isWhole: Bool
+    /// Index of an entry of the Raft log that no voter can apply; nil to keep all entries.
+    package var leftOut: UInt64?
 
     package init(
         directories: [String], summaries: [NodeRemains], going: String?, secretFile: String?, isWhole: Bool
@@ -64,6 +67,10 @@ package struct RecoveryOrder: Codable, Sendable, Equatable {
     package var copy: String
     /// True once the second step has started. The node does not start until that step is complete.
     package var isBegun: Bool
+    /// Entry that the recovery replaces by a line of the journal; nil if all entries stay.
+    package var leftOut: LeftOutEntry?
+
+    package var leftOutText: String? { leftOut.map { "entry \($0.index) (\($0.what))" } }
 
     package init(
         cluster: String, name: String, formerNumber: UInt32, number: UInt32, generation: UInt32, term: UInt64,

@@ -19,12 +19,23 @@ package struct CentreActs {
         self.drafters = drafters
     }
 
-    /// Commits acts of the centre. Returns one outcome for each act.
+    /// Commits acts of the centre. Returns one outcome for each act. Throws if the trial of an act fails.
     package func commit(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
-        let outcomes = await node.act(acts).value()
+        let outcomes =
+            acts.contains(where: \.needsTrial) ? try await commitAfterTrial(acts) : await node.act(acts).value()
         guard outcomes.count == acts.count else { throw .stopping }
         if case .refused(OwnOutcome.diskFull, _)? = outcomes.first { throw NodeError(Unavailability.diskFull) }
         return outcomes
+    }
+
+    private func commitAfterTrial(_ acts: [OwnAct]) async throws(NodeError) -> [OwnOutcome] {
+        // A trial proves something only on a store that has the entries of all earlier leaders.
+        let published = node.published
+        if published.isWaitingForSpace { throw NodeError(Unavailability.diskFull) }
+        if published.openTerm == nil || published.isRising, await node.readable(.cards) == nil {
+            return acts.map { _ in .notLeading }
+        }
+        return try await node.trials.commitIfApplicable(acts) { await node.act(acts).value() }
     }
 
     // MARK: Position of an answer

@@ -37,6 +37,8 @@ extension CentreNode {
         package var isWaitingForSpace = false
         /// Reason why this node must not lead now; nil if its clock is trusted.
         package var clockFault: String?
+        /// Obstacles to leading, of this node and of the connected ones.
+        package var leadObstacles: [ReplicaID: LeadObstacle] = [:]
         /// Lead of this node's clock over those of the other members, in milliseconds; nil if no other clock is known.
         package var clockAhead: Int64?
         /// The highest level that each connected node supports, and that of this node.

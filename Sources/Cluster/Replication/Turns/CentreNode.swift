@@ -29,6 +29,7 @@ package actor CentreNode: TurnTaking {
     package nonisolated let mailbox = Mailbox<CentreInput>()
     nonisolated let store: CentreStore
     nonisolated let log: RaftStore
+    nonisolated let trials: ActTrials
     package nonisolated let lines = OpenConnections()
     package nonisolated let watch = TurnWatch()
     nonisolated let acts = Replies<[OwnOutcome]>()
@@ -82,6 +83,7 @@ package actor CentreNode: TurnTaking {
         self.role = role
         self.store = store
         self.log = log
+        trials = ActTrials(store: store)
         let lane = PreparationLane(preparer)
         self.lane = lane
         applier = Applier(store: store, log: log, lane: lane, logger: logger, plant: duties.plant)
@@ -223,6 +225,7 @@ package actor CentreNode: TurnTaking {
             state.clockAhead = role.clockAhead(moment)
             state.clockFault = role.clockFault
             state.supportedLevels = role.supportedLevels
+            state.leadObstacles = role.leadObstacles
         }
     }
 

@@ -32,9 +32,12 @@ extension Centre {
         switch input {
         case .unreachable(let peer):
             levels.supported[peer] = nil
+            handover.forget(peer)
             events.append(.unreachable(peer))
         case .reachable(let peer): events.append(.reachable(peer))
         case .greeted(let peer, let level): levels.supported[peer] = level
+        case .reported(let peer, let obstacle): handover.note(obstacle, of: peer)
+        case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):
             if let refusal = levels.refusal(of: steps, isLeadOpening: isLeader && !lead.isReady) {
                 turn.effectsAfterCommit.append(.changed(ticket, refusal))

@@ -10,7 +10,11 @@ extension Centre {
             .carried:
             return false
         case .greeted(let peer, let level): levels.supported[peer] = level
-        case .unreachable(let peer): levels.supported[peer] = nil
+        case .unreachable(let peer):
+            levels.supported[peer] = nil
+            handover.forget(peer)
+        case .reported(let peer, let obstacle): handover.note(obstacle, of: peer)
+        case .strays(let members): handover.strays = members
         // This role does not know a session that was refused while the disk was full.
         case .linkDown(let session): return links[session] != nil
         case .electionTicks, .stored, .applied, .loaded, .downlinkRead, .digestRead, .snapshotReady, .snapshotFailed,

@@ -40,6 +40,7 @@ package struct Centre: Sendable {
     var nextContext: UInt64 = 1
     var group = GroupWork()
     var levels: GroupLevels
+    var handover = LeadHandover()
     var cutting: LogCutting
     var isStarting = true
     /// False until the search index is complete.
@@ -96,13 +97,13 @@ package struct Centre: Sendable {
         if isStarting {
             isStarting = false
             judgeClock(&turn, moment)
-            judgeLead(&events)
+            judgeLead(&events, moment)
             // A sole voter wins every election, so it does not wait for a timeout.
             if replica.membership.isSoleVoter(replica.id) { events.append(.campaign) }
         }
         proposeStart(&events, moment)
         for input in inputs { take(input, &events, &turn, moment) }
-        judgeLead(&events)
+        judgeLead(&events, moment)
         proposeStart(&events, moment)
         proposeActs(&events, &turn, moment)
         judgeHeld(&turn)
@@ -152,7 +153,7 @@ package struct Centre: Sendable {
         case .peer(let message):
             takePeer(message, &events, &turn)
         case .unreachable, .reachable, .greeted, .change, .transfer, .snapshotReady, .snapshotFailed, .holdLog,
-            .awaitsCopy, .cutLog:
+            .awaitsCopy, .cutLog, .reported, .strays:
             takeGroup(input, &events, &turn)
         case .electionTicks(let ticks):
             events.append(.electionTicks(ticks))
@@ -202,16 +203,26 @@ package struct Centre: Sendable {
 
     // MARK: Who should lead
 
-    /// Tells the replica if it may lead.
-    ///
-    /// - A node with a wrong clock must not. The leader's clock sets the year of numbers and ends periods.
-    /// - A leader without a complete index can apply nothing. So it passes the lead on, once another voter has all
-    ///   entries.
-    private mutating func judgeLead(_ events: inout [Replica.Event]) {
-        let isStuck = !hasIndex && isLeader && !replica.membership.isSoleVoter(replica.id)
-        let may = clock.fault == nil && !isStuck
+    /// Obstacles to leading, of this node and of the connected ones. A node without any is absent.
+    package var leadObstacles: [ReplicaID: LeadObstacle] { handover.obstacles }
+
+    /// Passes the lead to a voter that is better off, and tells the replica if it may lead. Only a wrong clock forbids
+    /// the lead. With another obstacle, this node can still be the best leader that the group has.
+    private mutating func judgeLead(_ events: inout [Replica.Event], _ moment: Moment) {
+        let may = clock.fault == nil
+        handover.note(may ? (hasIndex ? nil : .incompleteIndex) : .wrongClock, of: replica.id)
+        if let heir, !may && mayLead || handover.beginAttempt(at: moment.steadyMilliseconds) {
+            events.append(.transfer(context: nextContext, to: heir))
+            nextContext += 1
+        }
         if may != mayLead { events.append(.mayLead(may)) }
         mayLead = may
+    }
+
+    /// Voter that should lead in place of this node; nil if there is none.
+    private var heir: ReplicaID? {
+        guard isLeader, replica.transferTarget == nil, leadObstacles[replica.id] != nil else { return nil }
+        return handover.heir(of: replica.id, among: replica.membership.voters.filter(isCaughtUp))
     }
 
     /// Time without a leader after which this node stands for election. Without a complete index it lets the others

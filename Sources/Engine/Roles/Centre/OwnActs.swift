@@ -137,7 +137,7 @@ extension OwnAct {
 }
 
 extension OwnOutcome {
-    static let notLeading = refused(code: "not-leader", reason: "this node does not lead the centre now")
+    package static let notLeading = refused(code: "not-leader", reason: "this node does not lead the centre now")
     static let busy = refused(code: "not-now", reason: "the centre is busy, and nothing was done: try again")
     /// Refusal of a document while the centre recovers confirmed numbers.
     static let numbersMissing = refused(

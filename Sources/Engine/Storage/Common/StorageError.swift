@@ -27,6 +27,8 @@ package enum StorageError: Error, Hashable, Sendable {
     case outdated(what: String, needed: String)
     /// An operator holds this node at a level below that of the centre's group. Nothing was applied.
     case heldBack(at: UInt32, group: UInt32)
+    /// An entry of the Raft log fails at every voter, whatever the state of its disk. Nothing of it was applied.
+    case cannotApply(entry: UInt64, what: String, reason: String)
     /// SQLite did not accept the settings that durable commits need.
     case unsafeSettings(file: String, what: String)
     /// The operator's secret does not open the file.
@@ -48,8 +50,7 @@ package enum StorageError: Error, Hashable, Sendable {
     package var isFatal: Bool {
         switch self {
         case .failedSync, .damaged, .deletedIndex, .damagedLog, .shortLog, .foreign, .newer, .outdated, .heldBack,
-            .unsafeSettings,
-            .wrongSecret:
+            .cannotApply, .unsafeSettings, .wrongSecret:
             true
         case .full, .incompleteIndex, .derivingPersons, .locked, .notErased, .sumTooLarge, .failed: false
         }
@@ -112,6 +113,12 @@ extension StorageError: CustomStringConvertible {
             """
             The centre's group works at level \(group), and `--highest-level \(level)` holds this node at level \
             \(level). The node stops, and nothing was applied or changed. Start it without this option.
+            """
+        case .cannotApply(let entry, let what, let reason):
+            """
+            Entry \(entry) of the Raft log cannot be applied (\(what)): \(reason). Nothing of it was applied, and the \
+            node stops. If the other voters run, replace this node. If all stop here, install a release that applies \
+            the entry, or continue without it: `esep centre recover apply --leave-out \(entry)`.
             """
         case .unsafeSettings(let file, let what):
             "\(file): \(what). Documents would not be safe on this disk, so the node does not start. Use another disk."

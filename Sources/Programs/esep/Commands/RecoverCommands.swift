@@ -174,7 +174,10 @@ struct RecoverApply: Command {
             Without --sentence, the command makes the plan again, copies the store and the identity files to \
             before-recovery-N in the node's directory, and prints a sentence to confirm. With --sentence, it appends \
             the recovery to the log, with a new group of only this node under a new number, and gives the node a new \
-            certificate. It does not rewrite the log or the archive. If a step fails, repeat it.
+            certificate. It does not rewrite the archive. If a step fails, repeat it.
+
+            If all voters stop at an entry of the log that cannot be applied, add --leave-out with its number to the \
+            first step. A line of the journal then replaces this entry.
 
             If officers are required (esep cluster config), two operators sign in during the second step, each with \
             password and one-time code. If only one is left, that one signs in alone.
@@ -186,6 +189,8 @@ struct RecoverApply: Command {
 
     @OptionGroup var options: RecoverOptions
     @Option(help: "The sentence that the first step printed.") var sentence: String?
+    @Option(help: ArgumentHelp("Continue without this entry of the log, which no voter can apply.", valueName: "entry"))
+    var leaveOut: UInt64?
 
     mutating func validate() throws {
         if sentence != nil, options.data.count != 1 {
@@ -202,6 +207,7 @@ struct RecoverApply: Command {
         guard !options.json else { return try say(order) }
         Console.say(
             "The centre continues from \(order.name) as number \(order.number), generation \(order.generation).")
+        if let entry = order.leftOutText { Console.say("The recovery has left out \(entry).") }
         if !order.copy.isEmpty {
             Console.say("The old files are in \(order.copy). Delete them when the centre has all its nodes again.")
         }
@@ -210,9 +216,12 @@ struct RecoverApply: Command {
     }
 
     private func prepare() async throws {
-        let order = try await Wiring.house.prepareRecovery(try options.recovery(), officer: NSUserName())
+        var recovery = try options.recovery()
+        recovery.leftOut = leaveOut
+        let order = try await Wiring.house.prepareRecovery(recovery, officer: NSUserName())
         guard !options.json else { return try say(order) }
         Console.say("The present files were copied to \(order.copy). Nothing is changed yet.")
+        if let entry = order.leftOutText { Console.say("The recovery will leave out \(entry).") }
         Console.say(
             "The centre will continue from \(order.name), entry \(order.last), as number \(order.number). Now run:")
         let data = options.data.count == 1 ? options.data[0] : "DIRECTORY-OF-\(order.name)"

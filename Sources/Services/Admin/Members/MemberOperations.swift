@@ -228,7 +228,8 @@ package struct MemberOperations {
         var target: ReplicaID?
         if let wanted { target = try known.replica(wanted) }
         let followers = node.published.followers.map { (id: $0.id, match: $0.match) }
-        let successor = try known.successor(target, leader: replica, followers: followers)
+        let successor = try known.successor(
+            target, leader: replica, followers: followers, obstacles: node.published.leadObstacles)
         let group = known.group(known.membership.voters, learners: known.membership.learners)
         var outcome = TransferAnswer(
             leader: known.name(successor), before: known.name(replica), quorum: group.quorum,

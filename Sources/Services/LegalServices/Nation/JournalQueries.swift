@@ -123,7 +123,7 @@ extension JournalLine {
             subjects: row.subjects,
             basis: row.act?.basis ?? AccessNote.text(AccessNote.basis, in: notes),
             purpose: row.act.map { "act \($0.number) of \($0.date.text)" }
-                ?? AccessNote.text(AccessNote.purpose, in: notes), position: row.position)
+                ?? row.leftOut ?? AccessNote.text(AccessNote.purpose, in: notes), position: row.position)
         records = AccessNote.records(of: row.action, in: row.opened)
         ground = AccessNote.text(AccessNote.ground, in: row.opened)
     }

@@ -39,14 +39,7 @@ struct CentreVerification {
         authorities: [SenderKey], accountsOnly: Bool, progress: @escaping @Sendable (UInt64, UInt64) -> Void
     ) -> [VerifyReport.Check] {
         do throws(StorageError) {
-            let opener = BlockOpener(
-                dictionaries: BlockDictionaries(catalogue), trees: try files.keyring.trees())
-            let store = try CentreStore(
-                path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
-                authorities: authorities, blind: files.blind, opening: opener,
-                index: try NodeIndex(path: files.directory.index, owner: files.owner, isReadOnly: true),
-                isReadOnly: true)
-            let log = try RaftStore(readOnlyAt: files.directory.raftLog, owner: files.owner, beside: store)
+            let (store, log) = try open(authorities: authorities)
             var checks: [VerifyReport.Check] = []
             if !accountsOnly { checks += try group(store, log) }
             if !accountsOnly { checks.append(check("archive", try store.check.archive(), of: "entries")) }
@@ -62,12 +55,54 @@ struct CentreVerification {
                 checks.append(
                     VerifyReport.Check(
                         name: "state", passed: true, finding: "applied \(state.applied), digest \(digest.hex)"))
+                checks += nextEntries(store, log)
             }
             try log.close()
             try store.close()
             return checks
         } catch {
             return [VerifyReport.Check(name: "store", passed: false, finding: "\(error)")]
+        }
+    }
+
+    private func open(authorities: [SenderKey]) throws(StorageError) -> (CentreStore, RaftStore) {
+        let opener = BlockOpener(
+            dictionaries: BlockDictionaries(catalogue), trees: try files.keyring.trees())
+        let store = try CentreStore(
+            path: files.directory.store, owner: files.owner, centre: AuthorName.centre.place, catalogue: catalogue,
+            authorities: authorities, blind: files.blind, opening: opener,
+            index: try NodeIndex(path: files.directory.index, owner: files.owner, isReadOnly: true),
+            isReadOnly: true)
+        let log = try RaftStore(readOnlyAt: files.directory.raftLog, owner: files.owner, beside: store)
+        return (store, log)
+    }
+
+    /// Applies the entries with which the next start begins. Returns nothing if they can be applied. It changes what
+    /// the open store shows, so it is the last check.
+    private func nextEntries(_ store: CentreStore, _ log: RaftStore) -> [VerifyReport.Check] {
+        do throws(StorageError) {
+            try store.applyNextEntries(of: log)
+            return []
+        } catch {
+            let verdict: VerifyReport.Check.Verdict = LeftOutEntry(error) == nil ? .notCompared : .damaged
+            return [VerifyReport.Check(name: "next entries", verdict: verdict, finding: "\(error)")]
+        }
+    }
+
+    /// Returns the entry at which the next start would stop; nil if it applies its first entries.
+    func unapplicableEntry() throws(NodeError) -> LeftOutEntry? {
+        let authorities = try NodeCertificates.firstAuthorityKeys(of: try NodeCertificates.identity(files))
+        let (store, log) = try NodeError.translated(open(authorities: authorities))
+        defer {
+            try? log.close()
+            try? store.close()
+        }
+        do throws(StorageError) {
+            try store.applyNextEntries(of: log)
+            return nil
+        } catch {
+            guard let entry = LeftOutEntry(error) else { throw NodeError(error) }
+            return entry
         }
     }
 

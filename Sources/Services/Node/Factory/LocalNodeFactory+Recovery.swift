@@ -2,6 +2,7 @@ import CentreState
 import Consensus
 package import Contract
 import Foundation
+import Law
 package import NodeBase
 import Records
 package import Replication
@@ -11,9 +12,9 @@ import Vault
 import Wire
 
 /// Recovery of a centre that has lost its quorum: the centre continues from one node (design, "Centre behind"). The
-/// recovery appends to the node's log and never rewrites it. It appends a control entry that records the recovery, and
-/// a group of this node alone, under a number above all earlier ones. The numbers of the other nodes are retired. Such
-/// a node can only join again as a new one, with a token.
+/// recovery appends to the node's log a control entry that records the recovery, and a group of this node alone, under
+/// a number above all earlier ones. The numbers of the other nodes are retired. Such a node can only join again as a
+/// new one, with a token. The log is rewritten only to leave out an entry that cannot be applied (`LeftOutEntry`).
 extension LocalNodeFactory {
     /// Examines the remains of a centre that has lost its quorum. Returns their summaries, and a plan if a node of the
     /// centre is among them. Changes nothing.
@@ -94,14 +95,14 @@ extension LocalNodeFactory {
     ) async throws(NodeError) -> RecoveryOrder {
         let answer = try await planRecovery(options)
         let plan = try answer.requiredPlan()
-        guard !plan.quorum.stands else {
+        guard !plan.quorum.stands || options.leftOut != nil else {
             throw NodeError(
                 .refused,
                 "\(plan.quorum.here) of \(plan.quorum.voters.count) voters are here, and \(plan.quorum.needed) are a "
                     + "quorum: nothing is lost, and nothing was changed.",
                 remedy: """
                     Start these nodes; the centre then continues by itself. If one of them cannot start, repeat the \
-                    command without it.
+                    command without it. If all stop at one entry of the log, add --leave-out with its number.
                     """)
         }
         // Summaries follow the nodes of this machine. Their paths mean nothing here: all machines can use the same one.
@@ -118,15 +119,48 @@ extension LocalNodeFactory {
                 field: "data")
         }
         let directory = NodeDirectory(node.directory)
-        let order = RecoveryOrder(
-            node, centre, plan, officer: officer, sentence: plan.sentence,
+        let leftOut = try options.leftOut.map { index throws(NodeError) in
+            try Self.entry(toLeaveOut: index, at: node, plan, secretFile: options.secretFile)
+        }
+        var order = RecoveryOrder(
+            node, centre, plan, officer: officer,
+            sentence: plan.sentence + (leftOut.map { ", and entry \($0.index)" } ?? ""),
             copy: directory.root.appendingPathComponent("before-recovery-\(plan.generation)").path)
+        order.leftOut = leftOut
         try RecoveryOrder.checkNoneBegun(directory)
         let lock = try NodeError.translated(DirectoryLock(directory: directory.root.path))
         try Self.copy(directory, node, to: order.copy)
         try order.save(directory)
         withExtendedLifetime(lock) {}
         return order
+    }
+
+    /// Returns the named entry if it stops this node and no examined node has applied it. So a wrong number never
+    /// removes an entry that was acknowledged.
+    private static func entry(
+        toLeaveOut index: UInt64, at node: NodeRemains, _ plan: RecoveryPlan, secretFile: String?
+    ) throws(NodeError) -> LeftOutEntry {
+        if let other = plan.nodes.first(where: { $0.generation == plan.chosen.generation && $0.applied >= index }) {
+            throw NodeError(
+                .refused, "\(other.name) has applied entry \(index), so it cannot be left out. Nothing was changed.",
+                remedy: "Give the number that `esep node verify` names. Replace a node that stops alone.",
+                field: "leave-out")
+        }
+        let files = try OpenedFiles.open(
+            OpenOptions(directory: node.directory, secretFile: secretFile), isReadOnly: true)
+        defer { try? files.keyring.close() }
+        guard let catalogue = try? Catalogue.embedded() else {
+            throw NodeError(.damaged, "The catalogue cannot be loaded. Nothing was changed.")
+        }
+        let found = try CentreVerification(files: files, catalogue: catalogue).unapplicableEntry()
+        guard let found, found.index == index else {
+            throw NodeError(
+                .refused, "Entry \(index) is not the one that stops \(node.name). Nothing was changed.",
+                remedy: found.map { "The node stops at entry \($0.index): give this number." }
+                    ?? "Start the node: it can apply its next entries.",
+                field: "leave-out")
+        }
+        return found
     }
 
     /// Copies the store and the files that identify the node. The keyring, which holds the node's private key, stays
@@ -259,13 +293,17 @@ extension LocalNodeFactory {
             let recovery = Recovery(
                 generation: order.generation, number: order.number, name: order.name,
                 address: files.configuration.listen ?? "", kept: order.last, officer: order.officer)
+            let stamp = clock.stamp.next(now: now)
             let entry = EntryCodec.encode(
-                Entry(stamp: clock.stamp.next(now: now), seen: 0, body: .control(.recovered(recovery))))
+                Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery))))
             let proposal = Proposal(leaderMilliseconds: now, payload: .own([entry]))
             let term = Term(order.term)
             let first = stored.last.next
+            let rewritten = try order.leftOut.map { left throws(StorageError) in
+                try store.entries(leavingOut: left, officer: order.officer, stamp: stamp, term: term)
+            }
             try store.append(
-                [
+                (rewritten ?? []) + [
                     RaftEntry(index: first, term: term, payload: .proposal(proposal.encoded())),
                     RaftEntry(
                         index: first.next, term: term, payload: .membership(Membership(voters: [own], highest: own))),

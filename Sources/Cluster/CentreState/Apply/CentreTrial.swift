@@ -1,0 +1,105 @@
+import Accounts
+import Consensus
+import Records
+package import Roles
+package import Storage
+import Wire
+
+extension CentreStore {
+    /// Applies acts of the centre in a transaction that is undone. An act that fails after its commit would stop every
+    /// voter, so the leader calls this before it proposes the acts.
+    ///
+    /// - Returns: the reason why the acts cannot be applied; nil if they can. An act that the law refuses can be
+    ///   applied: its entry records the attempt.
+    /// - Throws: a failure of this node, such as a full disk or an incomplete index.
+    package func failure(of acts: [OwnAct], wallMilliseconds: UInt64) throws(StorageError) -> String? {
+        let bodies = acts.compactMap(\.triedBody)
+        if bodies.isEmpty { return nil }
+        do throws(StorageError) {
+            try undoing { work in
+                var stamp = work.stamp
+                let entries = bodies.map { body in
+                    stamp = stamp.next(now: wallMilliseconds)
+                    return OwnEntry(EntryCodec.encode(Entry(stamp: stamp, seen: 0, body: body)))
+                }
+                let mark = LogPosition(index: try Self.applied(work.connection).next, term: 0)
+                let batch = PreparedBatch(leaderMilliseconds: wallMilliseconds, content: .own(entries))
+                _ = try work.perform([.proposal(mark, batch)])
+            }
+        } catch .cannotApply(_, _, let reason) {
+            return reason
+        } catch .outdated {
+            // `OwnActs` refuses an entry that the voters cannot decode, and names the field.
+            return nil
+        }
+        return nil
+    }
+
+    /// Applies the entries of the next transaction to a store that is opened read-only, so its files stay unchanged.
+    ///
+    /// - Throws: `StorageError.cannotApply` if one of the entries would stop the node.
+    package func applyNextEntries(of log: RaftStore) throws(StorageError) {
+        let stored = log.stored(applied: try applied())
+        var preparer = try preparer()
+        var next = stored.applied.next
+        var bytes = 0
+        while next <= stored.last, bytes <= CentreTurnLimits.appliedBytes {
+            let entries = try log.entries(from: next, through: stored.last, costLimit: CentreTurnLimits.appliedBytes)
+            guard let last = entries.last else { return }
+            for entry in entries {
+                bytes += entry.cost
+                guard case .proposal(let payload) = entry.payload else { continue }
+                let batch = preparer.prepare(payload: payload)
+                _ = try apply([.proposal(entry.mark, batch)])
+                // A transaction ends here, because later entries need the keys of the new seat.
+                if batch.isSeating { return }
+            }
+            next = last.index.next
+        }
+    }
+}
+
+extension OwnAct {
+    /// True for decisions and all other acts that change the state of the centre, except cards. Cards pass through the
+    /// same code as those of territories, and most access entries change the journal alone.
+    package var needsTrial: Bool { triedBody != nil }
+
+    fileprivate var triedBody: Entry.Body? {
+        switch self {
+        case .control(let control): .control(control)
+        case .access(let access): SubjectAct(access) == nil ? nil : .access(access)
+        case .look, .document: nil
+        }
+    }
+}
+
+extension StorageError {
+    /// Names the entry in an error that every voter gets for it. Returns other errors unchanged: after a failure of the
+    /// disk or the system, the entry can be applied again.
+    static func naming(_ batch: PreparedBatch, at index: LogIndex, in error: any Error) -> any Error {
+        let reason: String
+        switch error as? StorageError {
+        case nil: reason = "\(error)"
+        case .failed(_, _, let message, nil)?, .failed(_, _, let message, .unknown?)?: reason = message
+        default: return error
+        }
+        return StorageError.cannotApply(entry: index.number, what: batch.summary, reason: reason)
+    }
+}
+
+extension PreparedBatch {
+    /// Description without personal data.
+    fileprivate var summary: String {
+        switch content {
+        case .own(let entries) where entries.isEmpty: return "deferred work of the centre"
+        case .own(let entries):
+            let acts = entries.filter { !$0.isAuditedRead }
+            let named = (acts.isEmpty ? entries : acts).map { StoppedCentreFiles.Line.Content.words($0.bytes) }
+            return named.prefix(3).joined(separator: "; ") + (named.count > 3 ? "; and \(named.count - 3) more" : "")
+        case .batch(let author, let first, _, _, _, let entries):
+            return "entries \(first) to \(first + EntryIndex(entries.count) - 1) of author \(author.number)"
+        case .told: return "a territory's report of its confirmed numbers"
+        case .rejected(_, let reason), .unreadable(_, let reason): return reason
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import Consensus
+package import Wire
+
+/// Reason why a voter is a worse leader than others. A later case is worse than an earlier one.
+package enum LeadObstacle: Comparable, Sendable {
+    /// The derived tables differ from those of most voters. The voter can take another store only as a follower.
+    case differentStore
+    /// The voter can apply nothing until its search index is complete.
+    case incompleteIndex
+    /// The leader's clock sets the year of numbers and ends periods, so this voter must not lead at all.
+    case wrongClock
+
+    /// Returns the worst obstacle that a node reports of itself. Programs below level 5 report none.
+    package init?(reportedIn state: PeerState) {
+        guard state.hasWrongClock || state.lacksIndex else { return nil }
+        self = state.hasWrongClock ? .wrongClock : .incompleteIndex
+    }
+
+    /// Returns true if the first voter is better off than the second. Nil stands for a voter without an obstacle.
+    package static func isLess(_ first: Self?, than second: Self?) -> Bool {
+        guard let second else { return false }
+        return first.map { $0 < second } ?? true
+    }
+}
+
+/// Rule by which a leader passes the lead on by itself.
+///
+/// The lead goes only to a voter that is strictly better off, so voters whose states stay the same never pass it in a
+/// circle. A report can be outdated, and an earlier program reports nothing. So a node also waits between two attempts.
+struct LeadHandover: Sendable {
+    /// Time between two attempts of one node. During an attempt, the group accepts nothing.
+    static let pauseMilliseconds: UInt64 = 60_000
+
+    /// Last report of each connected node. It ends with the connection, because the node can restart without an index.
+    private var reports: [ReplicaID: LeadObstacle?] = [:]
+    /// Members whose derived tables differ from those of most voters.
+    var strays: [ReplicaID] = []
+    /// Steady time of the last attempt.
+    private var lastAttempt: UInt64?
+
+    mutating func note(_ obstacle: LeadObstacle?, of peer: ReplicaID) { reports.updateValue(obstacle, forKey: peer) }
+
+    mutating func forget(_ peer: ReplicaID) { reports.removeValue(forKey: peer) }
+
+    /// Returns the obstacle of every node that has one.
+    var obstacles: [ReplicaID: LeadObstacle] {
+        var known = reports.compactMapValues(\.self)
+        for stray in strays where known[stray] == nil { known[stray] = .differentStore }
+        return known
+    }
+
+    /// Returns the voter that is best off among those that are better off than the leader.
+    ///
+    /// - Parameter voters: voters that could take the lead at once, the preferred one first.
+    func heir(of leader: ReplicaID, among voters: [ReplicaID]) -> ReplicaID? {
+        let obstacles = obstacles
+        let better = voters.filter { reports[$0] != nil && LeadObstacle.isLess(obstacles[$0], than: obstacles[leader]) }
+        return better.min { LeadObstacle.isLess(obstacles[$0], than: obstacles[$1]) }
+    }
+
+    /// Returns false during the pause after the last attempt.
+    mutating func beginAttempt(at now: UInt64) -> Bool {
+        if let lastAttempt, now < lastAttempt + Self.pauseMilliseconds { return false }
+        lastAttempt = now
+        return true
+    }
+}
