@@ -18,6 +18,11 @@ extension TerritoryStore {
     /// - Parameter isTrial: true to count the entries without storing them.
     package func adopt(_ other: TerritoryStore, isTrial: Bool) throws(StorageError) -> Adoption {
         var adoption = Adoption(isTrial: isTrial)
+        if !isTrial {
+            // The adopted cards can need an edition that the centre has lost.
+            let decisions = try other.file.read(LostActs.adoptable)
+            try file.turn { try LostActs.adopt(decisions, $0) }
+        }
         try adoptAside(of: other, &adoption)
         let state = other.recovered
         var end: Origin?

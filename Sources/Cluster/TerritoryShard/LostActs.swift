@@ -3,48 +3,132 @@ import Storage
 import Uplink
 import Wire
 
-/// Acts about personal data that the centre has lost. The node keeps them for its report to the recovered centre, which
-/// otherwise would show destroyed data again.
+/// Decisions that the centre has lost and must get back (`Decision.Matter.comesBack`). The node reports them until the
+/// centre has decided them again. Lost editions stay in force here, because stored cards need them.
 ///
-/// They are rows of `decisions` under author 0, because an older program must still be able to read the shard. They
-/// have no effect here.
+/// They are rows of `decisions` under author 0, because an older program must still be able to read the shard.
 enum LostActs {
     /// Address after the last one of author 0.
     static let end: Int64 = 1 << 40
     private static let author = AuthorNumber(0)
 
-    /// Keeps the acts after an entry of the centre's log, in place of those of an earlier loss. Call this before the
-    /// received decisions are deleted.
+    /// A decision with the index that it had in the centre's log.
+    struct Row {
+        var index: EntryIndex
+        var bytes: [UInt8]
+        var stamp: Stamp
+        var decision: Decision
+
+        var isPersonal: Bool { if case .personal = decision.matter { true } else { false } }
+    }
+
+    /// Values of the column `refused`.
+    private enum Mark: String {
+        case lost
+        /// From another directory. Only the whole downlink shows whether the centre lacks the decision.
+        case adopted
+    }
+
+    // MARK: Keeping
+
+    /// Keeps the decisions after an entry of the centre's log. Call this before the received decisions are deleted.
     static func keep(after last: LogAddress, _ connection: Connection) throws {
-        let forget = try connection.statement("DELETE FROM decisions WHERE at < ?")
-        try forget.run(end)
-        let select = try connection.statement("SELECT at, bytes FROM decisions WHERE at > ? ORDER BY at")
-        select.bind(last.packed)
-        var lost: [(at: LogAddress, bytes: [UInt8])] = []
-        while try select.next() {
-            let bytes = select.bytes(1)
-            guard case .control(.decision(let decision))? = (try? EntryCodec.decode(bytes))?.body,
-                case .personal = decision.matter
-            else { continue }
-            lost.append((LogAddress(packed: select.integer(0)), bytes))
+        // Acts about personal data name their matters by numbers that hold for one loss only.
+        let earlier = try rows(in: 0..<end, connection).filter { !$0.isPersonal }
+        let received = try rows(in: end..<Int64.max, connection)
+        let open = earlier.filter { row in !received.contains { $0.decision.repeats(row.decision) } }
+        try replace(by: received.filter { $0.index > last.index }, after: open, .lost, connection)
+    }
+
+    /// Returns the decisions of a directory that another node adopts, the lost ones first.
+    static func adoptable(_ connection: Connection) throws -> [Row] { try rows(in: 0..<Int64.max, connection) }
+
+    /// Keeps the decisions of an adopted directory. Calling it twice changes nothing.
+    static func adopt(_ others: [Row], _ connection: Connection) throws {
+        let own = try rows(in: 0..<end, connection)
+        let known = Set(try rows(in: 0..<Int64.max, connection).map(\.decision.signature))
+        let new = others.filter { !known.contains($0.decision.signature) }
+        guard !new.isEmpty else { return }
+        try replace(by: own + new, after: [], own.isEmpty ? .adopted : .lost, connection)
+    }
+
+    /// - Parameter earlier: decisions of an earlier loss. Other entries have had their indexes since.
+    private static func replace(by rows: [Row], after earlier: [Row], _ mark: Mark, _ connection: Connection) throws {
+        try connection.statement("DELETE FROM decisions WHERE at < ?").run(end)
+        var taken: Set<EntryIndex> = []
+        func insert(_ row: Row, from first: EntryIndex) throws {
+            var index = first
+            while !taken.insert(index).inserted { index += 1 }
+            let insert = try connection.statement("INSERT INTO decisions(at, bytes, refused) VALUES(?, ?, ?)")
+            try insert.run(LogAddress(author: author, index: index).packed, row.bytes, mark.rawValue)
         }
-        let insert = try connection.statement("INSERT INTO decisions(at, bytes, refused) VALUES(?, ?, 'lost')")
-        for (at, bytes) in lost {
-            try insert.run(LogAddress(author: author, index: at.index).packed, bytes)
+        for row in rows { try insert(row, from: row.index) }
+        for row in earlier { try insert(row, from: 1) }
+    }
+
+    /// Forgets the decisions that the centre has, and returns the others in the order in which the centre made them.
+    ///
+    /// - Parameters:
+    ///   - hasDownlink: false while a new seat has not received its whole downlink.
+    ///   - isNeeded: returns true if stored cards can need a decision that a later one overrides.
+    static func settle(
+        hasDownlink: Bool, _ connection: Connection, isNeeded: (Decision) -> Bool
+    ) throws -> [Decision] {
+        if hasDownlink {
+            let update = try connection.statement("UPDATE decisions SET refused = ? WHERE at < ? AND refused = ?")
+            try update.run(Mark.lost.rawValue, end, Mark.adopted.rawValue)
+        }
+        let (lost, received) = (try rows(in: 0..<end, connection), try rows(in: end..<Int64.max, connection))
+        let signatures = Set(received.map(\.decision.signature))
+        let unknown = lost.filter { !signatures.contains($0.decision.signature) }
+        // A later act names its matter by the act that began it, so these acts are forgotten together.
+        let papers = Set(received.compactMap(PersonalPaper.init))
+        let areActsBack = unknown.compactMap(PersonalPaper.init).allSatisfy(papers.contains)
+        let open = unknown.filter { row in
+            if row.isPersonal { return !areActsBack }
+            if received.contains(where: { $0.decision.repeats(row.decision) }) { return false }
+            let isOverridden = received.contains { other in
+                other.stamp > row.stamp && other.decision.matter.overrides(row.decision.matter)
+                    && !lost.contains { $0.decision.repeats(other.decision) }
+            }
+            return !isOverridden || isNeeded(row.decision)
+        }
+        let kept = Set(open.map(\.index))
+        for row in lost where !kept.contains(row.index) {
+            let delete = try connection.statement("DELETE FROM decisions WHERE at = ?")
+            try delete.run(LogAddress(author: author, index: row.index).packed)
+        }
+        return open.map(\.decision)
+    }
+
+    /// The members by which an act about personal data is recognised after the centre has decided it again.
+    private struct PersonalPaper: Hashable {
+        var paper: Decision.Act
+        var action: String
+        var parts: [PersonalAct.Part]
+
+        init?(_ row: Row) {
+            guard case .personal(let act) = row.decision.matter else { return nil }
+            (paper, action, parts) = (row.decision.act, act.verb.action, act.parts)
         }
     }
 
-    /// Returns the acts as items of a report, divided into messages, in the order in which the centre made them.
+    // MARK: Reporting
+
+    /// Returns true if the node reports lost decisions although the centre has not asked.
+    static func areReported(hasDownlink: Bool, _ connection: Connection) throws -> Bool {
+        try connection.holds(
+            "SELECT 1 FROM decisions WHERE at < ? AND (? OR refused = ?)", end, hasDownlink, Mark.lost.rawValue)
+    }
+
+    /// Returns the decisions as items of a report, divided into messages, in the order in which the centre made them.
     static func messages(_ connection: Connection) throws -> [[[UInt8]]] {
-        let select = try connection.statement("SELECT at, bytes FROM decisions WHERE at < ? ORDER BY at")
-        select.bind(end)
         var messages: [[[UInt8]]] = []
         var size = UplinkLimits.toldBytes
-        while try select.next() {
-            let at = LogAddress(author: .centre, index: LogAddress(packed: select.integer(0)).index)
-            let entry = ForeignEntry(at: at, bytes: select.bytes(1), nonceSalt: 0, granted: [])
-            let item = DownlinkItem.entry(entry).encoded()
-            if size >= UplinkLimits.toldBytes || messages.last?.count == UplinkLimits.downlinkItems {
+        for row in try rows(in: 0..<end, connection) {
+            let at = LogAddress(author: .centre, index: row.index)
+            let item = DownlinkItem.entry(ForeignEntry(at: at, bytes: row.bytes, nonceSalt: 0, granted: [])).encoded()
+            if size + item.count > UplinkLimits.toldBytes || messages.last?.count == UplinkLimits.downlinkItems {
                 messages.append([])
                 size = 0
             }
@@ -52,5 +136,19 @@ enum LostActs {
             size += item.count
         }
         return messages
+    }
+
+    /// Returns the decisions at these addresses that come back after a loss.
+    private static func rows(in addresses: Range<Int64>, _ connection: Connection) throws -> [Row] {
+        try connection.rows(
+            "SELECT at, bytes FROM decisions WHERE at >= ? AND at < ? ORDER BY at", addresses.lowerBound,
+            addresses.upperBound
+        ) { select in
+            let bytes = select.bytes(1)
+            let entry = try EntryCodec.decode(bytes)
+            guard case .control(.decision(let decision)) = entry.body, decision.matter.comesBack else { return nil }
+            let index = LogAddress(packed: select.integer(0)).index
+            return Row(index: index, bytes: bytes, stamp: entry.stamp, decision: decision)
+        }
     }
 }

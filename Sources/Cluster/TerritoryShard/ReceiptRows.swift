@@ -102,7 +102,7 @@ extension TerritoryStore {
 
     /// Returns the confirmed numbers received for own entries after `index`, split into messages for the recovered
     /// centre. Numbers after a gap are left out, because they were not received in order. The first messages bring back
-    /// acts about personal data that the centre has lost.
+    /// decisions that the centre has lost.
     package func told(after index: EntryIndex) throws(StorageError) -> [Uplink.ReceivedNumbers] {
         try file.read { connection in
             let begin = LogAddress(author: seat.author, index: 0).packed

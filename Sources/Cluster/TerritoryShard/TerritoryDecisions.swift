@@ -40,7 +40,7 @@ extension TerritoryStore {
     }
 
     /// Applies all received decisions on top of the program's own editions. Decisions that an earlier start refused are
-    /// tried again, because a newer program may know them.
+    /// tried again, because a newer program may know them. Editions that the centre has lost stay in force.
     ///
     /// Removes the index if an edition comes into force late: cards that arrived before were indexed without the terms
     /// of their edition. The caller opens the index afterwards and completes it.
@@ -63,7 +63,7 @@ extension TerritoryStore {
         for (place, received) in all.enumerated() {
             let hadEffect = received.refused == nil
             do throws(NationLaw.Refusal) {
-                try nation.take(received.decision, proven: hadEffect, isVerified: hadEffect && place < count)
+                try nation.take(received.decision, proven: true, isVerified: hadEffect && place < count)
                 guard received.refused != nil else { continue }
                 accepted.append((received.at, nil))
                 if case .editionEnacted = received.decision.matter { hasLateEdition = true }
@@ -71,11 +71,22 @@ extension TerritoryStore {
                 refusals.append((received.at, error))
             }
         }
+        nation.keep(lost: try lostDecisions(beside: nation))
         law.replace(with: nation)
         if refusals.isEmpty { verified?.note(all.map(\.decision), after: count) }
         // The refusals are cleared last. After a crash in between, the next start removes the index again.
         if hasLateEdition { try NodeIndex.remove(path: index) }
         try mark(accepted)
         return refusals
+    }
+
+    /// Returns the decisions that the centre has lost and not decided again.
+    private func lostDecisions(beside nation: NationLaw) throws(StorageError) -> [Decision] {
+        guard recovered.hasLostDecisions else { return [] }
+        return try file.turn { connection in
+            try LostActs.settle(hasDownlink: !recovered.awaitsDownlink, connection) { decision in
+                decision.editionText.map { !nation.readsCards(of: $0) } ?? false
+            }
+        }
     }
 }

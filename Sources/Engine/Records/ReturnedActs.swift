@@ -70,3 +70,42 @@ extension PersonalRegister.Matter {
     /// True until an act ends the block or the hold.
     fileprivate var isOpen: Bool { state == .blocked || state == .held }
 }
+
+extension Decision.Matter {
+    /// True if territories bring the decision back to a centre that has lost it. Stored cards would be unreadable,
+    /// counted in another month, or shown although they are blocked. A new authority has signed the decisions after it.
+    package var comesBack: Bool {
+        switch self {
+        case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
+            .authorityReplaced:
+            true
+        default: false
+        }
+    }
+
+    /// Returns true if this decision, made after a loss, has settled what a lost one decided. A lost revocation always
+    /// comes back, because the key can be stolen.
+    package func overrides(_ lost: Decision.Matter) -> Bool {
+        switch (self, lost) {
+        case (.editionEnacted(let own), .editionEnacted(let other)): own.from == other.from
+        case (.senderRegistered(let own), .senderRegistered(let other)):
+            own.code == other.code && own.certificate?.id == other.certificate?.id
+        case (.senderRevoked(let code, let id), .senderRegistered(let other)):
+            code == other.code && other.certificate.map { id.isEmpty || $0.id == id } ?? false
+        case (.senderOwes(let own), .senderOwes(let other)): own.code == other.code
+        case (.earlierRegister(let own, _), .earlierRegister(let other, _)): own == other
+        default: false
+        }
+    }
+}
+
+extension Decision {
+    package var editionText: EditionText? { if case .editionEnacted(let text) = matter { text } else { nil } }
+
+    package var authorityChange: AuthorityChange? {
+        if case .authorityReplaced(let change) = matter { change } else { nil }
+    }
+
+    /// Returns true if the decisions differ at most in their signatures, as a lost one and its repetition do.
+    package func repeats(_ other: Decision) -> Bool { act == other.act && matter == other.matter }
+}

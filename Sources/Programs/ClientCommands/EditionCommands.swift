@@ -49,12 +49,15 @@ struct CatalogueExport: Command {
     static let configuration = CommandConfiguration(
         commandName: "export", abstract: "Write the files of an edition into a folder, as the start of a new edition.",
         discussion: """
+            Name the folder by the first day of the new edition. It gets the edition that is in force on that day.
+
               esep catalogue export 2027-01-01 --data centre
               esep catalogue check 2027-01-01 --from 2027-01-01 --data centre
             """)
 
     @Argument(help: ArgumentHelp("An empty or new folder.", valueName: "dir")) var folder: String
-    @Option(help: "The edition in force on this day. Default: today.") var at: String?
+    @Option(help: "The edition in force on this day. Default: the day that names the folder, or else today.") var at:
+        String?
     @Flag(
         help: "Accepted from earlier releases. The centre takes the cards of a new release by itself.")
     var coming = false
@@ -70,9 +73,12 @@ struct CatalogueExport: Command {
         guard try manager.contentsOfDirectory(atPath: folder).isEmpty else {
             throw Failure("The folder \(folder) is not empty.", remedy: "Name another.")
         }
-        let day = at.flatMap { Day(written: $0) } ?? today
+        let first = Day(text: URL(fileURLWithPath: folder).lastPathComponent)
+        let day = at.flatMap { Day(written: $0) } ?? first ?? today
         guard !coming else { throw EditionFolder.nothingComes }
-        let source = try await EditionFolder.inForce(at: day, connection)
+        var source = try await EditionFolder.inForce(at: day, connection)
+        // This file names the first day and the act of the exported edition. The new edition would replace that one.
+        if let first, first != source.from { source.files["edition.json"] = nil }
         for (name, bytes) in source.files.sorted(by: { $0.key < $1.key }) {
             guard !name.contains("/"), !name.hasPrefix(".") else {
                 throw Failure("The edition has a file with an unsafe name, \(name). The export is not complete.")
@@ -89,8 +95,9 @@ struct CatalogueCheck: NodeCommand {
         discussion: """
             Reports unknown or repeated files and members, broken references, missing translations, cards without a \
             valid example, rules that divide by zero, and an act without a number. Compared with the other editions, \
-            no field number may change its meaning, no code, rule or account type may disappear, and no two editions \
-            may begin on the same day.
+            no field number may change its meaning, no card kind, code, rule or account type may disappear, and the \
+            next edition must have what this one adds. An edition that has not begun is replaced by one with the same \
+            first day.
 
             A folder is checked as a whole edition. A single file is checked as a replacement for the file of the same \
             name in the edition in force. Without --data or --address, the other editions are those in this program.
@@ -111,11 +118,14 @@ struct CatalogueCheck: NodeCommand {
     func execute() async throws {
         let (source, base, changed) = try await EditionFolder.read(
             path, from: from.flatMap { Day(written: $0) }, connection)
-        let defects = EditionProof(source: source, base: base, changed: changed).defects()
+        let proof = EditionProof(source: source, base: base, changed: changed, today: today)
+        let defects = proof.defects()
+        let remarks = defects.isEmpty ? proof.remarks() : []
         if json {
             Console.say(
                 .members([
                     "from": .string(source.from.text), "files": .integer(Int64(source.files.count)),
+                    "remarks": .array(remarks.map { .string($0) }),
                     "defects": .array(
                         defects.map { defect in
                             .members([
@@ -126,6 +136,7 @@ struct CatalogueCheck: NodeCommand {
                 ]))
         } else if defects.isEmpty {
             Console.say("valid: \(source.files.count) files, in force from \(source.from.text)")
+            for remark in remarks { Console.say(remark) }
         } else {
             for defect in defects { Console.say("\(defect.sentence)\n    \(defect.remedy)") }
         }
@@ -165,6 +176,12 @@ struct CatalogueEnact: NodeCommand {
             files: source.files.sorted { $0.key < $1.key }.map {
                 EditionFile(name: $0.key, text: String(decoding: $0.value, as: UTF8.self))
             }, act: act.fields)
+        // Before the request, because it can wait for a second officer, who should know this.
+        if !json, try connection.mayUse(.listEditions) {
+            let base = try await EditionFolder.editions(connection)
+            let proof = EditionProof(source: source, base: base, today: today)
+            if proof.defects().isEmpty { proof.remarks().forEach(Console.complain) }
+        }
         guard let answer: EditionAnswer = try await fetch(.enactEdition, request) else { return }
         Console.say(CatalogueEditions.table([answer]))
     }
@@ -189,7 +206,7 @@ package enum EditionFolder {
         if isFolder.boolValue { return (try folder(path, from: from), base, nil) }
         // A single file replaces the file of the same name in the edition in force. The result is checked as an edition
         // that begins on a day on which no other edition begins.
-        var source = try await inForce(at: today, connection)
+        var source = try await inForce(at: from ?? today, connection)
         let name = URL(fileURLWithPath: path).lastPathComponent
         source.files[name] = try text(of: path)
         source.from = from ?? today

@@ -211,6 +211,7 @@ final class CentreApply {
             }
             // The receiver has checked this, too. Here the check ensures that each entry is applied once and in order.
             guard first == known.last + 1, previous == known.digest else { return .repeated(known.frontier) }
+            if let reason = try ReturnedActRows(apply: self).reasonToWait(entries) { return reject(author, reason) }
             try applyBatch(
                 try current(entries, preparedFor: batch.editions), of: known, digest: digest, leaves: leaves)
             return .advanced(authors[author]?.frontier ?? known.frontier)

@@ -74,7 +74,7 @@ struct NumberLedger: CentreDuty {
         for (_, author) in apply.authors { apply.changed(author.number) }
     }
 
-    /// Reserves the numbers that a territory reports.
+    /// Reserves the numbers that a territory reports, and stores the lost decisions. Those also come unasked.
     func take(_ told: ReceivedNumbers) throws {
         let number = AuthorNumber(told.author)
         guard let author = apply.authors[number] else { return }
@@ -82,16 +82,18 @@ struct NumberLedger: CentreDuty {
             "SELECT generation, own FROM gathering WHERE author = ? AND told IS NULL")
         waiting.bind(Int64(told.author))
         defer { waiting.reset() }
-        guard try waiting.next() else { return }
-        let loss = ReturnedActRows.Loss(generation: waiting.integer(0), own: EntryIndex(waiting.integer(1)))
+        let loss =
+            try waiting.next()
+            ? ReturnedActRows.Loss(generation: waiting.integer(0), own: EntryIndex(waiting.integer(1))) : nil
         for bytes in told.items {
             switch try? DownlinkItem(decoding: bytes) {
-            case .receipts(let receipts)? where receipts.author == number:
+            case .receipts(let receipts)? where receipts.author == number && loss != nil:
                 try reserve(receipts, after: author.last)
             case .entry(let entry)?: try ReturnedActRows(apply: apply).insert(entry, loss)
             default: continue
             }
         }
+        guard loss != nil else { return }
         apply.changed(number)
         apply.hasReservedNumbers = nil
         guard told.isLast else { return }

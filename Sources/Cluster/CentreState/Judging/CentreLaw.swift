@@ -49,7 +49,7 @@ struct CentreLaw: Sendable {
     /// Number that changes with the editions, their texts and the earlier registers. Batches prepared under
     /// another number are prepared again.
     var editions: Int {
-        nation.senders.earlierRegisters << 32 + catalogue.editions.count << 8 + Int(nation.level.number)
+        nation.senders.earlierRegisters << 32 + nation.enacted.count << 8 + Int(nation.level.number)
     }
 
     init(_ nation: NationLaw, persons: PersonRules) {
@@ -133,7 +133,7 @@ struct CentreLaw: Sendable {
 
     /// Replaces the law after a decision.
     mutating func move(to nation: NationLaw) {
-        let isOther = nation.catalogue.editions.count != self.nation.catalogue.editions.count
+        let isOther = nation.enacted.count != self.nation.enacted.count
         self.nation = nation
         guard isOther else { return }
         self = CentreLaw(nation, persons: persons)

@@ -65,6 +65,8 @@ package struct CentreDuties {
                 for owed in duty.kinds.sorted().map({ OwedKind($0) })
                 where !owed.isQuarterly || quarter.lastDay == month.lastDay {
                     let period = owed.isQuarterly ? quarter : month
+                    let edition = law.nation.catalogue.edition(on: period.lastDay)
+                    guard !edition.hasEnded(owed.kind, on: period.firstDay) else { continue }
                     let isMet = SubmissionCounts.months(of: period).contains {
                         handed.contains(Handed(month: $0, sender: sender.code, kind: owed.kind))
                     }

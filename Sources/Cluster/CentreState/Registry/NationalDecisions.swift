@@ -13,10 +13,8 @@ struct NationalDecisions: CentreDuty {
     /// Applies a decision. A decision without effect is refused; its entry stays in the log.
     func decide(_ decision: Decision, at: LogAddress, index: LogIndex) throws -> OwnOutcome {
         var nation = law.nation
-        do throws(NationLaw.Refusal) {
-            try nation.take(decision)
-        } catch {
-            return .refused(code: error.code, reason: "\(error)")
+        if let refusal = try ReturnedActRows(apply: apply).refusal(of: decision, in: &nation) {
+            return .refused(code: refusal.code, reason: "\(refusal)")
         }
         if case .editionEnacted = decision.matter,
             let table = FactTable.all(of: nation.catalogue, at: nation.level).first(where: { !$0.isPossible })
@@ -26,6 +24,7 @@ struct NationalDecisions: CentreDuty {
         apply.move(to: nation)
         if case .editionEnacted(let text) = decision.matter {
             try makeTables()
+            try ReturnedActRows(apply: apply).noteEnacted(from: text.from)
             try apply.proceedings.moveTerms(from: text.from)
             // Records of these days were derived by the edition before.
             if text.from <= today || statements.sets.contains(.next) { try apply.derivation.begin() }

@@ -22,10 +22,13 @@ package struct NationLaw: Sendable {
     package private(set) var generation = 0
     /// Acts that enacted editions, in the order of the decisions.
     package private(set) var enacted: [Enacted] = []
+    /// Editions that the centre has lost. They stay in force at a territory, because its cards need them.
+    package private(set) var lost: [Decision] = []
     private let cluster: [UInt8]
     /// Keys that may sign the next decision.
     private var authorities: [SenderKey]
-    private var earlierAuthorities: [SenderKey] = []
+    /// Keys that each replacement has ended.
+    private var earlierAuthorities: [[SenderKey]] = []
     /// Highest level of the node. Later decisions have no effect, as with an older program.
     private let highest: Level
     /// The program's own editions at the newest level.
@@ -102,6 +105,7 @@ package struct NationLaw: Sendable {
             enacted[place].kept = kept
         }
         if level >= .newest { enactedTexts = [] }
+        addLost { _ in true }
         generation += 1
     }
 
@@ -129,11 +133,11 @@ package struct NationLaw: Sendable {
     /// Applies a decision, or throws the reason why it has no effect.
     ///
     /// - Parameters:
-    ///   - proven: true if an earlier run has validated the edition in the decision, so that a start need not repeat
-    ///     this.
+    ///   - proven: true if the centre has accepted the edition in the decision before. It is then only loaded.
     ///   - isVerified: true if an earlier run has verified the signature (`VerifiedDecisions`).
+    ///   - today: editions that begin later can be replaced. Nil if none can.
     package mutating func take(
-        _ decision: Decision, proven: Bool = false, isVerified: Bool = false
+        _ decision: Decision, proven: Bool = false, isVerified: Bool = false, on today: Day? = nil
     ) throws(Refusal) {
         guard isVerified || isSigned(decision, by: authorities) else {
             if isSigned(decision) {
@@ -152,7 +156,7 @@ package struct NationLaw: Sendable {
                 code: "decision-act", reason: "the act has no number", remedy: "give the act's number with --act")
         }
         try requireLevel(decision.matter.level)
-        if case .editionEnacted(let text) = decision.matter { try enact(text, decision.act, proven: proven) }
+        if case .editionEnacted(let text) = decision.matter { try enact(text, decision.act, proven: proven, on: today) }
         if case .reportPlaced(let report) = decision.matter, placed.lacksNote(report) {
             throw Refusal(
                 code: "V906", reason: "\(report.form) of \(report.period) was placed with other figures",
@@ -170,7 +174,7 @@ package struct NationLaw: Sendable {
         personal.apply(decision)
         authority.apply(decision)
         if case .authorityReplaced(let change) = decision.matter {
-            earlierAuthorities += authorities
+            earlierAuthorities.append(authorities)
             authorities = [try? SenderKey(subjectPublicKeyInfo: change.key)].compactMap(\.self)
         }
         if case .setting(.answersLooksWithoutBasis, let isOn) = decision.matter { answersLooksWithoutBasis = isOn }
@@ -187,7 +191,16 @@ package struct NationLaw: Sendable {
     }
 
     /// Returns true if this cluster's authority, or an earlier one, has signed the decision.
-    package func isSigned(_ decision: Decision) -> Bool { isSigned(decision, by: authorities + earlierAuthorities) }
+    ///
+    /// - Parameters:
+    ///   - replacements: number of replacements whose former authorities do not count.
+    ///   - lost: replacements that the centre has lost. Their authorities count, too.
+    package func isSigned(
+        _ decision: Decision, afterReplacements replacements: Int = 0, orBy lost: [AuthorityChange] = []
+    ) -> Bool {
+        let later = lost.compactMap { try? SenderKey(subjectPublicKeyInfo: $0.key) }
+        return isSigned(decision, by: authorities + earlierAuthorities.dropFirst(replacements).joined() + later)
+    }
 
     private func isSigned(_ decision: Decision, by keys: [SenderKey]) -> Bool {
         let signed = DecisionCodec.signed(decision, cluster: cluster)
@@ -216,30 +229,76 @@ package struct NationLaw: Sendable {
             remedy: "start the node without --highest-level")
     }
 
-    private mutating func enact(_ text: EditionText, _ act: Decision.Act, proven: Bool) throws(Refusal) {
+    private mutating func enact(_ text: EditionText, _ act: Decision.Act, proven: Bool, on today: Day?) throws(Refusal)
+    {
         let (kept, edition): ([String], Edition)
         if proven, let place = prepared.firstIndex(where: { $0.text == text }) {
             let ready = prepared.remove(at: place)
             (kept, edition) = (ready.kept, ready.edition)
         } else {
-            (kept, edition) = try load(text, proven: proven)
+            (kept, edition) = try load(text, proven: proven, on: today)
         }
         catalogue = catalogue.adding(edition)
         enacted.append(Enacted(from: text.from, act: act, kept: kept))
         if level < .newest { enactedTexts.append(text) }
+        addLost { $0 == text.from }
     }
 
-    private func load(_ text: EditionText, proven: Bool) throws(Refusal) -> (kept: [String], edition: Edition) {
+    private func load(_ text: EditionText, proven: Bool, on today: Day? = nil) throws(Refusal) -> (
+        kept: [String], edition: Edition
+    ) {
         let (source, kept) = Self.source(of: text, at: level)
         // An edition of an earlier level was valid in its group. A node that joins today must not refuse it for lacking
         // what came later.
         let isProven = proven || EditionSource(text).level < level.number
         do throws(CatalogueDefect) {
-            if !isProven { try EditionProof(source: source, base: catalogue).requireSound() }
+            if !isProven { try EditionProof(source: source, base: catalogue, today: today).requireSound() }
             return (kept, try source.load())
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
         }
+    }
+}
+
+/// Editions that the centre has lost (design, "Centre behind").
+extension NationLaw {
+    /// Keeps the editions among lost decisions in force, until an enacted edition can read their cards.
+    package mutating func keep(lost decisions: [Decision]) {
+        var replacements: [AuthorityChange] = []
+        for decision in decisions where decision.editionText != nil || decision.authorityChange != nil {
+            guard isSigned(decision, orBy: replacements) else { continue }
+            if let change = decision.authorityChange { replacements.append(change) } else { lost.append(decision) }
+        }
+        guard !lost.isEmpty else { return }
+        addLost { _ in true }
+        generation += 1
+    }
+
+    /// Adds the lost editions of these first days to the catalogue, and forgets those that it does not need.
+    private mutating func addLost(from isWanted: (Day) -> Bool) {
+        var needed: [Decision] = []
+        for decision in lost {
+            if let text = decision.editionText, isWanted(text.from) {
+                // This program has no cards of an edition that it cannot load.
+                guard let edition = try? load(text, proven: true).edition, !catalogue.readsCards(of: edition) else {
+                    continue
+                }
+                catalogue = catalogue.adding(edition)
+            }
+            needed.append(decision)
+        }
+        lost = needed
+    }
+
+    /// Returns true if the catalogue can read every card that was registered under an edition.
+    package func readsCards(of text: EditionText) -> Bool {
+        (try? load(text, proven: true).edition).map(catalogue.readsCards) ?? false
+    }
+
+    /// Throws if an edition could not read the cards of the edition that has the same first day.
+    package func requireReplaceable(by text: EditionText) throws(Refusal) {
+        guard let defect = catalogue.defect(ofReplacingBy: try load(text, proven: true).edition) else { return }
+        throw Refusal(code: "edition", reason: defect.sentence, remedy: defect.remedy)
     }
 }
 
@@ -276,14 +335,15 @@ package final class LawInForce: Sendable {
         held.withLock { $0.raise(to: level) }
     }
 
-    /// Applies a decision.
+    /// Applies a decision that the centre has sent. The centre has compared an edition with the others, and the
+    /// territory's catalogue can differ by lost ones.
     ///
     /// - Returns: reason why the decision has no effect; the law is then unchanged. Nil if the decision was applied.
     package func refusal(of decision: Decision) -> NationLaw.Refusal? {
-        // Validating an edition takes milliseconds, so it happens outside the lock. Only the owner writes.
+        // Loading an edition takes milliseconds, so it happens outside the lock. Only the owner writes.
         var law = current
         do throws(NationLaw.Refusal) {
-            try law.take(decision)
+            try law.take(decision, proven: true)
         } catch {
             return error
         }

@@ -7,6 +7,7 @@ extension Territory {
     /// discards them, continues from the last valid position, and restarts. Decisions that it follows and entries in
     /// its index can be among the lost ones.
     mutating func take(_ recovered: RecoveryNotice, on session: Session, _ work: inout TurnWork) {
+        askedForReport = session
         guard state.downlink > recovered.downlink else {
             return work.turn.effectsAfterCommit.append(.readTold(session, after: recovered.frontier))
         }
@@ -20,5 +21,12 @@ extension Territory {
         state.mustRebuildIndex = true
         work.turn.isDurable = true
         work.turn.effectsAfterCommit.append(.restartProcess)
+    }
+
+    /// Sends lost decisions to a centre that has not asked for them. It does not ask a node that has joined since and
+    /// adopted an older directory. The report is read before any batch, so an edition arrives before its cards.
+    func reportLostDecisions(on session: Session, _ work: inout TurnWork) {
+        guard state.hasLostDecisions, askedForReport != session else { return }
+        work.turn.effectsAfterCommit.append(.readTold(session, after: state.last))
     }
 }

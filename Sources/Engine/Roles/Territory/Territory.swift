@@ -36,6 +36,8 @@ package struct Territory: Sendable {
     /// Limit that the centre sets for this territory's data on the line.
     package var cap: LineCap { uplink.cap }
     var session: Session?
+    /// Last session in which the centre has asked for the report after its recovery.
+    var askedForReport: Session?
     var restoring = Restoring()
     /// Start entry of this run until it is appended. It cannot be appended while the node must not write.
     var start: ControlEntry?

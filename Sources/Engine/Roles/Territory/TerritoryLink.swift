@@ -73,6 +73,7 @@ extension Territory {
             case .welcomed(let wall, let downlinkLast):
                 noteTime(ofCentre: wall, &work)
                 awaitDownlink(through: downlinkLast, &work)
+                reportLostDecisions(on: session, &work)
             case .former(let batch):
                 take(former: batch, &work)
             case .recovered(let recovered):

@@ -232,6 +232,8 @@ package struct TerritoryState: Hashable, Sendable {
     package var mustRebuildIndex = false
     /// Number of entries that were set aside and not moved yet.
     package var aside: UInt64 = 0
+    /// True if the node had decisions at its start that the centre may lack. It reports them after each welcome.
+    package var hasLostDecisions = false
     /// True if entries from before a restore may still enter this log, with their old stamps. Until the restart after
     /// the downlink, nobody knows how many they are. So any value of `aside` counts as some.
     package var isRestoring: Bool { aside > 0 || awaitsDownlink || mustRebuildIndex }

@@ -11,7 +11,7 @@ struct ChooseKind: Page {
         let edition = visit.catalogue.edition(on: visit.today)
         var groups: [(title: String, kinds: [CardKind])] = []
         let field = groupingField(edition)
-        for kind in edition.kinds {
+        for kind in edition.kinds(on: visit.today) {
             let title = group(of: kind, by: field, edition, visit)
             if let place = groups.firstIndex(where: { $0.title == title }) {
                 groups[place].kinds.append(kind)

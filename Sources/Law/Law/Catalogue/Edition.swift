@@ -6,6 +6,8 @@ package final class Edition: Sendable {
     /// that changed with a level ask for it, so that an edition keeps its meaning.
     package let level: Int
     package let kinds: [CardKind]
+    /// Last days of the card kinds that have an end, by their codes.
+    package let endedKinds: [String: Day]
     package let codeLists: [CodeList]
     package let accountTypes: [AccountType]
     package let forms: [Form]
@@ -47,8 +49,10 @@ package final class Edition: Sendable {
         rules: [Rule], regions: [Region], settlements: [Settlement], calendar: Calendar,
         nationalTests: [NationalTest] = [], likeness: LikenessRules = .none,
         laterDefect: CatalogueDefect? = nil, proceedings: [Proceeding] = [], storage: StorageTerms = .none,
-        collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int? = nil
+        collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int? = nil,
+        endedKinds: [String: Day] = [:]
     ) {
+        self.endedKinds = endedKinds
         self.terms = terms ?? calendar
         self.storage = storage
         self.collections = collections
@@ -93,7 +97,7 @@ package final class Edition: Sendable {
             forms: forms, rules: rules ?? self.rules, regions: regions, settlements: settlements, calendar: calendar,
             nationalTests: nationalTests ?? self.nationalTests, likeness: likeness, laterDefect: laterDefect,
             proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms,
-            level: level)
+            level: level, endedKinds: endedKinds)
     }
 
     /// True if the limits of texts count letters. Editions of earlier releases count bytes.
@@ -102,6 +106,14 @@ package final class Edition: Sendable {
     package func kind(_ code: String) -> CardKind? {
         kindTable.position(of: code).map { kinds[$0] }
     }
+
+    /// True if no new card of a kind can have this day. Stored cards of the kind can still be corrected and cancelled.
+    package func hasEnded(_ kind: String, on day: Day) -> Bool {
+        !endedKinds.isEmpty && endedKinds[kind].map { $0 < day } ?? false
+    }
+
+    /// Returns the kinds of which new cards can have this day.
+    package func kinds(on day: Day) -> [CardKind] { kinds.filter { !hasEnded($0.code, on: day) } }
 
     package func nationPlan(of kind: String) -> NationPlan {
         nationPlans[kind] ?? .none

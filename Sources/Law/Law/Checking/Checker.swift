@@ -45,6 +45,9 @@ package struct Checker {
         }
 
         let plan = edition.plans[position]
+        if act == .new || act == .zero, edition.hasEnded(plan.kind.code, on: documentDay) {
+            return .refused([edition.problem(ofEndedKind: plan.kind.code)])
+        }
         // The first edition also applies to earlier cards, with the codes of its first day: eight regions have none
         // from before.
         var reader = ValueReader(
@@ -135,6 +138,20 @@ package struct Checker {
 }
 
 extension Edition {
+    /// Returns problem V001 for a new card of a kind that has ended.
+    fileprivate func problem(ofEndedKind code: String) -> Problem {
+        var problem = problem("V001", path: "form_code")
+        let last = endedKinds[code]?.text ?? ""
+        problem.message = Labels(
+            en: "the last day of the card \(code) was \(last)", kk: "\(code) карточкасының соңғы күні \(last) болды",
+            ru: "последним днём карточки \(code) был \(last)")
+        problem.remedy = Labels(
+            en: "use the card that has replaced it, or check the date of the document",
+            kk: "оның орнына келген карточканы пайдаланыңыз немесе құжаттың күнін тексеріңіз",
+            ru: "используйте карточку, которая её заменила, или проверьте дату документа")
+        return problem
+    }
+
     /// Returns a problem with the message and remedy of its rule.
     package func problem(_ code: String, path: String, severity: RuleSeverity? = nil, offset: Int? = nil) -> Problem {
         let rule = rule(code)

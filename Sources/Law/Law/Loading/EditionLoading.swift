@@ -79,7 +79,8 @@ struct EditionLoader {
             collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]),
             level: try root("envelope.json").member("level").map { cell throws(CatalogueDefect) in
                 Int(try cell.integer())
-            })
+            },
+            endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }))
         try prove(edition)
         try ProceedingProof(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
@@ -273,6 +274,8 @@ struct LoadedKind {
     var code: String
     var labels: Labels
     var term: Int
+    /// Last day that a new card can have.
+    var to: Day?
     var isOwed: Bool
     var periodFields: (first: FieldNumber, last: FieldNumber)?
     var fields: [Field]
@@ -359,7 +362,8 @@ extension EditionLoader {
         }
         return LoadedKind(
             code: code, labels: try card.labels("labels"), term: Int(try card.required("term").integer()),
-            isOwed: card.flag("owed"), periodFields: try periodFields(card, resolver), fields: fields,
+            to: laterDefect == nil ? try card.day("to") : nil, isOwed: card.flag("owed"),
+            periodFields: try periodFields(card, resolver), fields: fields,
             resolver: resolver)
     }
 

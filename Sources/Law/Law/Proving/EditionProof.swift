@@ -1,17 +1,20 @@
 import JSON
 
-/// Checks an edition before it is used: alone, and together with the earlier editions. Loading already checks that
-/// every reference resolves and that every label has three languages.
+/// Checks an edition before it is used: alone, and together with the others (`EditionLine`). Loading already checks
+/// that every reference resolves and that every label has three languages.
 package struct EditionProof {
     let source: EditionSource
     let base: Catalogue
     /// Names of the new files; nil if all files are new.
     private let changed: Set<String>?
+    private let today: Day?
 
     /// - Parameters:
     ///   - base: the editions in force, without this one.
     ///   - changed: the names of the changed files, if the others are copies from an edition in force.
-    package init(source: EditionSource, base: Catalogue, changed: Set<String>? = nil) {
+    ///   - today: editions that begin later can still be replaced. Nil if all count as begun.
+    package init(source: EditionSource, base: Catalogue, changed: Set<String>? = nil, today: Day? = nil) {
+        self.today = today
         self.source = source
         self.base = base
         self.changed = changed
@@ -32,7 +35,7 @@ package struct EditionProof {
     package func defects() -> [CatalogueDefect] {
         if case let renewed = source.renewed(to: base.level).source, renewed.level > source.level {
             let forgotten = (try? source.load()).map(forgottenRules) ?? []
-            return forgotten + EditionProof(source: renewed, base: base, changed: changed).defects()
+            return forgotten + EditionProof(source: renewed, base: base, changed: changed, today: today).defects()
         }
         var found: [CatalogueDefect] = []
         do throws(CatalogueDefect) {
@@ -77,7 +80,8 @@ package struct EditionProof {
                 found += contents(of: edition)
                 found += shares(of: edition)
                 found += units(of: edition)
-                found += compatibility(of: edition)
+                let isFormer = isCommitted && base.level < 5
+                found += isFormer ? line(of: edition).formerDefects() : line(of: edition).defects(on: today)
             }
         } catch {
             found.append(error)
@@ -87,11 +91,15 @@ package struct EditionProof {
 
     private func dates() -> [CatalogueDefect] {
         guard base.editions.contains(where: { $0.from == source.from }) else { return [] }
+        let hasBegun = today.map { source.from <= $0 } ?? true
+        guard hasBegun || base.level < 5 else { return [] }
         return [
             CatalogueDefect(
                 file: "edition.json", place: line(of: "\"from\"", in: "edition.json"),
                 reason: "there is an edition from \(source.from.text) already",
-                remedy: "begin the new edition on another day; an edition in force is never changed")
+                remedy: hasBegun
+                    ? "begin the new edition on another day; an edition in force is never changed"
+                    : "begin the new edition on another day, or replace that one when the centre works at level 5")
         ]
     }
 
@@ -108,6 +116,7 @@ package struct EditionProof {
                         remedy: "add a valid document of this kind")
                 ]
             }
+            guard edition.endedKinds[kind.code] == nil else { return [] }
             let bytes = Array(kind.example.utf8)
             let context = Self.context(for: bytes)
             guard case .refused(let problems) = checker.check(bytes, in: context) else { return [] }
@@ -196,9 +205,7 @@ package struct EditionProof {
         return found
     }
 
-    // MARK: Beside the edition before
-
-    private var before: Edition? { base.editions.last { $0.from < source.from } ?? base.editions.first }
+    // MARK: Beside other editions
 
     /// Finds account rules of an earlier release that were changed in `rules`, but not in `rules_2`, which comes first.
     private func forgottenRules(of edition: Edition) -> [CatalogueDefect] {
@@ -223,62 +230,14 @@ package struct EditionProof {
         return found
     }
 
-    private func compatibility(of edition: Edition) -> [CatalogueDefect] {
-        guard let before else { return [] }
-        var found: [CatalogueDefect] = []
-        for kind in edition.kinds {
-            guard let earlier = before.kind(kind.code) else { continue }
-            found += fields(of: kind, since: earlier)
-        }
-        found += removedCodes(from: edition)
-        // An edition that the first release exported lacks the rules of later releases. That is no defect if the
-        // edition before is the program's own. After an enacted edition with these rules, the first release refuses an
-        // edition without them, too.
-        let isOwn = EditionSource.ownDays.contains(before.from)
-        for rule in before.rules
-        where edition.rule(rule.code) == nil && !rule.isBorrowed
-            && !(isOwn && Edition.laterRules.contains(rule.code))
-        {
-            found.append(
-                CatalogueDefect(
-                    file: "rules.json", place: "", reason: "\(rule.code) is missing",
-                    remedy: "keep the rule with its words and end it: \"to\":\"\(edition.from.adding(days: -1).text)\"")
-            )
-        }
-        for type in before.accountTypes where !edition.accountTypes.contains(where: { $0.code == type.code }) {
-            found.append(
-                CatalogueDefect(
-                    file: "account_types.json", place: "", reason: "account type \(type.code) is missing",
-                    remedy: "keep the type with the status `excluded`: its entries are still read"))
-        }
-        return found
+    private func line(of edition: Edition) -> EditionLine {
+        EditionLine(edition: edition, base: base, line: line(of:in:))
     }
 
-    /// Finds fields whose number, path, type or place differs from the earlier edition. Stored entries must keep their
-    /// meaning.
-    private func fields(of kind: CardKind, since earlier: CardKind) -> [CatalogueDefect] {
-        let file = kind.code + ".json"
-        var found: [CatalogueDefect] = []
-        for field in kind.fields {
-            func defect(_ reason: String) -> CatalogueDefect {
-                CatalogueDefect(
-                    file: file, place: line(of: "\"path\":\"\(field.path)\"", in: file), reason: reason,
-                    remedy: "give a new field a number of its own, and leave the old one as it was")
-            }
-            if let held = earlier.field(field.number) {
-                if held.path != field.path {
-                    found.append(
-                        defect("number \(field.number) belonged to \(held.path) and now belongs to \(field.path)"))
-                } else if !held.type.reads(as: field.type) || held.isSet != field.isSet {
-                    found.append(defect("\(field.path) has another type than before"))
-                } else if held.placement != field.placement {
-                    found.append(defect("\(field.path) is stored in another part of the entry than before"))
-                }
-            } else if let held = earlier.field(path: field.path) {
-                found.append(defect("\(field.path) had number \(held.number), and has \(field.number) now"))
-            }
-        }
-        return found
+    /// Lists sentences about changes that do not last, because a neighbouring edition undoes them. They are no defects.
+    package func remarks() -> [String] {
+        // An edition that does not load has a defect instead.
+        (try? source.renewed(to: base.level).source.load()).map { line(of: $0).remarks() } ?? []
     }
 
     // MARK: Lines
@@ -294,19 +253,6 @@ package struct EditionProof {
             if bytes[at] == first, bytes[at..<at + wanted.count].elementsEqual(wanted) { return "line \(line)" }
         }
         return ""
-    }
-}
-
-extension FieldType {
-    /// True if values of this type can be read as the other type. Limits and lists may change.
-    fileprivate func reads(as other: FieldType) -> Bool {
-        switch (self, other) {
-        case (.text, .text), (.code, .code), (.integer, .integer), (.day, .day), (.time, .time), (.flag, .flag),
-            (.iin, .iin), (.bin, .bin), (.settlement, .settlement), (.reference, .reference), (.group, .group):
-            true
-        case (.decimal(let scale), .decimal(let later)): scale == later
-        default: false
-        }
     }
 }
 

@@ -245,7 +245,7 @@ package struct DecisionOperations {
         }
         // Voters of earlier releases would read a later text in another way.
         try requireKnownToGroup(Level(number: UInt32(clamping: asked.level)))
-        let defects = EditionProof(source: asked, base: law.catalogue).defects()
+        let defects = try NodeError.translated(store.defects(of: asked, on: SystemClock.today))
         guard let first = defects.first else { return asked.renewed(to: law.catalogue.level).source }
         let others: Sentence =
             defects.count == 1 ? "" : " There are \(defects.count - 1) more: see `esep catalogue check`."
@@ -300,11 +300,8 @@ package struct DecisionOperations {
                 throw NodeError(.inner, "The authority cannot sign: \(error).")
             }
             // Try the decision on a copy of the law. A decision that would fail when applied must not enter the log.
-            var trial = law.current
-            do throws(NationLaw.Refusal) {
-                try trial.take(decision)
-            } catch {
-                throw NodeError(.refused, Sentence(error.reason), remedy: Sentence(error.remedy))
+            if let refusal = try NodeError.translated(store.refusal(of: decision, on: SystemClock.today)) {
+                throw NodeError(.refused, Sentence(refusal.reason), remedy: Sentence(refusal.remedy))
             }
             acts.append(.control(.decision(decision)))
         }
@@ -314,7 +311,23 @@ package struct DecisionOperations {
     package func decide(
         _ matters: [Decision.Matter], _ act: ActRequest, _ caller: Caller
     ) async throws(NodeError) {
-        for outcome in try await acts.commit(signed(matters, act, caller)) {
+        try await commit(signed(matters, act, caller))
+    }
+
+    /// Commits a decision that has its signature already.
+    package func commit(_ decision: Decision) async throws(NodeError) {
+        try await commit([.control(.decision(decision))])
+    }
+
+    /// Returns true if this node signs decisions with the authority that has this public key.
+    package func signs(with key: [UInt8]) -> Bool {
+        let probe = Array("esep authority probe".utf8)
+        guard let signature = try? authority.signature(over: probe) else { return false }
+        return (try? SenderKey(subjectPublicKeyInfo: key))?.verifies(signature, over: probe) ?? false
+    }
+
+    private func commit(_ decisions: [OwnAct]) async throws(NodeError) {
+        for outcome in try await acts.commit(decisions) {
             switch outcome {
             case .recorded: continue
             case .refused(_, let reason):

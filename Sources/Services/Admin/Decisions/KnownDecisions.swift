@@ -25,10 +25,12 @@ extension LawInForce {
     var editionAnswers: [EditionAnswer] {
         let law = current
         return law.catalogue.editions.map { edition in
-            let enacted = law.enacted.last { $0.from == edition.from }
+            let lost = law.lost.last { $0.editionText?.from == edition.from }
+            let enacted = law.enacted.last { $0.from == edition.from && lost == nil }
+            let act = lost?.act ?? enacted?.act
             return EditionAnswer(
                 from: edition.from.text, kinds: UInt64(edition.kinds.count), rules: UInt64(edition.rules.count),
-                act: enacted?.act.number, date: enacted?.act.date.text, changed: enacted?.kept ?? [])
+                act: act?.number, date: act?.date.text, changed: enacted?.kept ?? [])
         }
     }
 
@@ -36,7 +38,8 @@ extension LawInForce {
         on day: Day, decisions: [Decision], _ configuration: NodeConfiguration
     ) -> EditionFilesAnswer {
         let (from, level) = (catalogue.edition(on: day).from, current.level)
-        for decision in decisions {
+        // A later decision has replaced an earlier one with the same first day.
+        for decision in (decisions + current.lost).reversed() {
             if case .editionEnacted(let text) = decision.matter, text.from == from {
                 return EditionFilesAnswer(NationLaw.source(of: text, at: level).source)
             }

@@ -183,7 +183,7 @@ final class CentreService: SignalledNode {
     }
 
     private func startLegalDuties(in group: inout ThrowingTaskGroup<Void, any Error>) {
-        let returned = ReturnedDestructions(store: store, law: law, node: node, decisions: decisions, logger: logger)
+        let returned = ReturnedDecisions(store: store, node: node, decisions: decisions, logger: logger)
         let late = LateCardRestriction(store: store, law: law, node: node, decisions: decisions, logger: logger)
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
