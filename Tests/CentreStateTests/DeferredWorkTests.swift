@@ -109,10 +109,10 @@ struct DeferredWorkTests {
         #expect(try fixture.rows("SELECT * FROM fact_wn_1 ORDER BY record") == facts)
         let derived = try fixture.store.check.stateDigests().tables.filter { $0.name.hasPrefix("account") }
         #expect(derived.map(\.digest) == wanted.map(\.digest))
-        // A second derivation finds the names of tables and indexes free again, and no change.
+        // An edition that changes no account leaves the list to the officials who work on it.
         try enactEdition()
         try fixture.finishDeferredWork()
-        #expect(try fixture.store.accounts.changes(limit: 1_000) == [])
+        #expect(try fixture.store.accounts.changes(limit: 1_000) == changes)
         #expect(try fixture.rows("SELECT * FROM fact_wn_1 ORDER BY record") == facts)
     }
 
@@ -181,14 +181,16 @@ struct DeferredWorkTests {
         #expect(check.holds, "\(check)")
     }
 
-    /// Another edition can come before the end of the work. It begins again, with the tables of the new card kind.
-    @Test func aSecondEditionBeginsTheWorkAgain() throws {
+    /// Another edition can come before the end of the work. The second set gets the table of the new card kind.
+    @Test func anEditionDuringARaiseFromLevelThreeAddsItsTables() throws {
         confiscate(150)
         try fixture.send(almaty)
         try fixture.rewindToLevelThree()
         try fixture.raise()
-        try fixture.apply([.own([])])
+        // The persons, the decisions about them, and the first accounts.
+        for _ in 0..<4 { try fixture.apply([.own([])]) }
         try enactEdition()
+        #expect(try fixture.rows("SELECT COUNT(*) FROM next_fact_cf_1") == [["100"]])
         let seated = try fixture.seat("KZ-71")
         let astana = TestTerritory(
             territory: seated.territory, author: seated.author, seat: seated.seat, catalogue: fixture.store.catalogue)

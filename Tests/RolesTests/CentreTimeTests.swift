@@ -45,6 +45,19 @@ struct CentreTimeTests {
         #expect(times(bench).count == last)
     }
 
+    @Test func deferredWorkDoesNotWaitForTheNextTick() throws {
+        var bench = try CentreBench()
+        bench.appliesAtOnce = false
+        bench.nextDue = Day(0)
+        for steps in 1...3 {
+            bench.give(.applied(bench.applyHeld()))
+            #expect(times(bench).count == steps)
+        }
+        bench.nextDue = nil
+        bench.give(.applied(bench.applyHeld()))
+        #expect(times(bench).count == 3)
+    }
+
     @Test func theTimeIsNotProposedTwiceAtOnce() throws {
         var bench = try CentreBench()
         bench.nextDue = Day(milliseconds: bench.moment.wallMilliseconds).adding(days: -1)

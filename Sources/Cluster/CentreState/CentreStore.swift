@@ -296,7 +296,8 @@ package final class CentreStore: Sendable {
         if let law { holder.replace(with: law) }
         levelInForce.raise(to: applied.level)
         do {
-            try index.insert(indexing.documents, terms: indexing.terms, upTo: indexing.upToAddresses)
+            try index.insert(
+                indexing.documents, terms: indexing.terms, upTo: indexing.upToAddresses, endsLot: indexing.endsLot)
         } catch {
             // The entries are applied, and the index holds the new rows in memory. Only the move into the index file
             // failed, and it is tried again. An error thrown here would tell the caller that the transaction was

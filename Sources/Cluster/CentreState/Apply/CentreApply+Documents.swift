@@ -229,13 +229,9 @@ extension CentreApply {
         try subjects.filter { try $0 <= last || persons().members(of: $0).count > 1 }
     }
 
-    /// Returns the region under which reports count a record. A document that a successor registers for a closed body
-    /// counts in the region of the event, also when the successor is closed later.
+    /// Returns the region under which reports count a record. Only a closed body has a successor.
     func countedRegion(of record: DescribedRecord, openedBy territory: String) -> String {
-        guard !retired.isEmpty, let field = record.kind.fields.first(where: { $0.role == .region }),
-            let region = record.values.text(field.number)
-        else { return territory }
-        return law.nation.successions.hasSucceeded(territory, to: region) ? region : territory
+        retired.isEmpty ? territory : law.region(of: record, openedBy: territory)
     }
 
     /// Stores a finding about a document and returns it for the receipt.

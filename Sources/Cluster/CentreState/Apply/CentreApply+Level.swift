@@ -17,11 +17,11 @@ extension CentreApply {
         }
         let insert = try connection.statement("INSERT INTO level(number, software, at) VALUES(?, ?, ?)")
         try insert.run(Int64(level.number), raise.software, at.packed)
-        let isFromBelowFour = raised < .fourth
+        let (isFromBelowFour, before) = (raised < .fourth, law.nation)
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()
-        try derivation.begin(isFromBelowFour ? Derivation.ofLevel : "")
+        try derivation.followRaise(since: before, isFromBelowFour: isFromBelowFour)
         if isFromBelowFour, level >= .fourth { try downlinkPacking.begin() }
         try tree.begin(with: Array(authors.values))
         return .recorded(at: at, index: index)

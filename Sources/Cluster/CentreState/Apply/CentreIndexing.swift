@@ -11,6 +11,8 @@ struct CentreIndexing {
     /// Terms that the transaction has added. A card has some forty, and most of them are never looked up.
     private var staged = StagedRows(.terms)
     var upTo: [AuthorNumber: EntryIndex] = [:]
+    /// True if the index must write its rows in memory after the commit (`DerivedSteps`).
+    var endsLot = false
     /// Documents by id, as far as they were looked up or added. Nil for an id that no document has.
     private var knownByID: [RecordID: KnownDocument?] = [:]
     /// Terms that were looked up in the index.
@@ -136,6 +138,14 @@ struct CentreIndexing {
     mutating func learn(_ token: Token, leadsTo value: UInt64) {
         // Two keys of a card can be equal. Other terms that are added again do no harm.
         if added(token) != value { staged.insert([token.high, token.low, value]) }
+    }
+
+    /// Adds those terms of a record that the index lacks.
+    mutating func learnNew(_ tokens: [Token], leadTo value: UInt64) throws {
+        var asked: [Token] = []
+        for token in tokens { ask(token, &asked) }
+        try lookUp(asked)
+        for token in tokens where valuesBefore[token]?.contains(value) != true { learn(token, leadsTo: value) }
     }
 
     /// Returns the last value that the transaction has added for a term; nil if there is none.

@@ -24,6 +24,8 @@ struct CentreIndexRebuild {
         let subjects: EntryIndex
         let derived: EntryIndex
         let rules: PersonRules
+        /// Records of the steps of derivations that the index lacks; nil if they are not known.
+        let steps: [[Int64]]?
 
         var last: [AuthorNumber: EntryIndex] {
             authors.mapValues(\.last).merging([.subjects: subjects, .derived: derived]) { $1 }
@@ -74,8 +76,8 @@ struct CentreIndexRebuild {
         let hasKeys = isEmpty(reach)
         try indexEntries(of: reach.authors, &report)
         if store.index.indexedUpTo(.derived) < reach.derived {
-            if !hasKeys { try indexDerivedRecords(&report) }
-            try store.index.insert([], upTo: [LogAddress(author: .derived, index: reach.derived)])
+            if !hasKeys { try indexDerivedRecords(of: reach.steps, &report) }
+            try store.index.insert([], upTo: [LogAddress(author: .derived, index: reach.derived)], endsLot: true)
         }
         try indexSubjects(by: reach.rules, &report)
         report.end()
@@ -88,7 +90,8 @@ struct CentreIndexRebuild {
                 authors: try CentreAuthor.all(connection),
                 subjects: EntryIndex(try counters.value(CentreCounters.subject)),
                 derived: EntryIndex(try counters.value(CentreCounters.derived)),
-                rules: try PersonRules(readingFrom: connection))
+                rules: try PersonRules(readingFrom: connection),
+                steps: try DerivedSteps(connection: connection).anchors(after: store.index.indexedUpTo(.derived)))
         }
     }
 
@@ -102,8 +105,9 @@ struct CentreIndexRebuild {
         for author in reach.authors.values {
             missing += author.last - min(author.last, store.index.indexedUpTo(author.number))
             // The number of records that were derived again is unknown. There are at most as many as entries.
-            if !hasDerived { missing += author.last }
+            if !hasDerived, reach.steps == nil { missing += author.last }
         }
+        if !hasDerived { missing += EntryIndex(reach.steps?.joined().count ?? 0) }
         if reach.rules == .former { return missing }
         return missing + reach.subjects - min(reach.subjects, indexedSubjects(by: reach.rules))
     }
@@ -115,8 +119,18 @@ struct CentreIndexRebuild {
     }
 
     /// Indexes the keys of records that were derived again. The process was killed before the index had written them.
-    private func indexDerivedRecords(_ report: inout IndexingReport) throws(StorageError) {
-        var last: Int64? = 0
+    ///
+    /// - Parameter steps: nil for all records.
+    private func indexDerivedRecords(of steps: [[Int64]]?, _ report: inout IndexingReport) throws(StorageError) {
+        for anchors in steps ?? [] {
+            try goesOn()
+            let terms = try store.file.read { connection in
+                try anchors.flatMap(IndexReading(store: store, connection: connection).terms)
+            }
+            try store.index.insert([], terms: terms, upTo: [])
+            try report.add(EntryIndex(anchors.count))
+        }
+        var last: Int64? = steps == nil ? 0 : nil
         while let after = last {
             try goesOn()
             let (terms, next) = try store.file.read { try self.terms(ofRecordsAfter: after, $0) }

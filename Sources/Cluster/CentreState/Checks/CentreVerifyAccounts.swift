@@ -38,7 +38,7 @@ final class AccountsCheck {
 
     /// Returns true if accounts wait to be derived again, as after a raise of the level.
     func isDeriving() throws -> Bool {
-        if try !PersonRules.areInForce(connection) { return true }
+        if try !PersonRules.areInForce(connection) || InPlaceDerivation.percent(connection) != nil { return true }
         let waiting = try connection.statement("SELECT 1 FROM due WHERE day = ? AND code IN (?, ?, ?) LIMIT 1")
         waiting.bind(
             Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
@@ -48,7 +48,7 @@ final class AccountsCheck {
     }
 
     func run() throws {
-        progress.total = UInt64(try count("record") + count("account_event") + count("subject"))
+        progress.total = UInt64(try 2 * count("record") + count("account_event") + count("subject"))
         var derived = EventSum()
         try eachRecord { record in
             for event in try self.events(of: record) { derived.add(event, record: record.anchor) }
@@ -56,6 +56,7 @@ final class AccountsCheck {
         let stored = try compareEntries()
         if derived != stored { try nameFirstEvent() }
         try comparePersons()
+        try compareFacts()
     }
 
     private func count(_ table: String) throws -> Int64 {

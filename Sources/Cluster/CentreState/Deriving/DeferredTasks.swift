@@ -26,6 +26,10 @@ enum DeferredWork: String {
     case records
     /// Judge all records from this address on, after all of them were derived.
     case findings
+    /// Do the next step of the `InPlaceDerivation`.
+    case stale
+    /// Judge the next of the records that it has derived.
+    case staleFindings = "stale findings"
     /// Delete the tables that were replaced.
     case replaced
     /// Send the record to every holder of the record whose address is in `path`.
@@ -34,6 +38,9 @@ enum DeferredWork: String {
     case names
     /// Pack the downlink of the territory in `path`, from this span on.
     case packing
+
+    /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
+    static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
 
     static let day = Day(0)
     /// Tasks done with one proposal.
@@ -59,6 +66,18 @@ struct DeferredTasks: CentreDuty {
         return paths
     }
 
+    /// Deletes the tasks and the scheduled tests of a record that ends.
+    func forgetAll(about anchor: Int64) throws {
+        // Voters of release 4 also delete a walk that has reached the record.
+        let kept = apply.level >= .fifth ? DeferredWork.walks.map { "'\($0.rawValue)'" }.joined(separator: ", ") : ""
+        try connection.statement("DELETE FROM due WHERE record = ? AND code NOT IN (\(kept))").run(anchor)
+    }
+
+    func waits(_ work: DeferredWork) throws -> Bool {
+        try connection.holds(
+            "SELECT 1 FROM due WHERE day = ? AND code = ?", Int64(DeferredWork.day.number), work.rawValue)
+    }
+
     /// Does the next tasks. Returns the tests that must be judged now.
     func run() throws -> [Judging.Key] {
         // The tasks of an earlier level are replaced or continued after the raise.
@@ -77,6 +96,8 @@ struct DeferredTasks: CentreDuty {
             case .arrived: try RestrictionWork(apply: apply).noteArrived()
             case .records: try apply.derivation.derive(from: key.anchor, key.path)
             case .findings: tests.formUnion(try apply.derivation.judge(from: key.anchor, key.path))
+            case .stale: try apply.inPlaceDerivation.step()
+            case .staleFindings: tests.formUnion(try apply.inPlaceDerivation.judge())
             case .replaced: try apply.derivation.deleteReplaced()
             case .holders:
                 if let other = Int64(key.path) { try apply.sharing.share(key.anchor, withHoldersOf: other) }
@@ -113,6 +134,7 @@ extension CentreStore {
                     isOfPersons = work == .persons
                 }
             }
+            if next == nil, let percent = try InPlaceDerivation.percent(connection) { return percent }
             guard single > 0 || next != nil else { return try PersonRules.areInForce(connection) ? nil : 0 }
             let entries = try connection.statement(
                 """

@@ -2,8 +2,11 @@ import Accounts
 import Law
 import Records
 import Storage
+import TerritoryShard
+import Wire
 
-/// Derives everything again that follows from the stored cards, after a new level or an edition has changed the rules.
+/// Derives everything again that follows from the stored cards, as voters of release 4 do: at level 4, and for a store
+/// of an earlier level. All later changes of the rules begin an `InPlaceDerivation`.
 ///
 /// The new rows go into a second set of tables, while the first one answers. Cards that arrive meanwhile are written
 /// into both. The entry that ends the derivation replaces the first set, and later ones judge all cards again.
@@ -21,8 +24,31 @@ struct Derivation: CentreDuty {
 
     private var tasks: DeferredTasks { apply.deferredTasks }
 
+    /// Begins what a decision needs. The law after it is in force.
+    func follow(_ decision: Decision, since before: NationLaw) throws {
+        if apply.level >= .fifth { return try apply.inPlaceDerivation.begin(since: before) }
+        guard case .editionEnacted(let text) = decision.matter else { return }
+        // Records of these days were derived by the edition before.
+        if text.from <= today || statements.sets.contains(.next) { try begin() }
+    }
+
+    /// Begins what a raise of the level needs. The law of the new level is in force.
+    func followRaise(since before: NationLaw, isFromBelowFour: Bool) throws {
+        if isFromBelowFour { return try begin(Self.ofLevel) }
+        if law.persons != .present {
+            // Nothing answers until the second set does. Only the records that it has already are stale.
+            guard try tasks.waits(.records) else { return try begin(Self.ofLevel) }
+        } else if statements.sets.contains(.next) {
+            _ = try tasks.forget(.records)
+            try NextTables(connection: connection).abandon()
+            statements.sets = [.present]
+            try tasks.put(off: .replaced, on: 0)
+        }
+        try apply.inPlaceDerivation.begin(since: before)
+    }
+
     /// Begins with the first record. A derivation that has not ended begins again, but not that of the persons.
-    func begin(_ path: String = "") throws {
+    private func begin(_ path: String = "") throws {
         let isOfLevel = try [DeferredWork.records, .findings].map(tasks.forget).contains { $0.contains(Self.ofLevel) }
         let path = isOfLevel ? Self.ofLevel : path
         try ChangedAccounts(connection: connection).deleteAll()
@@ -44,7 +70,7 @@ struct Derivation: CentreDuty {
         statements.sets = [.next]
         for record in records { try derive(record.anchor) }
         statements.sets = try apply.writtenSets()
-        apply.indexing.upTo[.derived] = EntryIndex(try apply.counters.next(CentreCounters.derived))
+        try apply.noteDerived(records.map(\.anchor), isLast: records.count < Self.recordLimit)
         if records.count == Self.recordLimit, let last = records.last {
             try tasks.put(off: .records, on: last.anchor + 1, path)
         } else {
@@ -63,7 +89,7 @@ struct Derivation: CentreDuty {
                 territory: apply.countedRegion(of: record, openedBy: stored.territory),
                 subjects: try apply.subjects(of: anchor), isNew: false)
         }
-        for key in record.keys { apply.indexing.learn(key, leadsTo: UInt64(anchor)) }
+        try apply.indexing.learnNew(record.keys, leadTo: UInt64(anchor))
         // The cards before this one were derived when the index did not have its new keys yet.
         try apply.accounts.deriveCaused(by: record, anchor: anchor, previous: nil, subjects: [], areKeysNew: true)
         try apply.placing.noteNumbers(in: record)

@@ -23,6 +23,7 @@ extension LikenessReview {
     /// Raises findings on overdue pairs of a record and withdraws the others. Returns false if the key belongs to
     /// another rule.
     func judgeReview(_ key: Judging.Key) throws -> Bool {
+        if try apply.inPlaceDerivation.beginComparing(key) { return true }
         guard let review = law.edition(decidingOn: today).likeness.review, key.code == review.rule else { return false }
         let view = CentreNation(apply: apply)
         guard let standing = try apply.standing(key.anchor), standing.isAccounted,

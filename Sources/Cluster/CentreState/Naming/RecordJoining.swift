@@ -116,6 +116,7 @@ struct RecordJoining: CentreDuty {
             if Self.moving.contains(statement) { change.bind(at: 2, kept) }
             try change.run()
         }
+        try apply.deferredTasks.forgetAll(about: anchor)
         // The index goes on leading to the former record. A rebuilt index must do the same.
         try PersonalWork(apply: apply).keepTerms(terms, of: anchor)
         store.recent.withLock { $0.drop(anchor) }
@@ -150,7 +151,7 @@ struct RecordJoining: CentreDuty {
 
     private static let deleting =
         [
-            "holding", "released", "finding", "party", "former", "discrepancy", "awaited", "due", "proceeding",
+            "holding", "released", "finding", "party", "former", "discrepancy", "awaited", "proceeding",
             "amendment", "parted", "replaced_person",
         ]
         .map { "DELETE FROM \($0) WHERE record = ?1" } + [

@@ -85,8 +85,13 @@ struct AccountWork: CentreDuty {
         formerScopes: [AccountScope], isNew: Bool = false
     ) throws -> (scopes: Set<AccountScope>, subjects: Set<SubjectNumber>, events: [AccountEvent]) {
         if record.claims.isEmpty && formerScopes.isEmpty { return ([], [], []) }
-        let formerScopes = Set(formerScopes)
+        var formerScopes = Set(formerScopes)
         let all = try events(of: record, anchor: anchor, number: number, subjects: subjects, isNew: isNew)
+        if !isNew, try apply.inPlaceDerivation.isRunning() {
+            // Events by the former rules can be in these scopes, too.
+            formerScopes.formUnion(all.map(\.scope))
+            for scope in formerScopes { try StagedEvents(connection: connection).drop(anchor, in: apply.sealed(scope)) }
+        }
         for set in statements.sets {
             for scope in formerScopes {
                 let delete = try statements[.deleteEvents, in: set]
@@ -118,7 +123,7 @@ struct AccountWork: CentreDuty {
         return subjects
     }
 
-    private func events(
+    func events(
         of record: DescribedRecord, anchor: Int64, number: Serial, subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws -> [AccountEvent] {
         guard record.isOpened, !record.claims.isEmpty else { return [] }
@@ -167,6 +172,16 @@ struct AccountWork: CentreDuty {
         by record: DescribedRecord, anchor: Int64, previous: DescribedRecord?, subjects: Set<SubjectNumber>,
         areKeysNew: Bool = false
     ) throws {
+        let earlier = try records(
+            causedBy: record, anchor: anchor, previous: previous, subjects: subjects, areKeysNew: areKeysNew)
+        for other in earlier.sorted() where other != anchor { try deriveAgain(other) }
+    }
+
+    /// Returns the records that `deriveCaused` derives.
+    func records(
+        causedBy record: DescribedRecord, anchor: Int64, previous: DescribedRecord?, subjects: Set<SubjectNumber>,
+        areKeysNew: Bool = false
+    ) throws -> Set<Int64> {
         var earlier = try earlierRecords(about: subjects, than: record, anchor: anchor, isNew: previous == nil)
         for rule in law.rules.followUpsByName[record.kind.code] ?? [] {
             if areKeysNew {
@@ -199,7 +214,7 @@ struct AccountWork: CentreDuty {
             case .person, .moved: continue
             }
         }
-        for other in earlier.sorted() where other != anchor { try deriveAgain(other) }
+        return earlier
     }
 
     /// Returns the earlier records about these persons whose claims the card can cause.

@@ -1,9 +1,9 @@
 package import Accounts
+import Law
+import Records
 package import Storage
 
 /// Rows of `changed_account`: account entries whose state follows from new rules, and not from a new card.
-///
-/// Cards that arrive during the derivation are in both sets of tables, so the two sets differ by the rules alone.
 struct ChangedAccounts {
     let connection: Connection
 
@@ -11,13 +11,50 @@ struct ChangedAccounts {
 
     func deleteAll() throws { try connection.execute("DELETE FROM changed_account") }
 
+    /// Deletes some rows. Returns false if there were none.
+    func deleteSome() throws -> Bool {
+        let key = "type, scope, subject, is_former"
+        try connection.execute(
+            "DELETE FROM changed_account WHERE (\(key)) IN (SELECT \(key) FROM changed_account LIMIT 10000)")
+        return connection.changes > 0
+    }
+
+    /// Notes that new rules have changed the entries of a scope. A second change keeps the entries before the first.
+    func note(_ scope: AccountScope, from before: [StoredAccount], to after: [StoredAccount]) throws {
+        let select = try connection.statement(
+            "SELECT type, scope, \(Self.columns), is_former FROM changed_account WHERE type = ? AND scope = ?")
+        select.bind(scope.type, scope.key)
+        var (before, first) = (before, [StoredAccount]())
+        while let noted = try CentreAccounts.next(select) {
+            before.removeAll { $0.subject == noted.subject }
+            if select.integer(12) != 0 { first.append(noted) }
+        }
+        before += first
+        try delete(scope)
+        let insert = try connection.statement(
+            """
+            INSERT INTO changed_account(type, scope, \(Self.columns), is_former)
+            VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            """)
+        for (own, others, isFormer) in [(before, after, true), (after, before, false)] {
+            for entry in own where !others.contains(where: entry.hasState) {
+                try insert.run(
+                    scope.type, scope.key, Int64(entry.subject?.number ?? 0), Int64(entry.number.serial.year),
+                    Int64(entry.number.serial.serial), Int64(entry.number.part), entry.state, entry.isEnded,
+                    Int64(entry.opened.number), entry.ended.map { Int64($0.number) },
+                    entry.until.map { Int64($0.number) }, entry.isConflict, isFormer)
+            }
+        }
+    }
+
     /// Deletes the rows of a scope, because a person's data in it were destroyed.
     func delete(_ scope: AccountScope) throws {
         let delete = try connection.statement("DELETE FROM changed_account WHERE type = ? AND scope = ?")
         try delete.run(scope.type, scope.key)
     }
 
-    /// Compares the entries of a scope in both sets.
+    /// Compares the entries of a scope in both sets. Cards that arrive during a `Derivation` are in both, so the sets
+    /// differ by the rules alone.
     ///
     /// - Parameters:
     ///   - scope: the scope as the next set has it.
@@ -42,6 +79,12 @@ struct ChangedAccounts {
     }
 }
 
+extension StoredAccount {
+    fileprivate func hasState(of other: StoredAccount) -> Bool {
+        number == other.number && state == other.state && isEnded == other.isEnded && until == other.until
+    }
+}
+
 extension CentreAccounts {
     /// Account entry that new rules have changed: as it was, and as it became. Nil where there was no entry.
     package struct Change: Hashable, Sendable {
@@ -57,7 +100,8 @@ extension CentreAccounts {
         type: String? = nil, except blocked: Set<SubjectNumber> = [], limit: Int
     ) throws(StorageError) -> [Change] {
         try file.read { connection in
-            guard try TableSet.all(in: connection) == [.present] else { return [] }
+            guard try TableSet.all(in: connection) == [.present], try InPlaceDerivation.percent(connection) == nil
+            else { return [] }
             let rows = try connection.statement(
                 """
                 SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict,

@@ -15,7 +15,8 @@ struct FactRows: CentreDuty {
         _ record: DescribedRecord, anchor: Int64, to table: FactTable, territory: String,
         subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws {
-        let isCounted = record.isCounted && record.isOpened && !record.isCancelled
+        let row = FactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
+        let isCounted = row.exists
         if !isCounted && isNew { return }
         if statements.sets.contains(.present) {
             if isCounted { apply.changedFacts.append(Int64(record.counted.number), of: table.kind) }
@@ -25,8 +26,23 @@ struct FactRows: CentreDuty {
             let statement = try statements.facts(table, in: set)
             if !isNew { try statement.deletion.run(anchor) }
             guard isCounted else { continue }
-            try insert(record, anchor, table, territory, subjects, in: set, by: statement.insertion)
+            row.bind(to: statement.insertion, token: apply.numberToken) { day, column in
+                if set == .present { apply.changedFacts.append(day, of: table.kind, in: column) }
+            }
+            try statement.insertion.run()
         }
+    }
+
+    /// Replaces the facts of a stored record if they differ from those in the table. Returns true if they did.
+    func correct(
+        _ record: DescribedRecord, _ stored: CentreReading.Record, subjects: [UInt16: SubjectNumber]
+    ) throws -> Bool {
+        guard let table = law.tables[record.kind.code] else { return false }
+        let territory = apply.countedRegion(of: record, openedBy: stored.territory)
+        let row = FactRow(record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
+        if try row.isStored(connection, token: apply.numberToken) { return false }
+        try write(record, anchor: stored.anchor, to: table, territory: territory, subjects: subjects, isNew: false)
+        return true
     }
 
     /// Notes that the cards of a subject count for another person now.
@@ -53,36 +69,6 @@ struct FactRows: CentreDuty {
             guard let day = select.optionalInteger(Int32(place + 1)) else { continue }
             apply.changedFacts.append(day, of: table.kind, in: column.name)
         }
-    }
-
-    private func insert(
-        _ record: DescribedRecord, _ anchor: Int64, _ table: FactTable, _ territory: String,
-        _ subjects: [UInt16: SubjectNumber], in set: TableSet, by row: Statement
-    ) throws {
-        // A card states few of its facts. The others stay NULL.
-        row.clear()
-        row.bind(anchor, Int64(record.counted.number), territory, record.sender, record.name, record.isLate)
-        let firstSlot = 7
-        for (position, slot) in table.slots.enumerated() {
-            if let subject = subjects[slot] { row.bind(at: Int32(firstSlot + position), Int64(subject.number)) }
-        }
-        let firstFact = firstSlot + table.slots.count
-        for (place, fact) in record.facts.enumerated() where fact != .absent {
-            guard let position = table.position(of: record.kind.factColumns[place], near: place) else { continue }
-            let parameter = Int32(firstFact + position)
-            switch fact {
-            case .absent: break
-            case .integer(let integer):
-                row.bind(at: parameter, integer)
-                let column = table.columns[position]
-                if set == .present, column.storage == .day {
-                    apply.changedFacts.append(integer, of: table.kind, in: column.name)
-                }
-            case .text(let text):
-                row.bind(at: parameter, table.haveNumbers[position] ? apply.numberToken(text) : text)
-            }
-        }
-        try row.run()
     }
 
     /// Replaces the discrepancies of a record.

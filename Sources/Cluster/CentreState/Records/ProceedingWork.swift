@@ -55,7 +55,7 @@ struct ProceedingWork: CentreDuty {
 
     /// Returns the anchor of the opening card that a step names. Nil if the record is no step or if the opening card
     /// has not arrived.
-    private func opening(namedBy record: DescribedRecord) throws -> Int64? {
+    func opening(namedBy record: DescribedRecord) throws -> Int64? {
         guard law.steps.contains(record.kind.code),
             let proceeding = record.edition.proceeding(withStep: record.kind.code),
             let reference = proceeding.steps.first(where: { $0.kind == record.kind.code })?.reference,
@@ -65,24 +65,34 @@ struct ProceedingWork: CentreDuty {
     }
 
     private func update(_ anchor: Int64, _ step: PreviousStep?, isNew: Bool = false) throws {
-        let reading = apply.reading
-        guard let stored = try reading.record(anchor) else { return }
+        guard let stored = try apply.reading.record(anchor) else { return }
         let before = isNew ? nil : try row(anchor)
-        let found = try ProceedingReading(reading: reading, preparer: apply.preparer, values: apply.values)
-            .found(stored)
-        let row = found.map(Row.init)
+        let found = try found(stored)
         // Without steps, nothing in the opening card depends on them.
-        let hasSteps = [before, row].contains { $0.map { $0.last != anchor } ?? false }
+        let hasSteps = [before, found.map(Row.init)].contains { $0.map { $0.last != anchor } ?? false }
         let formerScopes = hasSteps ? try scopes(of: stored, before, step) : []
-        if row != before { try replace(before, by: row, anchor) }
-        if let found, let row {
-            if !row.isClosed, let until = row.until, until != before?.until || before?.isClosed == true {
-                try DueRows(statements: statements).insert(Self.term(anchor), on: max(until, today))
-            }
-            try reportSteps(of: found)
-            if !isNew, row.isClosed || !found.state.isLate(on: today) { try withdraw(Code.late, of: anchor) }
-        }
+        try keep(found, of: anchor, before: before, isNew: isNew)
         if hasSteps { try derive(stored, formerScopes) }
+    }
+
+    /// Computes the state of a proceeding again. The caller derives the facts and accounts of the opening card.
+    func deriveState(of opening: CentreReading.Record) throws {
+        try keep(found(opening), of: opening.anchor, before: row(opening.anchor), isNew: false)
+    }
+
+    private func found(_ opening: CentreReading.Record) throws -> ProceedingReading.ReadProceeding? {
+        try ProceedingReading(reading: apply.reading, preparer: apply.preparer, values: apply.values).found(opening)
+    }
+
+    private func keep(_ found: ProceedingReading.ReadProceeding?, of anchor: Int64, before: Row?, isNew: Bool) throws {
+        let row = found.map(Row.init)
+        if row != before { try replace(before, by: row, anchor) }
+        guard let found, let row else { return }
+        if !row.isClosed, let until = row.until, until != before?.until || before?.isClosed == true {
+            try DueRows(statements: statements).insert(Self.term(anchor), on: max(until, today))
+        }
+        try reportSteps(of: found)
+        if !isNew, row.isClosed || !found.state.isLate(on: today) { try withdraw(Code.late, of: anchor) }
     }
 
     /// Returns the scopes of the accounts that the opening card concerned before this entry.

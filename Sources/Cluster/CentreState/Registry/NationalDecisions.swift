@@ -21,14 +21,14 @@ struct NationalDecisions: CentreDuty {
         {
             return .refused(code: "edition", reason: "\(table.kind) has more facts than a table has columns")
         }
+        let before = law.nation
         apply.move(to: nation)
         if case .editionEnacted(let text) = decision.matter {
             try makeTables()
             try ReturnedActRows(apply: apply).noteEnacted(from: text.from)
             try apply.proceedings.moveTerms(from: text.from)
-            // Records of these days were derived by the edition before.
-            if text.from <= today || statements.sets.contains(.next) { try apply.derivation.begin() }
         }
+        try apply.derivation.follow(decision, since: before)
         let insert = try connection.statement("INSERT INTO decision(at) VALUES(?)")
         try insert.run(at.packed)
         if case .personal(let act) = decision.matter {
@@ -55,7 +55,11 @@ struct NationalDecisions: CentreDuty {
 
     /// Creates the tables and columns of all editions.
     func makeTables() throws {
-        for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
+        for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) {
+            try table.make(in: connection)
+            // Below level 5, the derivation begins again with new tables.
+            if apply.level >= .fifth, statements.sets.contains(.next) { try table.make(in: connection, set: .next) }
+        }
         statements.forgetFacts()
     }
 

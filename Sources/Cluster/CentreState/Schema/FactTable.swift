@@ -18,6 +18,8 @@ package struct FactTable: Sendable {
     /// Columns and parameters of the statement that inserts a record's row. Parameters: record, day, territory, sender,
     /// name, is_late, subjects, facts.
     let row: String
+    /// Query with the parameters of `row`. It returns 1 if the record's row has these values.
+    let comparison: String
     /// Columns with a day, apart from the accounting day.
     let dayColumns: [FactColumn]
     /// Those by which forms select cards.
@@ -49,6 +51,7 @@ package struct FactTable: Sendable {
             + columns.map(\.quotedName)
         let marks = names.map { _ in "?" }.joined(separator: ", ")
         row = "(\(names.joined(separator: ", "))) VALUES(\(marks))"
+        comparison = "SELECT (\(names.joined(separator: ", "))) IS (\(marks)) FROM \(name) WHERE record = ?1"
         dayColumns = columns.filter { $0.storage == .day }
         datesOfForms = dayColumns.filter { $0.path.member == nil && dates.contains($0.path.field) }
         let days = ["day"] + dayColumns.map(\.quotedName)
@@ -110,7 +113,8 @@ package struct FactTable: Sendable {
     var isPossible: Bool { wanted.count <= Self.columnsMost }
 
     /// Creates the table, or adds the columns of a newer edition.
-    func make(in connection: Connection) throws {
+    func make(in connection: Connection, set: TableSet = .present) throws {
+        let name = set.name(name)
         var have: Set<String> = []
         let info = try connection.statement("SELECT name FROM pragma_table_info('\(name)')")
         while try info.next() { have.insert(info.text(0).asciiLowercased) }

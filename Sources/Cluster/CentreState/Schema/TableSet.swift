@@ -2,7 +2,7 @@ import Storage
 
 /// Set of the tables that hold what follows from the cards: account events, account entries and facts.
 ///
-/// While the centre derives all of them again, the rows by new rules go into a second set, and the present one answers.
+/// During a `Derivation`, the rows by new rules go into a second set, and the present one answers.
 enum TableSet: Int, CaseIterable {
     case present, next
 
@@ -73,6 +73,15 @@ struct NextTables {
             }
             try connection.execute("ALTER TABLE \(present) RENAME TO \(Self.replaced)\(present)")
             try connection.execute("ALTER TABLE \(next) RENAME TO \(present)")
+        }
+    }
+
+    /// Gives the second set up. `deleteReplaced` deletes its rows.
+    func abandon() throws {
+        let prefix = TableSet.next.name("")
+        for next in try names(prefix) {
+            connection.endReads()
+            try connection.execute("ALTER TABLE \(next) RENAME TO \(Self.replaced)\(next.dropFirst(prefix.count))")
         }
     }
 

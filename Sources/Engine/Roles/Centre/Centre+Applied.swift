@@ -1,3 +1,4 @@
+import Basics
 import Consensus
 import Records
 import Uplink
@@ -26,6 +27,8 @@ extension Centre {
             applied = max(applied, one.mark.index)
             answer(one, &turn, moment)
         }
+        // Deferred work continues at once. Other proposals take turns with its steps, because only one is under way.
+        if nextDue == Day(0), result.level >= .fourth { proposeTime(&events, moment) }
         for seat in result.seats where !seat.closed.isEmpty {
             for session in links.sessions(of: seat.author) {
                 with(session, &turn, moment) { $0.retire(seat.closed) }

@@ -229,14 +229,18 @@ package final class NodeIndex: Sendable {
     /// Adds committed documents and terms. Lookups find them as soon as the call returns. Adding them twice is
     /// harmless.
     ///
-    /// - Parameter upTo: last indexed entry of each author, including entries without documents. A restart indexes
-    ///   everything after the last entry that reached the file.
-    package func insert(_ documents: [Document], terms: [Term] = [], upTo: [LogAddress]) throws(StorageError) {
+    /// - Parameters:
+    ///   - upTo: last indexed entry of each author, including entries without documents. A restart indexes everything
+    ///     after the last entry that reached the file.
+    ///   - endsLot: true to write the rows in memory soon, however few they are. Much work can lead to few rows.
+    package func insert(
+        _ documents: [Document], terms: [Term] = [], upTo: [LogAddress], endsLot: Bool = false
+    ) throws(StorageError) {
         let isBehind = state.withLock { state in
             for document in documents { state.insert(document) }
             for term in terms { state.lot[.terms].insert([term.token.high, term.token.low, term.value]) }
             for address in upTo { state.lot.covered[address.author] = address.index }
-            if state.lot.isFull(limits) {
+            if endsLot || state.lot.isFull(limits) {
                 state.waiting.append(state.lot)
                 state.lot = StagedLot()
             }

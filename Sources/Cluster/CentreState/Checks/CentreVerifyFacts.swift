@@ -1,0 +1,42 @@
+import Accounts
+import Law
+import Records
+import Storage
+import Vault
+
+/// Compares the facts that reports count with the archive.
+extension AccountsCheck {
+    func compareFacts() throws {
+        let (law, reading) = (preparer.law, CentreReading(store: store, connection: connection))
+        // The facts of these records are about to change.
+        let waiting = Set(
+            try connection.rows(
+                "SELECT record FROM due WHERE day = ? AND code = ?", Int64(DeferredWork.day.number),
+                DeferredWork.names.rawValue
+            ) { $0.integer(0) })
+        let anchors = try connection.statement("SELECT at FROM record ORDER BY at")
+        defer { anchors.reset() }
+        while try anchors.next() {
+            try step()
+            let anchor = anchors.integer(0)
+            guard !waiting.contains(anchor), let stored = try reading.record(anchor),
+                let record = try reading.describe(stored, preparer), let table = law.tables[record.kind.code]
+            else { continue }
+            let row = FactRow(
+                record: record, anchor: anchor, table: table,
+                territory: law.region(of: record, openedBy: stored.territory),
+                subjects: try reading.subjects(of: anchor))
+            if try row.isStored(connection, token: store.blind.numberToken) { continue }
+            verification.differs("document \(ConfirmedNumber(stored.number).text): its facts differ from the table")
+        }
+        for (kind, table) in law.tables.sorted(by: { $0.key < $1.key }) {
+            let strays = """
+                SELECT 1 FROM \(table.name) AS fact
+                WHERE NOT EXISTS(SELECT 1 FROM record WHERE record.at = fact.record)
+                """
+            if try connection.holds(strays) {
+                verification.differs("the table has facts of \(kind) without a document")
+            }
+        }
+    }
+}
