@@ -42,7 +42,7 @@ struct ReturnedActStoreTests {
                 Entry(stamp: Stamp(bits: index), seen: 0, body: .control(.decision(decision))))
             try take(.decision(at: LogAddress(author: .centre, index: index), bytes: bytes, decision))
         }
-        let other = TestAuthority.decided(TestAuthority.registered("POLICE-75"))
+        let other = TestAuthority.decided(.setting(.answersLooksWithoutBasis, isOn: false))
         // Each signature is another one.
         let (block, destroy) = (Self.act(.block), Self.act(.destroy))
         try receive(other, at: 4)
