@@ -1,15 +1,16 @@
-/// `POST /v1/persons/find`: an IIN, a BIN, or facts about a person, with the reasons for the query (Law 510 Art. 9.4).
-/// Any two facts are enough, and so is the number of a passport or identity card.
+/// `POST /v1/persons/find`: a BIN, or facts about a person, with the reasons for the query (Law 510 Art. 9.4). Any two
+/// facts are enough, and so is an IIN or the number of a passport or identity card. All facts can be given together.
 package struct PersonFindRequest: PlainRequest, DescribedValue {
     package static let schema = Schema("PersonFindRequest", Self.self)
 
     @OptionalMember package var iin: String?
     @OptionalMember package var bin: String?
     @OptionalMember package var surname: String?
+    /// First name, or its initial.
     @OptionalMember package var name: String?
-    /// Father's name.
+    /// Father's name, or its initial.
     @OptionalMember package var patronymic: String?
-    /// Day such as `2001-05-31`.
+    /// Day such as `2001-05-31`, or a year.
     @OptionalMember package var birth: String?
     /// Number of a passport or identity card.
     @OptionalMember package var document: String?

@@ -20,10 +20,12 @@ struct PersonFind: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "find", abstract: "Find a person or organisation by number, name, birth date or paper.",
         discussion: """
-            Any two facts find a person: a surname, a first name, a father's name, the birth date. An IIN, a BIN and \
-            the number of a passport or identity card find alone. Other spellings and previous names match, too. The \
-            likeliest persons come first, at most ten. The centre journals every query with its basis and purpose \
-            before it answers. Other users of the machine can read a command line, so give numbers on standard input.
+            Any two facts find a person: a surname, a first name or its initial, a father's name, the date or year of \
+            birth. An IIN, a BIN and the number of a passport or identity card find alone. Give all that the document \
+            shows, because a search can be declared without the IIN. Other spellings, previous names and names as in \
+            the passport match, too. Open searches come first, then the likeliest persons, at most ten. The centre \
+            journals every query with its basis and purpose before it answers. Other users of the machine can read a \
+            command line, so give numbers on standard input.
 
               esep person find --iin - --basis "case 75-1/2026" \\
                 --purpose "before a trial" --data centre
@@ -35,9 +37,9 @@ struct PersonFind: NodeCommand {
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String?
     @Option(help: "Twelve digits, or - to read them from standard input.") var bin: String?
     @Option(help: "A present or previous surname, in Kazakh, Russian or Latin spelling.") var surname: String?
-    @Option(help: "The first name, or - if the person has none.") var name: String?
+    @Option(help: "The first name or its initial, or - if the person has none.") var name: String?
     @Option(help: "The father's name, in any form.") var patronymic: String?
-    @Option(help: "The birth date: 1985-07-07.") var birth: String?
+    @Option(help: "The birth date or year: 1985-07-07 or 1985.") var birth: String?
     @Option(help: "The number of a passport or identity card, or - to read it from standard input.")
     var document: String?
     @Option(help: "The legal basis: a case, a request.") var basis: String
@@ -48,10 +50,10 @@ struct PersonFind: NodeCommand {
     mutating func validate() throws {
         let names = [surname, name, patronymic].compactMap(\.self)
         let byFacts = !names.isEmpty || birth != nil || document != nil
-        guard [iin != nil, bin != nil, byFacts].count(where: { $0 }) == 1 else {
-            throw ValidationError("Give --iin, or --bin, or --surname and --name (and --birth).")
+        guard (bin != nil) != (iin != nil || byFacts) else {
+            throw ValidationError("Give --bin alone, or any of --iin, --surname, --name, --birth and --document.")
         }
-        guard byFacts, document == nil else { return }
+        guard byFacts, document == nil, iin == nil else { return }
         if names.isEmpty { throw ValidationError("Give a name, too: --surname or --name.") }
         // An option can have several words of a name.
         if names.count == 1, birth == nil, !names[0].trimmed.contains(" ") {

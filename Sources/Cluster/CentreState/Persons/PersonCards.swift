@@ -59,11 +59,10 @@ extension CentreSubjects {
     package func comparison(of pair: SubjectBonds.Bond) throws(StorageError) -> PersonComparison? {
         try store.file.read { connection in
             let persons = try store.persons(connection)
-            var finder = PersonFinder(store.subjectRows(connection))
-            let sides = try [pair.first, pair.second].map { subject in
-                try finder.person(Array(persons.members(of: subject).prefix(Self.comparedMembers)))
-            }
-            return sides[0].comparison(with: sides[1])
+            var lookup = SearchRows(store, connection).lookup
+            var facts = try lookup.group(pair.first).comparison(with: lookup.group(pair.second))
+            facts.noteDetails(try subject(pair.first, persons).identities, try subject(pair.second, persons).identities)
+            return facts
         }
     }
 }

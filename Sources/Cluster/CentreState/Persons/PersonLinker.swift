@@ -3,6 +3,7 @@ import Law
 import Records
 import Storage
 import Vault
+import Wire
 
 /// Finds or creates the subjects that records describe. All cards that say the same about who somebody is have
 /// one subject.
@@ -58,6 +59,7 @@ struct PersonLinker: CentreDuty {
             try standings[subject] ?? (subject > last ? new : rows.standing(of: subject) ?? new)
         }
         try store(subjects, of: record, held: held, by: cause)
+        try noteDocumentNames(of: record, anchor: cause.anchor, isFirst: isFirst)
         var changed = try previous.map { try keepAnswers(of: $0, held, in: record, subjects, by: cause) } ?? []
         for (subject, standing) in zip(all, before) where !changed.contains(subject) {
             if held.isEmpty, !record.isCancelled, standing.lastEvent == nil {
@@ -145,12 +147,29 @@ struct PersonLinker: CentreDuty {
         }
     }
 
+    /// Stores the names as in the identity documents, from level 5 on. Each is a subject that no card describes. So the
+    /// index finds it, and it joins nobody.
+    func noteDocumentNames(of record: DescribedRecord, anchor: Int64, isFirst: Bool = false) throws {
+        guard apply.raised >= .fifth else { return }
+        if !isFirst { try connection.statement("DELETE FROM document_name WHERE record = ?").run(anchor) }
+        for party in record.parties where !record.closedSlots.contains(party.slot) {
+            guard let name = party.stated?.documentName else { continue }
+            let known = try apply.values(of: name.core).map { SubjectNumber($0) }.first {
+                try rows.place(of: $0) != nil
+            }
+            let subject = try known ?? insert(name)
+            try connection.statement("INSERT OR REPLACE INTO document_name(record, slot, subject) VALUES(?, ?, ?)")
+                .run(anchor, Int64(party.slot), Int64(subject.number))
+        }
+    }
+
     /// Removes the subjects of a record that becomes a part of another one.
     func unlink(_ anchor: Int64) throws {
         let left = Set(try apply.slots(of: anchor, in: set).values).sorted()
         guard !left.isEmpty else { return }
         let delete = try statements[.deleteLink, in: set]
         for subject in left { try delete.run(Int64(subject.number), anchor) }
+        try connection.statement("DELETE FROM document_name WHERE record = ?").run(anchor)
         for table in ["party", "former"] {
             let delete = try connection.statement("DELETE FROM \(set.name(table)) WHERE record = ?")
             try delete.run(anchor)

@@ -1,4 +1,5 @@
 package import Accounts
+import Law
 package import Storage
 
 /// Person who is perhaps the same as another one. Only an official can decide it.
@@ -8,17 +9,41 @@ package struct PossiblePerson: Hashable, Sendable {
     /// Facts that both persons' cards state.
     package var facts: PersonComparison
     package var accounts: [StoredAccount]
+
+    package var hasOpenSearch: Bool { accounts.contains(where: \.isOpenSearch) }
 }
 
 /// Persons who are perhaps the same as another one, and about whom no official has decided.
 package struct PossiblePersons: Hashable, Sendable {
-    /// Those with open account entries come first; at most `FoundPerson.maxShown`.
+    /// Open searches come first, then convictions, then other open entries; at most `FoundPerson.maxShown`.
     package var shown: [PossiblePerson] = []
-    /// True if too many others have the same name and birth date to compare all of them, or if one with an open account
-    /// entry is not among `shown`.
+    /// True if there are too many others to compare all of them, or if one with an open account entry is not among
+    /// `shown`.
     package var areTooMany = false
+    /// Persons with an open search who are not among `shown`.
+    package var searchesLeftOut = 0
+    /// True if there are too many others to compare all of them.
+    package var isPartlyCompared = false
 
     package var isEmpty: Bool { shown.isEmpty && !areTooMany }
+}
+
+/// The open searches that are or may be about a person.
+package struct OpenSearches: Hashable, Sendable {
+    package var own: [StoredAccount] = []
+    /// Everybody who is perhaps the same person and has an open search.
+    package var perhaps: [PossiblePerson] = []
+    /// True if there are too many others to compare all of them.
+    package var isIncomplete = false
+
+    package var isEmpty: Bool { own.isEmpty && perhaps.isEmpty && !isIncomplete }
+}
+
+extension StoredAccount {
+    /// The state of an open entry in all accounts of wanted and missing persons.
+    static let wanted = "WANTED"
+
+    package var isOpenSearch: Bool { !isEnded && state == Self.wanted }
 }
 
 /// Compares persons for one answer. "Perhaps the same" is never stored, because old rows would be wrong.
@@ -26,40 +51,55 @@ extension CentreSubjects {
     /// Subjects of one person whose facts are compared with those of others.
     static let comparedMembers = 64
 
-    /// Returns persons who are perhaps the same as this one.
+    /// Returns persons who are perhaps the same as this one: those whom a search for its own cards finds.
     package func perhaps(_ person: SubjectNumber) throws(StorageError) -> PossiblePersons {
         try store.file.read { connection in
-            let members = try store.persons(connection).members(of: person)
-            let rows = store.subjectRows(connection)
-            var finder = PersonFinder(rows)
-            let person = try finder.person(Array(members.prefix(Self.comparedMembers)))
-            var found: [PossiblePerson] = []
-            for other in try finder.related(to: person, isForAnswer: true) where person.mayBe(other) {
-                guard !members.contains(where: other.subjects.contains),
-                    let number = try shownNumber(of: other, rows)
-                else { continue }
-                let accounts = try connection.statement(
-                    CentreAccounts.select + " WHERE subject = ? AND subject > 0 ORDER BY type, year, serial, part")
-                accounts.bind(Int64(number.number))
-                found.append(
-                    PossiblePerson(
-                        number: number, members: other.subjects, facts: person.comparison(with: other),
-                        accounts: try CentreAccounts.all(accounts)))
+            var lookup = SearchRows(store, connection).lookup
+            let found = try lookup.others(like: person)
+            let choice = found.choice(of: FoundPerson.maxShown)
+            var shown = try possible(choice.shown, like: person, &lookup, connection)
+            let persons = try store.persons(connection)
+            let own = shown.isEmpty ? [] : try subject(person, persons).identities
+            for place in shown.indices {
+                shown[place].facts.noteDetails(own, try subject(shown[place].number, persons).identities)
             }
-            // Ties keep the order of the numbers.
-            let open = found.filter { $0.accounts.contains { !$0.isEnded } }
-            let rest = found.filter { !$0.accounts.contains { !$0.isEnded } }
             return PossiblePersons(
-                shown: Array((open + rest).prefix(FoundPerson.maxShown)),
-                areTooMany: finder.hasTooMany || open.count > FoundPerson.maxShown)
+                shown: shown, areTooMany: found.isPartlyCompared || choice.leftOut.contains(where: \.isUrgent),
+                searchesLeftOut: choice.searchesLeftOut, isPartlyCompared: found.isPartlyCompared)
         }
     }
 
-    /// Returns the number of a person; nil if all data of the person are destroyed.
-    private func shownNumber(of person: PersonGroup, _ rows: SubjectRows) throws -> SubjectNumber? {
-        for subject in person.subjects {
-            if let place = try rows.place(of: subject), place.matter == nil { return place.person }
+    /// Returns the open searches of a person, and of everybody who is perhaps the same.
+    package func openSearches(about subject: SubjectNumber) throws(StorageError) -> OpenSearches {
+        try store.file.read { connection in
+            let person = try store.persons(connection).person(of: subject)
+            var lookup = SearchRows(store, connection).lookup
+            let found = try lookup.others(like: person)
+            return OpenSearches(
+                own: try accounts(of: person, connection).filter(\.isOpenSearch),
+                perhaps: try possible(found.all.filter { $0.open == .search }, like: person, &lookup, connection),
+                isIncomplete: found.isPartlyCompared)
         }
-        return nil
+    }
+
+    private func possible(
+        _ others: [FoundPerson], like person: SubjectNumber, _ lookup: inout PersonLookup<SearchRows>,
+        _ connection: Connection
+    ) throws -> [PossiblePerson] {
+        guard !others.isEmpty else { return [] }
+        let (own, persons) = (try lookup.group(person), try store.persons(connection))
+        return try others.map { other in
+            PossiblePerson(
+                number: other.number, members: try persons.members(of: other.number),
+                facts: own.comparison(with: try lookup.group(other.number)),
+                accounts: try accounts(of: other.number, connection))
+        }
+    }
+
+    func accounts(of person: SubjectNumber, _ connection: Connection) throws -> [StoredAccount] {
+        let select = try connection.statement(
+            CentreAccounts.select + " WHERE subject = ? AND subject > 0 ORDER BY type, year, serial, part")
+        select.bind(Int64(person.number))
+        return try CentreAccounts.all(select)
     }
 }

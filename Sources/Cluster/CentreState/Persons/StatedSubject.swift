@@ -18,6 +18,8 @@ final class StatedSubject: Sendable {
     let hasBIN: Bool
     /// True if the card has too few facts to share the subject with others.
     let isOfOneCard: Bool
+    /// The statement under the name as in the identity document; nil unless that name has other keys.
+    let documentName: StatedSubject?
 
     /// - Parameter record: name of the card's record. A card with few facts shares its subject with no other.
     convenience init(_ party: PartyIdentity, of record: String, _ blind: BlindIndexKey) {
@@ -28,17 +30,23 @@ final class StatedSubject: Sendable {
             return
         }
         let owner = facts.areEnough ? [] : Array("\(record)|\(party.slot)".utf8)
+        let core = facts.core(of: owner)
+        let documentName = PersonFacts(asInDocument: party).map { facts in
+            StatedSubject(
+                core: blind.token("document name", bytes: facts.core(of: core)),
+                said: StatedIdentity(facts, hash: blind.short), blind)
+        }
         self.init(
-            core: blind.token("subject", bytes: facts.core(of: owner)), said: StatedIdentity(facts, hash: blind.short),
-            blind,
-            isOfOneCard: !facts.areEnough)
+            core: blind.token("subject", bytes: core), said: StatedIdentity(facts, hash: blind.short), blind,
+            isOfOneCard: !facts.areEnough, documentName: documentName)
     }
 
     /// - Parameter isFound: false for destroyed data, to which no search leads.
     init(
         core: Token, said: StatedIdentity?, _ blind: BlindIndexKey, isFound: Bool = true, hasBIN: Bool = false,
-        isOfOneCard: Bool = false
+        isOfOneCard: Bool = false, documentName: StatedSubject? = nil
     ) {
+        self.documentName = documentName
         self.core = core
         self.said = said
         self.hasBIN = hasBIN

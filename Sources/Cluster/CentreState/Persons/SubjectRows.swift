@@ -57,7 +57,7 @@ struct SubjectRows: SubjectSource {
         return (subject, event != nil)
     }
 
-    private func said(_ facts: [UInt8]) throws -> StatedIdentity {
+    func said(_ facts: [UInt8]) throws -> StatedIdentity {
         do {
             return try StatedIdentity(bytes: facts, hash: blind.short)
         } catch {

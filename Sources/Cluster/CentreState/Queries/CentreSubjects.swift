@@ -8,15 +8,17 @@ import TerritoryShard
 package enum SubjectQuery: Hashable, Sendable {
     case iin(String)
     case bin(String)
-    /// Current or previous name. Different spellings of a name match.
-    case name(surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "")
+    /// Any facts about a person. Names match in any spelling, also previous ones. `year` stands for a birth date.
+    case name(
+        surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "", iin: String? = nil,
+        year: Int? = nil)
 
     var isNumber: Bool { if case .name = self { false } else { true } }
 
     /// Returns true if the subject has the name only in another spelling, if another fact of the query differs, or if
     /// the query has a birth date and the subject none.
     package func isOtherSpelling(of subject: StoredSubject) -> Bool {
-        guard case .name(let surname, let name, let birth, _, _) = self else { return false }
+        guard case .name(let surname, let name, let birth, _, _, _, _) = self else { return false }
         if birth != nil, subject.hasUnknownBirth { return true }
         if !subject.facts.similar.isEmpty || !subject.facts.different.isEmpty { return true }
         guard !surname.isEmpty, !name.isEmpty else { return false }
@@ -41,6 +43,10 @@ package struct StoredSubject: Sendable {
     package var hasUnknownBirth = false
     /// Facts of the query that the subject has, too, and those in which it differs.
     package var facts = PersonComparison()
+    /// False if a search lists the subject only because nobody fits better, such as a namesake of another age.
+    package var canBeSought = true
+
+    package var hasOpenSearch: Bool { accounts.contains(where: \.isOpenSearch) }
 
     package struct RecordLine: Hashable, Sendable {
         package var anchor: Int64
@@ -62,7 +68,7 @@ package struct CentreSubjects {
         try search(query, limit: limit).subjects
     }
 
-    /// Returns subjects that match the query; at most `limit`. The likeliest come first.
+    /// Returns subjects that match the query; at most `limit`. Open searches come first, then the likeliest.
     package func search(_ query: SubjectQuery, limit: Int = 100) throws(StorageError) -> FoundSubjects {
         try store.file.read { try searchPersons(query, limit: limit, $0) }
     }
@@ -154,13 +160,10 @@ package struct CentreSubjects {
             }
         }
         let root = try persons.person(of: number)
-        let accounts = try connection.statement(
-            CentreAccounts.select + " WHERE subject = ? AND subject > 0 ORDER BY type, year, serial, part")
-        accounts.bind(Int64(root.number))
         return StoredSubject(
             number: root, members: members, bonds: try persons.bonds(of: number), identities: identities,
             records: ordered,
-            accounts: try CentreAccounts.all(accounts))
+            accounts: try accounts(of: root, connection))
     }
 
     func parties(

@@ -93,4 +93,12 @@ extension CentreSchema {
             PRIMARY KEY(subject, record)) WITHOUT ROWID;
         CREATE INDEX late_card_waiting ON late_card(record) WHERE block IS NULL;
         """
+
+    /// The subject under which searches find the name that a card states as in the identity document (level 5).
+    static let documentNames = """
+        CREATE TABLE document_name(
+            record INTEGER NOT NULL, slot INTEGER NOT NULL, subject INTEGER NOT NULL,
+            PRIMARY KEY(record, slot)) WITHOUT ROWID;
+        CREATE INDEX document_name_of_subject ON document_name(subject);
+        """
 }

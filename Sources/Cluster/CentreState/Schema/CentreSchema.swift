@@ -15,7 +15,7 @@ enum CentreSchema {
         steps: [
             log, nation, derived, judging, members, acts, decided, recovered, bundles, reseated, bodies, former,
             gathered, caps, parted, levels, certified, courtActs, proceedings, closures, tree, returned, confirmations,
-            renumbered, formerNumbers, sharedIDs, walked, changes, persons, lateCards,
+            renumbered, formerNumbers, sharedIDs, walked, changes, persons, lateCards, documentNames,
         ])
 
     /// Authors with their logs. Also the log and state of Raft, which `parted` moves to another file.

@@ -19,21 +19,23 @@ struct PersonPage: LookPage {
         let visit = form.visit
         let digits: HTML = " inputmode=\"numeric\" data-kind="
         return """
-            <h2>\(visit(Self.who))</h2>\(form.row("iin", Self.iin, more: digits + "\"iin\""))\
-            \(form.row("bin", Self.bin, more: digits + "\"bin\""))<h3>\(visit(Self.orName))</h3>\
-            \(form.row("surname", Self.surname, hint: Self.anySpelling))\(form.row("name", Self.name))\
-            \(form.row("patronymic", Self.patronymic, isOptional: true))\(form.day("birth", Self.birth))\
-            \(form.row("document", Self.document, hint: Self.aloneToo, isOptional: true))
+            <h2>\(visit(Self.who))</h2>\(form.row("iin", Self.iin, hint: Self.together, more: digits + "\"iin\""))\
+            \(form.row("surname", Self.surname, hint: Self.anySpelling))\
+            \(form.row("name", Self.name, hint: Self.orInitial))\
+            \(form.row("patronymic", Self.patronymic, isOptional: true))\
+            \(form.row("birth", Self.birth, width: "w-day", hint: Self.orYear, isOptional: true))\
+            \(form.row("document", Self.document, hint: Self.aloneToo, isOptional: true))\
+            <h3>\(visit(Self.orEntity))</h3>\(form.row("bin", Self.bin, more: digits + "\"bin\""))
             """
     }
 
     func problems(_ visit: Visit) -> [LookProblem] {
         let (iin, bin) = (visit.field("iin"), visit.field("bin"))
         let isByFacts = Self.facts.contains { !visit.field($0).isEmpty }
-        switch [!iin.isEmpty, !bin.isEmpty, isByFacts].count(where: { $0 }) {
+        switch [!iin.isEmpty || isByFacts, !bin.isEmpty].count(where: { $0 }) {
         case 0: return [LookProblem("iin", visit(Self.nothing))]
         case 1: break
-        default: return [LookProblem(iin.isEmpty ? "bin" : "iin", visit(Self.several))]
+        default: return [LookProblem("bin", visit(Self.several))]
         }
         if !iin.isEmpty, Identification.number(reading: iin, isOfEntity: false) == nil {
             return [LookProblem("iin", visit(Self.wrongNumber))]
@@ -44,10 +46,10 @@ struct PersonPage: LookPage {
         guard isByFacts else { return [] }
         var problems: [LookProblem] = []
         let birth = visit.field("birth")
-        if !birth.isEmpty, Day(written: birth) == nil {
+        if !birth.isEmpty, Day(written: birth) == nil, Day.birthYear(birth) == nil {
             problems.append(LookProblem("birth", visit(LookWords.wrongDay)))
         }
-        guard visit.field("document").isEmpty else { return problems }
+        guard visit.field("document").isEmpty, iin.isEmpty else { return problems }
         let names = ["surname", "name", "patronymic"].map { visit.field($0) }.filter { !$0.isEmpty }
         if names.isEmpty {
             problems.append(LookProblem("surname", visit(Self.noNameGiven)))
@@ -64,7 +66,7 @@ struct PersonPage: LookPage {
         func given(_ name: String) -> String? { visit.field(name).isEmpty ? nil : visit.field(name) }
         let request = PersonFindRequest(
             iin: given("iin"), bin: given("bin"), surname: given("surname"), name: given("name"),
-            patronymic: given("patronymic"), birth: Day(written: visit.field("birth"))?.text,
+            patronymic: given("patronymic"), birth: Day(written: visit.field("birth"))?.text ?? given("birth"),
             document: given("document"), basis: visit.field("basis"), purpose: visit.field("purpose"))
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
@@ -93,8 +95,15 @@ extension PersonPage {
         ru: "В номере опечатка: должно быть двенадцать цифр, последняя – контрольная. Сверьте с документом.")
 
     private static let who = Labels(en: "Who", kk: "Кімді", ru: "Кого найти")
-    private static let orName = Labels(
-        en: "Or by any two facts", kk: "Немесе кез келген екі дерек бойынша", ru: "Или по любым двум признакам")
+    private static let together = Labels(
+        en: "Fill in all that the document shows. The IIN alone or any two facts are enough",
+        kk: "Құжаттағы деректердің бәрін жазыңыз. Бір ЖСН немесе кез келген екі дерек жеткілікті",
+        ru: "Укажите всё, что есть в документе. Достаточно одного ИИН или любых двух признаков")
+    private static let orInitial = Labels(en: "Or its first letter", kk: "Немесе бірінші әрпі", ru: "Или первая буква")
+    private static let orYear = Labels(
+        en: "For example 31.05.1983, or only the year", kk: "Мысалы, 31.05.1983 немесе тек жылы",
+        ru: "Например, 31.05.1983 или только год")
+    private static let orEntity = Labels(en: "Or an organisation", kk: "Немесе ұйым", ru: "Или организация")
     static let surname = Labels(en: "Surname", kk: "Тегі", ru: "Фамилия")
     static let name = Labels(en: "First name", kk: "Аты", ru: "Имя")
     private static let anySpelling = Labels(
@@ -106,9 +115,9 @@ extension PersonPage {
         kk: "ЖСН-ді, БСН-ді немесе адам туралы екі деректі жазыңыз.",
         ru: "Укажите ИИН, БИН или два признака лица.")
     private static let several = Labels(
-        en: "Search by one thing: the IIN, the BIN or the name. Clear the other fields.",
-        kk: "Біреуі бойынша іздеңіз: ЖСН, БСН немесе аты-жөні. Қалған өрістерді тазалаңыз.",
-        ru: "Ищите по чему-то одному: ИИН, БИН или имени. Остальные поля очистите.")
+        en: "Search for a person or for an organisation. Clear the BIN or the other fields.",
+        kk: "Не адамды, не ұйымды іздеңіз. БСН-ді немесе қалған өрістерді тазалаңыз.",
+        ru: "Ищите либо лицо, либо организацию. Очистите БИН или остальные поля.")
     private static let patronymic = Labels(en: "Father's name", kk: "Әкесінің аты", ru: "Отчество")
     private static let document = Labels(
         en: "Passport or identity card", kk: "Паспорт немесе жеке куәлік", ru: "Паспорт или удостоверение личности")

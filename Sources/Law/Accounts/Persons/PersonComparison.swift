@@ -2,6 +2,13 @@
 package enum PersonFact: String, Hashable, Sendable, CaseIterable {
     case number, paper, surname, name, patronymic, birth, sex, citizenship
     case birthCountry = "birth_country"
+    /// The year of birth and the initials, which a question can give instead of a date and of names.
+    case birthYear = "birth_year"
+    case initials
+    /// Facts that only open cards have.
+    case birthRegion = "birth_region"
+    case birthPlace = "birth_place"
+    case fingerprints
     /// An event of one person after the death of the other. It only differs.
     case death
     /// Identity by the person's own words alone, which is true of one of the two. It only differs.
@@ -11,7 +18,7 @@ package enum PersonFact: String, Hashable, Sendable, CaseIterable {
 /// The facts that two persons have in common, and those in which they differ. Facts that only one states are missing.
 package struct PersonComparison: Hashable, Sendable {
     package var same: [PersonFact] = []
-    /// Names with one wrong letter, or in exchanged places.
+    /// Names with one wrong letter or in exchanged places, and birth dates with a small mistake.
     package var similar: [PersonFact] = []
     package var different: [PersonFact] = []
 
@@ -64,8 +71,8 @@ extension PersonGroup {
         return numbers.isEmpty && other.numbers.isEmpty ? nil : .severalFit
     }
 
-    /// True if the two may be one person, so that an answer about one also shows the other. False after an official has
-    /// declared that they are different.
+    /// True if a card can have been about the same person before and after a correction. Voters store what follows from
+    /// this rule. Answers do not use it: `PersonLookup` decides whom they show.
     package func mayBe(_ other: PersonGroup) -> Bool {
         if isParted(from: other) { return false }
         if sharesNumber(with: other) || sharesPaper(with: other) { return true }

@@ -65,32 +65,22 @@ package struct PersonFinder<Source: SubjectSource> {
     /// usual name, and nobody can be asked about each of them.
     private static var maxRelated: Int { 16 }
 
-    /// True if `related(to:)` has found more persons with a tie than are compared.
-    package private(set) var hasTooMany = false
-
     /// Returns other persons with a number, a paper, or a name and birth date of this person, in the order of their
     /// numbers. For each, `question(about:)` says if an official must decide.
-    ///
-    /// - Parameter isForAnswer: true for an answer about the person. It also needs those with the same name and
-    ///   1 January, and some of those who are too many.
-    package mutating func related(to person: PersonGroup, isForAnswer: Bool = false) throws -> [PersonGroup] {
+    package mutating func related(to person: PersonGroup) throws -> [PersonGroup] {
         var found: [SubjectNumber: [SubjectNumber]] = [:]
         for number in person.subjects {
             guard let said = try subject(number)?.said else { continue }
-            for keys in said.ties.map({ [$0] }) + (isForAnswer ? said.guessedDateKeys : []) {
+            for tie in said.ties {
                 var others: [SubjectNumber: [SubjectNumber]] = [:]
-                let lists = try keys.map { try subjects(with: $0) }
-                let common = lists.dropFirst().reduce(lists[0]) { $0.filter(Set($1).contains) }
-                for other in common where others.count <= Self.maxRelated {
+                for other in try subjects(with: tie) where others.count <= Self.maxRelated {
                     // An official has decided already about `person.others`.
                     guard !person.subjects.contains(other), !person.others.contains(other), try subject(other) != nil
                     else { continue }
                     let members = try source.person(of: other).sorted()
                     others[members[0]] = members
                 }
-                let areTooMany = others.count > Self.maxRelated
-                if areTooMany { hasTooMany = true }
-                if isForAnswer || !areTooMany { found.merge(others) { $1 } }
+                if others.count <= Self.maxRelated { found.merge(others) { $1 } }
             }
         }
         return try found.sorted { $0.key < $1.key }.map { try self.person($0.value) }
@@ -126,7 +116,7 @@ package struct PersonFinder<Source: SubjectSource> {
     }
 
     /// Returns the subject without numbers and papers that identify nobody.
-    private mutating func subject(_ number: SubjectNumber) throws -> KnownSubject? {
+    mutating func subject(_ number: SubjectNumber) throws -> KnownSubject? {
         if let known = known[number] { return known }
         guard var subject = try source.subject(number) else {
             known[number] = .some(nil)

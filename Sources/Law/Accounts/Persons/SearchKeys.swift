@@ -1,26 +1,43 @@
 import Law
 
+/// Keys of the index that a search looks up together.
+struct SearchKeySet: Hashable {
+    var keys: [PersonTie]
+    /// The number of these keys that a subject must have to be compared: 1 or 2.
+    var least: Int
+    /// False if the keys only serve to find persons with an open entry who fit despite a mistake.
+    var isListed: Bool
+
+    init(_ keys: [PersonTie], least: Int = 1, isListed: Bool = true) {
+        self.keys = keys
+        self.least = least
+        self.isListed = isListed
+    }
+}
+
 /// Keys under which a search finds a subject by any two facts: a word of the name and the birth date, or two words.
 ///
 /// Words are compared by their sound, in any place of the name. So joint surnames, exchanged names, former names and
 /// other spellings need no rules of their own. Such keys only find: `SoughtPerson` compares those who were found.
 extension StatedIdentity {
     /// Keys of a word and the birth date. They have few bearers, so a search tries them first.
-    package var datedKeys: [PersonTie] {
+    package var datedKeys: [PersonTie] { datedKeys(on: births.map(\.day)) }
+
+    /// - Parameter days: hashes of birth dates.
+    func datedKeys(on days: [UInt32]) -> [PersonTie] {
         let sounds = sounds
-        return births.flatMap { birth in sounds.map { Self.key($0, birth) } }
+        return days.flatMap { day in sounds.map { Self.key($0, on: day) } }
     }
 
-    /// Pairs of keys that lead to others with the same surname, first name and 1 January. Such a date is usually a
-    /// guess, so it ties nobody (`ties`).
-    var guessedDateKeys: [[PersonTie]] {
-        guard !isOfAnother else { return [] }
-        return births.filter(\.isFirstOfYear).flatMap { birth in
-            surnames.flatMap { surname in
-                names.map { [Self.key(surname.sound, birth), Self.key($0.sound, birth)] }
-            }
-        }
+    /// Keys of the only word beside every other one. The index has no key of a single word, and a sound has 16 bits, so
+    /// these keys find all bearers of a surname.
+    var keysBesideAnyWord: [PersonTie] {
+        guard let own = sounds.first else { return [] }
+        return (0...UInt16.max).map { Self.key(min(own, $0), max(own, $0), in: Self.wordKey) }
     }
+
+    /// The number of words of the name by which the index finds the subject.
+    var wordCount: Int { sounds.count }
 
     /// Keys of two words. A single name is a pair of its own.
     package var wordKeys: [PersonTie] { pairs(in: Self.wordKey) }
@@ -59,8 +76,8 @@ extension StatedIdentity {
     private static let wordKey: UInt64 = 6
     private static let undatedKey: UInt64 = 7
 
-    private static func key(_ sound: UInt16, _ birth: Birth) -> PersonTie {
-        PersonTie(high: datedKey << 32 | UInt64(birth.day), low: UInt64(sound))
+    private static func key(_ sound: UInt16, on day: UInt32) -> PersonTie {
+        PersonTie(high: datedKey << 32 | UInt64(day), low: UInt64(sound))
     }
 
     private static func key(_ first: UInt16, _ second: UInt16, in domain: UInt64) -> PersonTie {

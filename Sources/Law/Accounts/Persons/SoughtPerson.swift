@@ -1,6 +1,6 @@
 package import Law
 
-/// The name, birth date and papers by which somebody looks for a person. Persons are ranked by how well they fit.
+/// The facts by which somebody looks for a person: those of a question, or of one card of a known person.
 package struct SoughtPerson: Sendable {
     private enum Place { case surname, name, father }
 
@@ -9,48 +9,106 @@ package struct SoughtPerson: Sendable {
         /// The word as a surname or first name, and as a father's name.
         var word: StatedIdentity.Word
         var father: StatedIdentity.Word
-        var isInitial: Bool
     }
 
+    let said: StatedIdentity
+    /// Hashes of the birth dates that differ by a small mistake, or of all days of the year that a question gives.
+    let nearBirths: Set<UInt32>
+    /// Hashes of the initials that a question gives instead of names.
+    private(set) var nameInitial: UInt8?
+    private(set) var fatherInitial: UInt8?
+    /// True if a question gives the year of birth instead of the date.
+    private(set) var hasYear = false
+    /// True for a question without a birth date or with only two facts. It cannot spare a fact for a mistake.
+    private(set) var isVague = false
     private var parts: [Part] = []
-    private var birth: StatedIdentity.Birth?
-    private var papers: [UInt64]
 
     /// Points of a fact that agrees.
-    fileprivate static let agreeing = 5
+    static let agreeing = 5
     /// Points of a paper. A paper finds alone, so its bearer is shown beside namesakes without it.
     private static let ofPaper = 15
 
+    /// Creates a question. Returns nil for an organisation.
+    ///
     /// - Parameters:
+    ///   - year: the year of birth, if the question has no date.
     ///   - hash: the function with which the stored subjects were made.
-    package init(_ party: PartyIdentity, hash: ([UInt8]) -> UInt64) {
+    package init?(_ party: PartyIdentity, year: Int? = nil, hash: ([UInt8]) -> UInt64) {
+        var party = party
+        let initials = party.name?.removeInitials() ?? (name: nil, father: nil)
+        guard let facts = PersonFacts(party) else { return nil }
+        said = StatedIdentity(facts, hash: hash)
+        let near = party.birthDay?.mistaken ?? year.map(Day.days) ?? []
+        nearBirths = Set(near.map { StatedIdentity.Birth.hash(of: $0, hash) })
+        hasYear = year != nil && party.birthDay == nil
+        nameInitial = initials.name.map { StatedIdentity.Word(Names.spell($0), hash: hash).initial }
+        fatherInitial = initials.father.map { StatedIdentity.Word(Names.spell($0), hash: hash).initial }
         let name = party.name ?? PartyIdentity.Name(surname: "", name: "", patronymic: "")
         for (place, text) in [(Place.surname, name.surname), (.name, name.name), (.father, name.patronymic)] {
-            let words = Names.words(text)
-            let initials = text.split { $0.isWhitespace || $0 == "-" || $0 == "." }.map(String.init).filter {
-                $0.count == 1 && $0.contains(where: \.isLetter)
-            }
-            for word in words + initials {
+            for word in Names.words(text) {
                 parts.append(
                     Part(
                         place: place, word: StatedIdentity.Word(Names.spell(word), hash: hash),
-                        father: StatedIdentity.Word(Names.father(word), hash: hash), isInitial: word.count == 1))
+                        father: StatedIdentity.Word(Names.father(word), hash: hash)))
             }
         }
-        birth = party.birthDay.map { StatedIdentity.Birth($0, hash: hash) }
-        papers = PersonFacts(party).map { StatedIdentity($0, hash: hash).papers } ?? []
+        isVague = party.birthDay == nil || parts.count < 2
+    }
+
+    init(card said: StatedIdentity, hash: ([UInt8]) -> UInt64) {
+        self.said = said
+        let near = said.births.flatMap { $0.date(hash: hash)?.mistaken ?? [] }
+        nearBirths = Set(near.map { StatedIdentity.Birth.hash(of: $0, hash) })
+    }
+
+    /// The keys under which the index has the subjects that fit (`PersonFit`).
+    ///
+    /// A pair of usual words has thousands of bearers. So with a birth date, a subject is only read if it also has that
+    /// date, a near one, none, or a third word.
+    var keys: [SearchKeySet] {
+        let numbers = SearchKeySet(said.numberKeys)
+        let words = said.wordCount
+        guard said.hasBirth || hasYear else {
+            let hasOnlyInitial = words == 1 && (nameInitial != nil || fatherInitial != nil)
+            return [numbers, hasOnlyInitial ? SearchKeySet(said.keysBesideAnyWord) : SearchKeySet(said.wordKeys)]
+        }
+        let near = hasYear || words > 1 ? said.datedKeys(on: nearBirths.sorted()) : []
+        return [
+            numbers, SearchKeySet(said.datedKeys + said.undatedKeys),
+            SearchKeySet(near, least: min(2, max(1, words)), isListed: hasYear),
+            SearchKeySet(words > 2 ? said.wordKeys : [], least: 2, isListed: false),
+        ]
+    }
+
+    /// Returns the facts of the question that a person has, too, and those in which the person differs.
+    package func comparison(with other: PersonGroup) -> PersonComparison {
+        var comparison = PersonGroup([KnownSubject(number: SubjectNumber(0), said: said)]).comparison(with: other)
+        let birth = birthAgreement(with: other.births)
+        if hasYear {
+            comparison.note(.birthYear, birth == .near ? .same : birth)
+        } else {
+            comparison.note(.birth, birth)
+        }
+        let initials = initials(other.names, other.fathers)
+        comparison.note(
+            .initials, initials.contains(.different) ? .different : initials.contains(.near) ? .same : .missing)
+        return comparison
+    }
+
+    /// True if a card states another first letter of the first name or the father's name.
+    func hasOtherInitial(than said: StatedIdentity) -> Bool { initials(said.names, said.fathers).contains(.different) }
+
+    private func initials(_ names: [StatedIdentity.Word], _ fathers: [StatedIdentity.Word]) -> [Agreement] {
+        [Self.agreement(initial: nameInitial, names), Self.agreement(initial: fatherInitial, fathers)]
     }
 
     /// Returns a measure of how well a subject fits: 5 points for each word that is the same, 4 if it stands in another
     /// place of the name, 3 if it is nearly the same, 5 for the birth date. Facts that differ cost 3 points.
     package func points(for said: StatedIdentity) -> Int {
-        var points = 0
+        let initials = initials(said.names, said.fathers)
+        var points = initials.count { $0 == .near } - initials.count { $0 == .different }
         for part in parts {
             let own = part.place == .surname ? said.surnames : part.place == .name ? said.names : said.fathers
-            if part.isInitial {
-                if !own.isEmpty { points += own.contains { $0.initial == part.word.initial } ? 1 : -1 }
-                continue
-            }
             let names = said.surnames + said.names + said.nameParts
             let isSame =
                 (part.place == .father ? own : []).contains { $0.key == part.father.key }
@@ -73,17 +131,20 @@ package struct SoughtPerson: Sendable {
                 points -= 3
             }
         }
-        if papers.contains(where: said.papers.contains) { points += Self.ofPaper }
-        guard let birth, !said.births.isEmpty else { return points }
+        if self.said.papers.contains(where: said.papers.contains) { points += Self.ofPaper }
+        guard !said.births.isEmpty else { return points }
+        if hasYear { return points + (birthAgreement(with: said.births) == .near ? Self.agreeing : -3) }
+        guard let birth = self.said.births.first else { return points }
         if said.births.contains(birth) { return points + Self.agreeing }
-        return points + (said.births.contains { $0.year == birth.year } ? 1 : -3)
+        let isNear = said.births.contains { $0.year == birth.year || nearBirths.contains($0.day) }
+        return points + (isNear ? 1 : -3)
     }
 
-    /// True if somebody with these points agrees in almost everything. Then a search by two words without the birth
-    /// date would only find worse ones.
+    /// True if somebody with these points agrees in almost everything. Then persons who only share two words of the
+    /// name are not worth listing.
     package func isFound(with points: Int) -> Bool {
-        let facts = parts.count { !$0.isInitial } + (birth == nil ? 0 : 1)
-        return points >= Self.agreeing * facts + (papers.isEmpty ? 0 : Self.ofPaper) - 2
+        let facts = parts.count + (said.hasBirth || hasYear ? 1 : 0)
+        return points >= Self.agreeing * facts + (said.papers.isEmpty ? 0 : Self.ofPaper) - 2
     }
 }
 
@@ -107,36 +168,5 @@ extension PersonComparison {
         // A person's only name can stand in either field.
         let hasOnlyName = !states(.surname) && agrees(.name)
         return (surname || father || hasOnlyName) && !different.contains(.birth)
-    }
-}
-
-/// A person whom a search has found.
-package struct FoundPerson: Hashable, Sendable {
-    package var number: SubjectNumber
-    /// The points of the subject that fits best.
-    package var points: Int
-    package var hasOpenSearch: Bool
-
-    package init(number: SubjectNumber, points: Int, hasOpenSearch: Bool) {
-        self.number = number
-        self.points = points
-        self.hasOpenSearch = hasOpenSearch
-    }
-
-    /// The largest number of persons in an answer.
-    package static let maxShown = 10
-    /// Points of one fact. Who has so many less than the best one is not shown.
-    package static let nearPoints = SoughtPerson.agreeing
-
-    /// Returns the persons to show, the likeliest first, and the number of those who fit as well but are left out.
-    /// Persons who agree in a whole fact less than the best one are not shown.
-    package static func likeliest(_ found: [FoundPerson]) -> (shown: [FoundPerson], leftOut: Int) {
-        guard let best = found.map(\.points).max() else { return ([], 0) }
-        let near = found.filter { $0.points >= best - nearPoints }.sorted {
-            if $0.points != $1.points { return $0.points > $1.points }
-            if $0.hasOpenSearch != $1.hasOpenSearch { return $0.hasOpenSearch }
-            return $0.number < $1.number
-        }
-        return (Array(near.prefix(maxShown)), max(0, near.count - maxShown))
     }
 }

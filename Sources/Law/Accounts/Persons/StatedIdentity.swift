@@ -108,9 +108,17 @@ extension StatedIdentity.Word {
 
 extension StatedIdentity.Birth {
     init(_ day: Day, hash: ([UInt8]) -> UInt64) {
-        self.day = UInt32(truncatingIfNeeded: StatedIdentity.Domain.day.hash(day.text.utf8, hash))
-        year = UInt16(truncatingIfNeeded: StatedIdentity.Domain.year.hash(String(day.civil.year).utf8, hash))
+        self.day = Self.hash(of: day, hash)
+        year = Self.hash(ofYear: day.civil.year, hash)
         isFirstOfYear = day.isFirstOfYear
+    }
+
+    static func hash(of day: Day, _ hash: ([UInt8]) -> UInt64) -> UInt32 {
+        UInt32(truncatingIfNeeded: StatedIdentity.Domain.day.hash(day.text.utf8, hash))
+    }
+
+    static func hash(ofYear year: Int, _ hash: ([UInt8]) -> UInt64) -> UInt16 {
+        UInt16(truncatingIfNeeded: StatedIdentity.Domain.year.hash(String(year).utf8, hash))
     }
 }
 

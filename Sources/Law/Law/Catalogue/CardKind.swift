@@ -81,7 +81,7 @@ package final class CardKind: Sendable {
         partyFields = fields.filter { field in
             switch field.placement {
             case .clear, .text: false
-            case .person: field.role != nil
+            case .person: field.role != nil || PersonDetail(path: field.path) != nil
             case .eachPerson: true
             }
         }.map(PartyField.init)

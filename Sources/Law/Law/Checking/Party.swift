@@ -32,6 +32,8 @@ package struct PartyIdentity: Hashable, Sendable {
     package var deathDay: Day?
     /// True if the identity is not established, or known by the person's own words alone.
     package var isUnproven: Bool
+    /// Facts that searches and comparisons read. The rules that join persons do not.
+    package var details: [PersonDetail: Value] = [:]
 
     package init(slot: UInt16, isEntity: Bool) {
         self.slot = slot

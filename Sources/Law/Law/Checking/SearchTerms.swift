@@ -64,8 +64,10 @@ extension CardKind {
     }
 
     private static func note(_ value: Value, of field: PartyField, slot: UInt16, in parties: inout [PartyIdentity]) {
-        guard let role = field.role else { return }
         var position = parties.firstIndex { $0.slot == slot } ?? -1
+        // A detail alone describes nobody, because voters of all levels must find the same parties.
+        defer { if position >= 0, let detail = field.detail { parties[position].details[detail] = value } }
+        guard let role = field.role else { return }
         if position < 0 {
             position = parties.count
             parties.append(PartyIdentity(slot: slot, isEntity: false))
@@ -117,12 +119,14 @@ extension CardKind {
 struct PartyField: Sendable {
     let number: FieldNumber
     let role: FieldRole?
+    let detail: PersonDetail?
     let placement: Placement
     let members: [PartyField]
 
     init(_ field: Field) {
         number = field.number
         role = field.role
+        detail = PersonDetail(path: field.path)
         placement = field.placement
         members = field.members.map(PartyField.init)
     }

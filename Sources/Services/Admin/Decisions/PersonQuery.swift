@@ -6,12 +6,16 @@ package import NodeBase
 package enum PersonQuery: Hashable, Sendable {
     case iin(String)
     case bin(String)
-    /// Matches present and previous names, in any known spelling. Missing parts are empty.
-    case name(surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "")
+    /// Any facts about a person. Names match in any spelling, also previous ones. Missing parts are empty. `year`
+    /// stands for a birth date.
+    case name(
+        surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "", iin: String? = nil,
+        year: Int? = nil)
 }
 
 extension PersonQuery {
-    /// Reads a request to find persons. Throws unless it has a basis and a purpose, and names the person in one way.
+    /// Reads a request to find persons. Throws unless it has a basis and a purpose, and names a person or an
+    /// organisation.
     package init(_ request: PersonFindRequest) throws(NodeError) {
         for (name, text) in [("basis", request.basis), ("purpose", request.purpose)]
         where text.allSatisfy(\.isWhitespace) {
@@ -21,39 +25,44 @@ extension PersonQuery {
         }
         let texts = [request.surname, request.name, request.patronymic, request.document, request.birth]
         let byFacts = texts.contains { $0 != nil }
-        guard [request.iin != nil, request.bin != nil, byFacts].count(where: { $0 }) == 1 else {
+        guard (request.bin != nil) != (request.iin != nil || byFacts) else {
             throw NodeError(
-                .invalid, "The request must name the person in exactly one way.",
-                remedy: "Give iin, or bin, or surname and name.", field: "iin")
+                .invalid, "The request must name either a person or an organisation.",
+                remedy: "Give bin alone, or any of iin, names, birth and document.", field: "iin")
         }
-        if let iin = request.iin {
-            self = .iin(try Self.number(iin, isOfEntity: false, field: "iin"))
-        } else if let bin = request.bin {
+        let iin = try request.iin.map { text throws(NodeError) in try Self.number(text, isOfEntity: false, field: "iin")
+        }
+        if let bin = request.bin {
             self = .bin(try Self.number(bin, isOfEntity: true, field: "bin"))
+        } else if let iin, !byFacts {
+            self = .iin(iin)
         } else {
-            self = try Self.facts(of: request)
+            self = try Self.facts(of: request, iin: iin)
         }
     }
 
     /// Reads facts about a person. A name alone has too many bearers.
-    private static func facts(of request: PersonFindRequest) throws(NodeError) -> PersonQuery {
+    private static func facts(of request: PersonFindRequest, iin: String?) throws(NodeError) -> PersonQuery {
         var (surname, name) = (request.surname ?? "", request.name ?? "")
         let (patronymic, document) = (request.patronymic ?? "", request.document ?? "")
-        let birth = try request.birth.map { text throws(NodeError) in try Day(text, of: "birth") }
+        let year = request.birth.flatMap(Day.birthYear)
+        let birth = year != nil ? nil : try request.birth.map { text throws(NodeError) in try Day(text, of: "birth") }
+        let hasBirth = request.birth != nil
         // The field of the first name can have the whole name: `Олег Ким`.
-        let isAlone = [surname, patronymic, document].allSatisfy(\.isEmpty) && birth == nil
+        let isAlone = [surname, patronymic, document].allSatisfy(\.isEmpty) && !hasBirth && iin == nil
         if isAlone, !Names.isPatronymic(name) { (surname, name) = (name, "") }
         let query = PersonQuery.name(
-            surname: surname, name: name, birth: birth, patronymic: patronymic, document: document)
+            surname: surname, name: name, birth: birth, patronymic: patronymic, document: document, iin: iin, year: year
+        )
         guard document.isEmpty else {
             if PartyIdentity.paper(document) != nil { return query }
             throw NodeError(
                 .invalid, "\(document) is no number of a passport or identity card. There was no search.",
                 remedy: "Compare the number with the document.", field: "document")
         }
-        // `-` stands for a missing first name. An initial is no second fact.
-        let isFact = Names.hasWord(name) || birth != nil || Names.isMissing(name)
-        if !surname.isEmpty, !name.isEmpty, isFact { return query }
+        // `-` stands for a missing first name.
+        let isFact = Names.hasWord(name) || hasBirth || Names.isMissing(name)
+        if iin != nil || !surname.isEmpty && !name.isEmpty && isFact { return query }
         let words = [surname, name, patronymic].flatMap(Names.words)
         guard !words.isEmpty else {
             throw NodeError(
@@ -61,7 +70,9 @@ extension PersonQuery {
                 remedy: "Give a surname or a first name, and the birth date, or the number of a paper.",
                 field: "surname")
         }
-        guard words.count > 1 || birth != nil else {
+        var parts = PartyIdentity.Name(surname: surname, name: name, patronymic: patronymic)
+        let initials = parts.removeInitials()
+        guard words.count > 1 || hasBirth || initials.name != nil || initials.father != nil else {
             throw NodeError(
                 .invalid, "Too many persons can have this name. There was no search.",
                 remedy: "Add the birth date, the father's name or a paper.", field: "birth")

@@ -7,8 +7,10 @@ extension SubjectQuery {
         switch query {
         case .iin(let number): self = .iin(number)
         case .bin(let number): self = .bin(number)
-        case .name(let surname, let name, let birth, let patronymic, let document):
-            self = .name(surname: surname, name: name, birth: birth, patronymic: patronymic, document: document)
+        case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year):
+            self = .name(
+                surname: surname, name: name, birth: birth, patronymic: patronymic, document: document, iin: iin,
+                year: year)
         }
     }
 }
@@ -19,9 +21,9 @@ extension PersonQuery {
         switch self {
         case .iin(let number): "iin \(number)"
         case .bin(let number): "bin \(number)"
-        case .name(let surname, let name, let birth, let patronymic, let document):
-            (["name", surname, name, birth?.text ?? ""] + [patronymic, document].filter { !$0.isEmpty })
-                .joined(separator: " ")
+        case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year):
+            (["name", surname, name, birth?.text ?? year.map { String($0) } ?? ""]
+                + [patronymic, document, iin ?? ""].filter { !$0.isEmpty }).joined(separator: " ")
         }
     }
 }

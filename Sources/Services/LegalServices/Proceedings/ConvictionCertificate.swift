@@ -6,6 +6,7 @@ import Law
 package import NodeBase
 import Records
 import Replication
+import Storage
 import TerritoryShard
 import Vault
 
@@ -31,7 +32,7 @@ package struct ConvictionCertificate {
             PersonFindRequest(iin: iin, basis: request.basis, purpose: request.purpose))
         let byName = try PersonQuery(
             PersonFindRequest(
-                surname: request.surname, name: request.name, birth: birth.text, basis: request.basis,
+                iin: iin, surname: request.surname, name: request.name, birth: birth.text, basis: request.basis,
                 purpose: request.purpose))
         let (persons, acts, law) = (disclosure.persons, disclosure.acts, disclosure.law)
         let (position, term) = try await acts.leaderPosition()
@@ -46,7 +47,7 @@ package struct ConvictionCertificate {
         var found = try await persons.findPersons(byNumber, caller: caller)
         // Others can have the number on a card, too.
         if let subject { found.subjects.removeAll { $0.subject != String(subject.number.number) } }
-        let named = try await persons.findPersons(byName, caller: caller)
+        let named = try await namesakes(byName, caller)
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
         let edition = law.catalogue.edition(on: SystemClock.today)
         let convictions = try lines(Self.convictions(of: found, among: named, in: edition), edition, language)
@@ -69,6 +70,17 @@ package struct ConvictionCertificate {
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: "certificate iin \(iin)", caller)
         try acts.requireLead(in: term)
         return DisclosureAnswer(text: text, digest: digest)
+    }
+
+    /// Returns the persons without the IIN who fit the facts of the request. Cards about the person can lack these
+    /// facts, so they are always sought, too.
+    private func namesakes(_ query: PersonQuery, _ caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+        var named = try await disclosure.persons.findPersons(query, caller: caller)
+        let found = try NodeError.translated(disclosure.persons.store.subjects.search(SubjectQuery(query)))
+        let others = found.subjects.filter { !$0.canBeSought || $0.facts.same.contains(.number) }
+        named.subjects.removeAll { subject in others.contains { String($0.number.number) == subject.subject } }
+        named.isCut = found.mayLackConviction
+        return named
     }
 
     /// Returns surname and first name, or the only name of a person. The request has `-` for the other one: if it could
@@ -128,7 +140,7 @@ package struct ConvictionCertificate {
     ///
     /// - Parameters:
     ///   - found: answer to a search by the IIN.
-    ///   - named: answer to a search by name and birth date. It decides if no card has the IIN.
+    ///   - named: others who fit the name and birth date of the request.
     /// - Throws: if the accounts do not show yet whether the person was convicted.
     static func convictions(
         of found: PersonFindAnswer, among named: PersonFindAnswer, in edition: Edition
@@ -145,11 +157,10 @@ package struct ConvictionCertificate {
             }
         }
         let person = found.subjects.first
-        let namesakes = named.subjects.filter(\.canBeSought)
-        try requireNone((person.map { [$0] } ?? namesakes).flatMap(\.blocks))
+        try requireNone(((person.map { [$0] } ?? []) + named.subjects).flatMap(\.blocks))
         let own = convictions(person?.accounts ?? [])
-        let others = person?.perhaps.map(\.accounts) ?? namesakes.map(\.accounts)
-        let areTooMany = person?.hasTooManyNamesakes ?? named.isCut
+        let others = (person?.perhaps.map(\.accounts) ?? []) + named.subjects.map(\.accounts)
+        let areTooMany = named.isCut || person?.hasTooManyNamesakes ?? false
         guard others.allSatisfy({ convictions($0).isEmpty }), !areTooMany || !own.isEmpty else {
             throw NodeError(
                 .conflict, "A conviction can be that of this person or of a namesake. Nothing was shown.",

@@ -1,0 +1,124 @@
+import Accounts
+import Law
+import Storage
+import Synchronization
+import Vault
+
+/// Rows of the last committed transaction, as `PersonLookup` reads them.
+struct SearchRows: SearchSource {
+    private let store: CentreStore
+    private let connection: Connection
+    private let rows: SubjectRows
+    /// The states of each account type that mean a conviction in force.
+    private let convicted: [String: Set<String>]
+
+    init(_ store: CentreStore, _ connection: Connection) {
+        self.store = store
+        self.connection = connection
+        rows = store.subjectRows(connection)
+        let types = store.law.catalogue.allAccountTypes.filter { !$0.convicted.isEmpty }
+        convicted = Dictionary(types.map { ($0.code, $0.convicted) }) { $0.union($1) }
+    }
+
+    var lookup: PersonLookup<SearchRows> { PersonLookup(self, hash: store.blind.short) }
+
+    func subject(_ number: SubjectNumber) throws -> KnownSubject? { try rows.subject(number) }
+
+    func subjects(with tie: PersonTie) throws -> [SubjectNumber] { try rows.subjects(with: tie) }
+
+    func person(of subject: SubjectNumber) throws -> [SubjectNumber] { try rows.person(of: subject) }
+
+    func bearers(of keys: [PersonTie], limit: Int) throws -> [[SubjectNumber]] {
+        try store.index.values(of: keys.map(store.blind.token), limit: limit).map { $0.map { SubjectNumber($0) } }
+    }
+
+    func statement(of subject: SubjectNumber) throws -> StatedIdentity? {
+        try connection.row("SELECT facts FROM said WHERE subject = ?", Int64(subject.number)) { $0.bytes(0) }
+            .map(rows.said)
+    }
+
+    func lead(from subject: SubjectNumber) throws -> (person: SubjectNumber, isFormer: Bool)? {
+        if let person = try person(describedAs: subject) { return (person, false) }
+        if let person = try person(withDocumentName: subject) { return (person, false) }
+        // A corrected card goes on leading to its person under the former name.
+        guard try !isOnlyInDestroyedData(subject), let present = try PersonNumbers.present(subject, connection)
+        else { return nil }
+        return try person(describedAs: present).map { ($0, true) }
+    }
+
+    /// Returns the person of a subject that a card states now; nil if there is no such card, or if its data were
+    /// destroyed.
+    func person(describedAs subject: SubjectNumber) throws -> SubjectNumber? {
+        try connection.row(
+            """
+            SELECT person FROM subject
+            WHERE number = ?1 AND matter IS NULL AND EXISTS(SELECT 1 FROM link WHERE link.subject = ?1)
+            """, Int64(subject.number)
+        ) { SubjectNumber(UInt64($0.integer(0))) }
+    }
+
+    /// A card that an official has found to be about somebody else than it says does not lead to that person.
+    private func person(withDocumentName name: SubjectNumber) throws -> SubjectNumber? {
+        try connection.row(
+            """
+            SELECT subject.person FROM document_name AS name
+            CROSS JOIN party ON party.record = name.record AND party.slot = name.slot
+            CROSS JOIN subject ON subject.number = party.subject
+            WHERE name.subject = ? AND subject.matter IS NULL AND NOT EXISTS(
+                SELECT 1 FROM parted WHERE parted.record = name.record AND parted.slot = name.slot AND parted.at > 0)
+            LIMIT 1
+            """, Int64(name.number)
+        ) { SubjectNumber(UInt64($0.integer(0))) }
+    }
+
+    func documentNames(of subject: SubjectNumber) throws -> [StatedIdentity] {
+        try connection.rows(
+            """
+            SELECT facts FROM said WHERE subject IN (
+                SELECT name.subject FROM link CROSS JOIN document_name AS name ON name.record = link.record
+                CROSS JOIN party ON party.record = name.record AND party.slot = name.slot
+                WHERE link.subject = ?1 AND party.subject = ?1 AND NOT EXISTS(
+                    SELECT 1 FROM parted
+                    WHERE parted.record = name.record AND parted.slot = name.slot AND parted.at > 0))
+            ORDER BY subject
+            """, Int64(subject.number)
+        ) { $0.bytes(0) }.map(rows.said)
+    }
+
+    func openEntry(of person: SubjectNumber) throws -> OpenEntry {
+        let entries: [OpenEntry] = try connection.rows(
+            "SELECT DISTINCT type, state, is_ended FROM account WHERE subject = ? AND subject > 0", Int64(person.number)
+        ) { row in
+            if convicted[row.text(0)]?.contains(row.text(1)) ?? false { return .conviction }
+            guard row.integer(2) == 0 else { return OpenEntry.none }
+            return row.text(1) == StoredAccount.wanted ? .search : .other
+        }
+        return entries.max() ?? OpenEntry.none
+    }
+
+    func hasOpenEntry(_ subject: SubjectNumber, of person: SubjectNumber) throws -> Bool {
+        try connection.holds(
+            """
+            SELECT 1 FROM account
+            CROSS JOIN account_event AS event ON event.type = account.type AND event.scope = account.scope
+            CROSS JOIN link ON link.record = event.record
+            WHERE account.subject = ? AND account.subject > 0 AND is_ended = 0 AND link.subject = ? LIMIT 1
+            """, Int64(person.number), Int64(subject.number))
+    }
+
+    /// True if a subject is only what cards said before their corrections, and an act has destroyed former data there.
+    /// A search must not tell that the person once had this name. Slots of a list change with each correction, so any
+    /// destruction in the list counts.
+    private func isOnlyInDestroyedData(_ subject: SubjectNumber) throws -> Bool {
+        guard store.hasClosures.withLock({ $0 }) else { return false }
+        return try connection.holds(
+            """
+            SELECT 1 WHERE NOT EXISTS(SELECT 1 FROM link WHERE subject = ?1)
+                AND EXISTS(SELECT 1 FROM former WHERE subject = ?1)
+                AND NOT EXISTS(
+                    SELECT 1 FROM former WHERE subject = ?1 AND NOT EXISTS(
+                        SELECT 1 FROM closed WHERE closed.record = former.record
+                            AND (closed.slot = former.slot OR closed.field IS NOT NULL)))
+            """, Int64(subject.number))
+    }
+}

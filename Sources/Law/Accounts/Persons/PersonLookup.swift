@@ -1,0 +1,257 @@
+/// The most urgent open account entry of a person.
+package enum OpenEntry: Comparable, Sendable {
+    case none, other, conviction, search
+}
+
+/// The subjects of a store, as far as a search reads them.
+package protocol SearchSource: SubjectSource {
+    /// Returns the subjects of each key, at most `limit` for each.
+    func bearers(of keys: [PersonTie], limit: Int) throws -> [[SubjectNumber]]
+    /// Returns what a subject states, even if no card states it now.
+    func statement(of subject: SubjectNumber) throws -> StatedIdentity?
+    /// Returns the person to whom a subject leads; nil if the data were destroyed, or if no card is left.
+    /// `isFormer` is true if only cards before their corrections have stated the subject.
+    func lead(from subject: SubjectNumber) throws -> (person: SubjectNumber, isFormer: Bool)?
+    /// Returns the names as in the identity document that the cards of a subject state.
+    func documentNames(of subject: SubjectNumber) throws -> [StatedIdentity]
+    func openEntry(of person: SubjectNumber) throws -> OpenEntry
+    /// True if an open entry of the person rests on a card of this subject.
+    func hasOpenEntry(_ subject: SubjectNumber, of person: SubjectNumber) throws -> Bool
+}
+
+/// The one search for persons. It answers a question, and it finds who is perhaps the same as a known person: then the
+/// cards of that person are the questions. It is used for one answer.
+package struct PersonLookup<Source: SearchSource> {
+    private let source: Source
+    private let hash: ([UInt8]) -> UInt64
+    private var finder: PersonFinder<Source>
+    private var isPartlyCompared = false
+
+    /// Subjects that one search compares, so that no name delays other requests for long.
+    package static var maxCompared: Int { 20_000 }
+    /// Subjects that are compared although they cannot fit, if nobody agrees in everything.
+    private static var maxUnlikely: Int { 1_000 }
+    /// Subjects of one person that are read, and different statements among them that are sought.
+    private static var maxMembers: Int { 2_000 }
+    private static var maxStatements: Int { 64 }
+
+    /// - Parameter hash: the function with which the stored subjects were made.
+    package init(_ source: Source, hash: @escaping ([UInt8]) -> UInt64) {
+        self.source = source
+        self.hash = hash
+        finder = PersonFinder(source)
+    }
+
+    // MARK: Perhaps the same
+
+    /// Returns the others who may be this person, unless an official has decided about them.
+    package mutating func others(like person: SubjectNumber) throws -> FoundPersons {
+        let members = try source.person(of: person)
+        let own = try finder.person(Array(members.prefix(Self.maxMembers)))
+        var found: [SubjectNumber: FoundPerson] = [:]
+        let statements = try statements(of: members)
+        let sought = statements.map { SoughtPerson(card: $0, hash: hash) }
+        for subject in try bearers(of: sought.flatMap(\.keys)).subtracting(members).sorted() {
+            guard let said = try source.statement(of: subject) else { continue }
+            let fit = sought.map { $0.fit(said) }.max() ?? PersonFit.none
+            guard let one = try candidate(subject, said, fit, numbers: own.numbers), !members.contains(one.number),
+                one.fit == .close || one.open > .none, try !isParted(one.number, from: own)
+            else { continue }
+            found[one.number] = one.best(with: found[one.number])
+        }
+        return FoundPersons(others: Array(found.values), isPartlyCompared: isPartlyCompared)
+    }
+
+    /// Returns the different statements of a person's cards. Those that differ only in their papers become one.
+    private mutating func statements(of members: [SubjectNumber]) throws -> [StatedIdentity] {
+        var statements: [StatedIdentity] = []
+        if members.count > Self.maxMembers { isPartlyCompared = true }
+        for member in members.prefix(Self.maxMembers) {
+            guard let own = try finder.subject(member)?.said, !own.isOfAnother else { continue }
+            let names = try source.documentNames(of: member).map { name in
+                var name = name
+                name.number = own.number
+                return name
+            }
+            for said in [own] + names {
+                if let known = statements.firstIndex(where: { $0.isAlike(said) }) {
+                    statements[known].papers = Set(statements[known].papers + said.papers).sorted()
+                } else if statements.count < Self.maxStatements {
+                    statements.append(said)
+                } else {
+                    isPartlyCompared = true
+                }
+            }
+        }
+        return statements
+    }
+
+    // MARK: A question
+
+    /// Returns the persons whom a question finds.
+    package mutating func persons(for sought: SoughtPerson) throws -> FoundPersons {
+        let holders = try holders(of: sought)
+        // A number with the name of somebody else can be borrowed or mistyped, so it excludes nobody.
+        let owners = holders.filter { !sought.comparison(with: $0.group).different.contains(.name) }.map(\.group)
+        let numbers = owners.isEmpty && !holders.isEmpty ? [] : sought.said.number.map { [$0] } ?? []
+        var found: [SubjectNumber: FoundPerson] = [:]
+        let keys = sought.keys
+        let likely = try bearers(of: keys.filter(\.isListed))
+        let compared = likely.union(try bearers(of: keys.filter { !$0.isListed }))
+        for subject in compared.sorted() {
+            let listing = likely.contains(subject) ? Listing.likely : .never
+            try add(subject, listing, sought, numbers, owners, to: &found)
+        }
+        var isCut = false
+        if sought.said.hasBirth || sought.hasYear, !found.values.contains(where: { sought.isFound(with: $0.points) }) {
+            let lists = try source.bearers(of: sought.said.wordKeys, limit: Self.maxUnlikely + 1)
+            let unlikely = Self.union(of: lists, limit: Self.maxUnlikely)
+            isCut = unlikely.isCut
+            for subject in unlikely.subjects.sorted() {
+                try add(subject, .unlikely, sought, numbers, owners, to: &found)
+            }
+        }
+        for holder in holders {
+            var one = try found[holder.person] ?? FoundPerson(holder.person, open: source.openEntry(of: holder.person))
+            (one.hasNumber, one.fit) = (true, .close)
+            found[holder.person] = one
+        }
+        return FoundPersons(asked: Array(found.values), isPartlyCompared: isPartlyCompared, isCut: isCut)
+    }
+
+    /// When a subject is listed by its points, without an open entry that fits.
+    private enum Listing {
+        /// It has the birth date of the question, or states none.
+        case likely
+        /// It has two words of the question, and nobody agrees in everything.
+        case unlikely
+        case never
+    }
+
+    private mutating func add(
+        _ subject: SubjectNumber, _ listing: Listing, _ sought: SoughtPerson, _ numbers: [UInt64],
+        _ owners: [PersonGroup], to found: inout [SubjectNumber: FoundPerson]
+    ) throws {
+        guard let said = try source.statement(of: subject) else { return }
+        let fitting = try candidate(subject, said, sought.fit(said), numbers: numbers, orFormer: true)
+        var one: FoundPerson
+        if let fitting, fitting.open > .none || listing != .never {
+            one = fitting
+        } else {
+            // All bearers of a surname are compared with an initial, and only the initial tells them apart.
+            guard listing != .never, sought.said.wordCount > 1 || !sought.hasOtherInitial(than: said),
+                let person = try source.lead(from: subject)?.person,
+                try !hasOtherNumber(person, than: numbers)
+            else { return }
+            one = FoundPerson(person, open: try source.openEntry(of: person))
+        }
+        for owner in owners where try isParted(one.number, from: owner) { return }
+        // Another card of this person states a birth date, and the keys of that date would have found it.
+        if !one.isUrgent, listing == .likely, sought.said.hasBirth, !said.hasBirth, one.fit < .close,
+            try !group(one.number).births.isEmpty
+        {
+            return
+        }
+        one.points = sought.points(for: said)
+        found[one.number] = one.best(with: found[one.number])
+    }
+
+    /// Returns the persons whose cards state the IIN of the question now.
+    private mutating func holders(of sought: SoughtPerson) throws -> [(person: SubjectNumber, group: PersonGroup)] {
+        guard let number = sought.said.number else { return [] }
+        var persons: Set<SubjectNumber> = []
+        for subject in try bearers(of: [SearchKeySet([.number(number)])]) {
+            if let lead = try source.lead(from: subject), !lead.isFormer { persons.insert(lead.person) }
+        }
+        return try persons.sorted().map { ($0, try group($0)) }
+    }
+
+    // MARK: Both
+
+    /// Returns the person of a subject that fits; nil if it does not fit, or if the IINs show that it is somebody else.
+    ///
+    /// - Parameters:
+    ///   - numbers: IINs of the person who is sought.
+    ///   - orFormer: true if a card also leads to its person by what it stated before a correction.
+    private mutating func candidate(
+        _ subject: SubjectNumber, _ said: StatedIdentity, _ fit: PersonFit, numbers: [UInt64], orFormer: Bool = false
+    ) throws -> FoundPerson? {
+        guard fit > .none else { return nil }
+        if fit == .loose, let number = said.number, !numbers.isEmpty, !numbers.contains(number) { return nil }
+        guard let lead = try source.lead(from: subject), orFormer || !lead.isFormer else { return nil }
+        let isNumber = said.number.map(numbers.contains) ?? false
+        // A number that a correction has removed belongs to somebody else.
+        if lead.isFormer, isNumber { return nil }
+        // A search without an IIN can be joined to a namesake by its name alone, and still be about the sought person.
+        if fit == .loose, !isNumber, try hasOtherNumber(lead.person, than: numbers),
+            try !source.hasOpenEntry(subject, of: lead.person)
+        {
+            return nil
+        }
+        var found = FoundPerson(lead.person, open: try source.openEntry(of: lead.person))
+        found.fit = fit
+        return found
+    }
+
+    private mutating func hasOtherNumber(_ person: SubjectNumber, than numbers: [UInt64]) throws -> Bool {
+        guard !numbers.isEmpty else { return false }
+        let own = try group(person).numbers
+        return !own.isEmpty && !own.contains(where: numbers.contains)
+    }
+
+    private func isParted(_ person: SubjectNumber, from own: PersonGroup) throws -> Bool {
+        try !own.others.isEmpty && source.person(of: person).contains(where: own.others.contains)
+    }
+
+    /// Returns what the cards of a person state, with the names as in the identity documents.
+    package mutating func group(_ person: SubjectNumber) throws -> PersonGroup {
+        var members: [KnownSubject] = []
+        for member in try source.person(of: person).prefix(Self.maxStatements) {
+            // A cancelled card still tells who was found.
+            guard let said = try source.statement(of: member) else { continue }
+            members.append(try source.subject(member) ?? KnownSubject(number: member, said: said))
+            members += try source.documentNames(of: member).map { KnownSubject(number: member, said: $0) }
+        }
+        return PersonGroup(members)
+    }
+
+    /// Returns the subjects that have enough keys of any set. Small sets come first, because they say more.
+    private mutating func bearers(of sets: [SearchKeySet]) throws -> Set<SubjectNumber> {
+        var lists: [[SubjectNumber]] = []
+        var known: Set<SearchKeySet> = []
+        for set in sets where !set.keys.isEmpty && known.insert(set).inserted {
+            let found = try source.bearers(of: set.keys, limit: Self.maxCompared + 1)
+            // A subject with two keys is in a complete list, unless two lists are cut.
+            if found.count(where: { $0.count > Self.maxCompared }) >= set.least { isPartlyCompared = true }
+            lists += set.least == 1 ? found : [Self.repeated(in: found)]
+        }
+        let all = Self.union(of: lists, limit: Self.maxCompared)
+        if all.isCut { isPartlyCompared = true }
+        return all.subjects
+    }
+
+    /// Returns the subjects that are in two lists. A list that was cut may have any subject.
+    private static func repeated(in lists: [[SubjectNumber]]) -> [SubjectNumber] {
+        let whole = lists.filter { !$0.isEmpty && $0.count <= maxCompared }
+        if lists.contains(where: { $0.count > maxCompared }) { return Set(whole.joined()).sorted() }
+        let all = whole.joined().sorted()
+        return zip(all, all.dropFirst()).filter { $0 == $1 }.map(\.0)
+    }
+
+    private static func union(of lists: [[SubjectNumber]], limit: Int) -> (subjects: Set<SubjectNumber>, isCut: Bool) {
+        var found: Set<SubjectNumber> = []
+        for subject in lists.filter({ !$0.isEmpty }).sorted(by: { $0.count < $1.count }).joined() {
+            guard found.count < limit || found.contains(subject) else { return (found, true) }
+            found.insert(subject)
+        }
+        return (found, false)
+    }
+}
+
+extension StatedIdentity {
+    /// True if the two state the same about everything that `PersonFit` compares, except for papers.
+    fileprivate func isAlike(_ other: StatedIdentity) -> Bool {
+        number == other.number && sex == other.sex && births == other.births && surnames == other.surnames
+            && names == other.names && nameParts == other.nameParts && fathers == other.fathers
+    }
+}
