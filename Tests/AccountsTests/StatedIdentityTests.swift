@@ -119,26 +119,25 @@ import Testing
         ]
         let saids = try texts.map { try said(PartyIdentity($0)) }
         func points(_ text: String) -> [Int] {
-            let sought = SoughtPerson(PartyIdentity(text), hash: PersonRegister.hash)
-            return saids.map(sought.points)
+            SoughtPerson(PartyIdentity(text), hash: PersonRegister.hash).map { saids.map($0.points) } ?? []
         }
         #expect(points("Daurenov Alan Bekzatovich 1880-05-07") == [20, 12, 11, -9])
         #expect(points("Алан Дәуренов - 1880-05-07")[0] == 13)
         #expect(points("Бекзатұлы Алан - 1880-05-07")[0] == 14)
         #expect(points("Дауренев А. Б. 1880-05-07") == [10, 8, 5, -7])
-        let sought = SoughtPerson(PartyIdentity("Дәуренов Алан - 1880-05-07"), hash: PersonRegister.hash)
+        let sought = try #require(SoughtPerson(PartyIdentity("Дәуренов Алан - 1880-05-07"), hash: PersonRegister.hash))
         #expect(
             sought.isFound(with: sought.points(for: saids[0])) && !sought.isFound(with: sought.points(for: saids[1])))
     }
 
-    @Test func anAnswerShowsTheLikeliestPersons() {
-        func found(_ number: UInt64, _ points: Int, _ hasOpenSearch: Bool = false) -> FoundPerson {
-            FoundPerson(number: SubjectNumber(number), points: points, hasOpenSearch: hasOpenSearch)
+    @Test func anAnswerShowsOpenSearchesAndThenTheLikeliestPersons() {
+        func found(_ number: UInt64, _ points: Int, _ open: OpenEntry = .none) -> FoundPerson {
+            FoundPerson(SubjectNumber(number), open: open, points: points, fit: .loose)
         }
-        let some = FoundPerson.likeliest([found(1, 10), found(2, 15), found(3, 9), found(4, 15, true), found(5, 15)])
-        #expect(some.shown.map(\.number.number) == [4, 2, 5, 1] && some.leftOut == 0)
-        let many = FoundPerson.likeliest((1...30).map { found($0, 15) })
-        #expect(many.shown.count == 10 && many.leftOut == 20)
-        #expect(FoundPerson.likeliest([]).shown.isEmpty)
+        let some = FoundPersons(asked: [found(1, 10), found(2, 15), found(3, 9), found(4, 2, .search), found(5, 15)])
+        #expect(some.choice(of: 10).shown.map(\.number.number) == [4, 2, 5, 1] && !some.choice(of: 10).isCut)
+        let many = FoundPersons(asked: (1...30).map { found($0, 15) }).choice(of: 10)
+        #expect(many.shown.count == 10 && many.leftOut.count == 20 && many.isCut)
+        #expect(FoundPersons(asked: []).choice(of: 10).shown.isEmpty)
     }
 }

@@ -42,12 +42,12 @@ struct AnyFactsTests {
             (try search("", "Жанель", birth: birth), [.name, .birth], [], []),
             (try search("", "Janel", "Болатовна"), [.name, .patronymic], [], []),
             (try search("Жанель", "Садуакасова"), [], [.surname, .name], []),
-            (try search("Ким", "Жанель", birth: "1890-05-22"), [.surname, .name], [], [.birth]),
+            (try search("Ким", "Жанель", birth: "1890-05-22"), [.surname, .name], [.birth], []),
             (try search("Ким", "Айгуль", birth: birth), [.surname, .birth], [], [.name]),
             (try search(document: "N 1234567"), [.paper], [], []),
             // The whole name in one field.
             (try search("Олег Петренко"), [.surname], [.name], []),
-            (try search("Петренко О. И.", birth: "1881-02-03"), [.surname, .birth], [], []),
+            (try search("Петренко О. И.", birth: "1881-02-03"), [.surname, .birth, .initials], [], []),
         ]
         for (place, question) in questions.enumerated() {
             let facts = question.found.subjects.map(\.facts)
@@ -93,8 +93,8 @@ struct AnyFactsTests {
         for isRebuilt in [false, true] {
             if isRebuilt { try fixture.reopen(withoutIndex: true) }
             let found = try search("Ким", "Олег", birth: "1881-02-03").subjects
-            #expect(found.map(\.hasUnknownBirth) == [false, true])
-            #expect(found.last?.accounts.map(\.state) == ["WANTED"])
+            #expect(found.map(\.hasUnknownBirth) == [true, false])
+            #expect(found.first?.accounts.map(\.state) == ["WANTED"])
         }
     }
 
@@ -108,17 +108,6 @@ struct AnyFactsTests {
         #expect(found.subjects.first?.accounts.map(\.state) == ["WANTED"])
         let one = try search("Ким", "Олег", birth: "1881-03-29")
         #expect(one.subjects.first?.identities.first?.birthDay == Day(text: "1881-03-29"))
-    }
-
-    @Test func moreNamesakesThanASearchComparesGiveAnAnswerThatSaysSo() throws {
-        let first = try #require(Day(text: "1880-01-02"))
-        for place in 0..<1_050 {
-            fine("P\(place)", StatedPerson("Ким Олег", birth: first.adding(days: place).text))
-        }
-        try fixture.send(almaty)
-        let found = try search("Ким", "Олег")
-        #expect(found.subjects.count == 10 && found.isCut && found.leftOut == 990)
-        #expect(try search("Ким", birth: "1882-05-03").subjects.map(\.records.count) == [1])
     }
 
     /// People write something where they know nothing. It joins nobody and finds nobody.
@@ -168,18 +157,14 @@ struct AnyFactsTests {
         #expect(try fixture.store.subjects.perhaps(own).isEmpty)
     }
 
-    /// Silence would say that nobody else can be the person.
-    @Test func tooManyNamesakesAreNamedUntilAnOfficialHasPartedEnough() throws {
+    @Test func namesakesWithoutOpenEntriesAreNeverTooMany() throws {
         for place in 0..<18 {
             fine("P\(place)", StatedPerson("Ким Олег", birth: "1881-01-01", paper: "N\(1_234_500 + place)"))
         }
         try fixture.send(almaty)
         let own = try fixture.subject(of: "P0")
         let found = try fixture.store.subjects.perhaps(own)
-        #expect(found.areTooMany && found.shown.count == FoundPerson.maxShown)
-        #expect(try fixture.act(.unlink(SubjectBonds.Bond(own, fixture.subject(of: "P1")))) == .recorded)
-        let left = try fixture.store.subjects.perhaps(own)
-        #expect(!left.areTooMany && left.shown.count == FoundPerson.maxShown)
+        #expect(!found.areTooMany && found.shown.count == FoundPerson.maxShown)
     }
 
     /// An answer shows ten others, and an eleventh can be the one who is wanted.
@@ -189,7 +174,9 @@ struct AnyFactsTests {
         }
         try fixture.send(almaty)
         let own = try fixture.subject(of: "W0")
-        #expect(try fixture.store.subjects.perhaps(own).areTooMany)
+        let found = try fixture.store.subjects.perhaps(own)
+        #expect(found.areTooMany && found.searchesLeftOut == 1 && !found.isPartlyCompared)
+        #expect(try fixture.store.subjects.openSearches(about: own).perhaps.count == 11)
         #expect(try fixture.act(.unlink(SubjectBonds.Bond(own, fixture.subject(of: "W1")))) == .recorded)
         #expect(try !fixture.store.subjects.perhaps(own).areTooMany)
     }

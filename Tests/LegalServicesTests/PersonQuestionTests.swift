@@ -25,16 +25,18 @@ struct PersonQuestionTests {
         request("Ким", nil, "Иванович"),
         request(nil, "Олег", birth: "1985-07-07"), request("Ким Олег"), request(document: "N1234567"),
         request("Ким", document: "N1234567"), request(iin: "850707100017"), request("Ким", "О.", birth: "1985-07-07"),
-        request("Ким", "О.", "Иванович"), request("Ю", "Олег"),
+        request("Ким", "О.", "Иванович"), request("Ю", "Олег"), request("Ким", "О."), request("Ким О."),
+        request("Ким", birth: "1985"), request(iin: "850707100017", "Ким"),
+        request(iin: "850707100017", "Ким", "Олег", "Иванович", birth: "1985-07-07", document: "N1234567"),
     ])
     func twoFactsOrANumberAreEnough(request: PersonFindRequest) throws { _ = try PersonQuery(request) }
 
     @Test(arguments: [
-        (request("Ким"), "birth"), (request(nil, "Олег"), "birth"), (request("Ким", "О."), "birth"),
+        (request("Ким"), "birth"), (request(nil, "Олег"), "birth"), (request("Ким", birth: "85"), "birth"),
         (request(birth: "1985-07-07"), "surname"),
         (request("-", birth: "1985-07-07"), "surname"), (request("Ким", "Олег", birth: "7.7.85"), "birth"),
         (request(document: "б/н"), "document"), (request("Ким", document: "000000"), "document"),
-        (request(iin: "850707100017", "Ким", "Олег"), "iin"), (request(), "iin"),
+        (request(iin: "850707100018", "Ким", "Олег"), "iin"), (request(), "iin"),
     ])
     func anIncompleteQuestionNamesTheMissingFact(request: PersonFindRequest, field: String) {
         let error = #expect(throws: NodeError.self) { _ = try PersonQuery(request) }

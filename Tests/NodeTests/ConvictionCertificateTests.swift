@@ -59,6 +59,7 @@ struct ConvictionCertificateTests {
         #expect(refusal(Self.found(nil, perhaps: "CONV"), Self.nobody) == .conflict)
         #expect(refusal(Self.found(nil, perhaps: "SUSP"), Self.nobody) == nil)
         #expect(refusal(Self.nobody, Self.found("CONV")) == .conflict, "no card has the IIN of the request")
+        #expect(refusal(Self.found(nil), Self.found("CONV")) == .conflict, "a card with the IIN hides nobody")
         #expect(refusal(Self.nobody, Self.found("SPENT")) == nil && refusal(Self.nobody, Self.nobody) == nil)
         var crowd = Self.found(nil, perhaps: "SUSP")
         crowd.subjects[0].hasTooManyNamesakes = true
@@ -118,6 +119,26 @@ struct ConvictionCertificateTests {
                 _ = try await nodes.certificate(iin, surname, "Қайрат", "1985-07-07")
             }
         }
+        try await nodes.close()
+    }
+
+    @Test func aFineGivesNoCleanCertificateToAConvictWithAWrongLetter() async throws {
+        let nodes = try await JoinedNodes()
+        let catalogue = nodes.node.catalogue.newest
+        let edits = [
+            (#""iin":"850707100017""#, #""no_iin_reason":"FOREIGN""#), ("Қайрат", "Қайрас"), ("Кайрат", "Кайрас"),
+            ("039911225", "039911226"),
+        ]
+        let verdict = edits.reduce(try #require(catalogue.kind("CT-1")).example) { $0.replacing($1.0, with: $1.1) }
+        for card in [verdict, try #require(catalogue.kind("AD-1")).example] {
+            try await nodes.register(cards: [card])
+            try await nodes.untilAccountsAreDerived()
+            let refusal = await #expect(throws: NodeError.self) {
+                _ = try await nodes.certificate("850707100017", "Әбдірахманов", "Қайрат", "1985-07-07")
+            }
+            #expect(refusal?.code == .conflict)
+        }
+        #expect(try nodes.service.persons.store.subjects.find(.iin("850707100017")).map(\.records.count) == [1])
         try await nodes.close()
     }
 

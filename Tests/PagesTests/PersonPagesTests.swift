@@ -121,7 +121,7 @@ struct PersonPagesTests {
     @Test(arguments: [
         ["iin": iin], ["iin": iin, "basis": "75-1"], asked(["iin": "850707100018"]), asked([:]),
         asked(["surname": "Ахметов"]), asked(["surname": "Ахметов", "name": "Ержан", "birth": "7.7.85"]),
-        asked(["iin": iin, "surname": "Ахметов"]),
+        asked(["bin": iin, "surname": "Ахметов"]),
     ])
     func anIncompleteSearchReachesNoNodeAndKeepsTheTypedTexts(fields: [String: String]) async throws {
         let node = Self.node([])
