@@ -58,6 +58,27 @@ struct ExpiredDataTests {
         return lines
     }
 
+    /// The search has no IIN, so only the old card leads from the number to it.
+    @Test func theExpiredCardOfAWantedManStaysUntilTheSearchEnds() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        let name = "Дәуренов Алан Бекзатұлы"
+        almaty.register(
+            "CR-2", "old",
+            StatedPerson(name, iin: "800507100014").fields + [
+                ("status", .text("SUSP")), ("event_date", .day(Day(year: 2020, month: 1, day: 10))),
+            ])
+        almaty.register(
+            "WN-1", "search",
+            StatedPerson(name).fields + [("wanted_ground", .text("INQ")), ("started", .day(Self.today))])
+        try fixture.send(almaty)
+        try Self.enact(years: 5, ["CR-2"], in: fixture)
+        #expect(try Self.list(fixture).map(\.bar) == [.searched])
+        almaty.amend(.cancel, "WN-1", record: ("MVD", "search"), "search-x", [])
+        try fixture.send(almaty)
+        #expect(try Self.list(fixture).map(\.bar) == [nil])
+    }
+
     @Test func expiredRecordsAreListedWithWhatBarsTheirDestruction() throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")

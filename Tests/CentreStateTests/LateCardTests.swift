@@ -16,8 +16,10 @@ struct LateCardTests {
     private let almaty: TestTerritory
     private let kostanay: TestTerritory
 
-    init() throws {
-        fixture = try CentreFixture()
+    init() throws { try self.init(at: .newest) }
+
+    private init(at level: Level) throws {
+        fixture = try CentreFixture(at: level)
         almaty = try fixture.seat("KZ-75")
         kostanay = try fixture.seat("KZ-39")
     }
@@ -50,6 +52,49 @@ struct LateCardTests {
     }
 
     private func number(_ document: String) throws -> String { ConfirmedNumber(try fixture.number(of: document)).text }
+
+    /// Sets the clock of a territory to some milliseconds after the acts. Otherwise it writes a minute before them.
+    private func move(_ territory: TestTerritory, by milliseconds: UInt64) {
+        fixture.leaderMilliseconds += milliseconds
+        territory.stamp = Stamp(milliseconds: fixture.leaderMilliseconds)
+    }
+
+    @Test(arguments: [1_000, 86_400_000] as [UInt64])
+    func aDestructionReachesOnlyTheCardsThatWereRegisteredBeforeIt(later: UInt64) throws {
+        try register("W1")
+        try act(.block, 1, try parts())
+        kostanay.register("CR-2", "before", Self.ali.fields + [("status", .text("SUSP"))])
+        let opening = kostanay.last
+        try act(.destroy, 1)
+        move(almaty, by: later)
+        try register("after")
+        #expect(try late().isEmpty)
+
+        // The new card is none that the officer has left, and a correction does not make the old one new.
+        move(kostanay, by: later)
+        let short = StatedPerson("Дәуренов Алан", iin: Self.iin)
+        kostanay.correct("CR-2", "before", as: "before-c", at: opening, from: Self.ali.fields, to: short.fields)
+        try fixture.send(kostanay)
+        #expect(try late() == ["1: \(number("before"))"])
+    }
+
+    @Test func aBlockReachesCardsThatAreRegisteredAfterIt() throws {
+        try register("W1")
+        try act(.block, 1, try parts())
+        move(almaty, by: 86_400_000)
+        try register("W2")
+        #expect(try late() == ["1: \(number("W2"))"])
+    }
+
+    @Test func belowLevelFiveADestructionReachesEveryNewCard() throws {
+        let tests = try LateCardTests(at: .fourth)
+        try tests.register("W1")
+        try tests.act(.block, 1, try tests.parts())
+        try tests.act(.destroy, 1)
+        tests.move(tests.almaty, by: 86_400_000)
+        try tests.register("W2")
+        #expect(try tests.late() == ["1: \(tests.number("W2"))"])
+    }
 
     @Test func aNewCardOfADestroyedPersonIsLateUntilAnOfficerHasDecided() throws {
         try register("W1")

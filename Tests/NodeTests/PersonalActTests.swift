@@ -26,7 +26,7 @@ struct PersonalActTests {
     }
 
     /// The node of KZ-75 has joined and never had a line to this leader, as after a restart of the centre.
-    @Test func aTerritoryCountsUntilItHasConfirmedAndALaterCardIsBlocked() async throws {
+    @Test func aTerritoryCountsUntilItHasConfirmedAndALaterCardIsShown() async throws {
         let office = try await JoinedNodes()
         let (centre, data) = (office.centre, office.service.personalData)
         let silent = try await CertificateTests.Territory(at: centre, name: "kz-75-1", territory: "KZ-75")
@@ -51,10 +51,26 @@ struct PersonalActTests {
         }
 
         try await office.register([("wn1-000004", "wn1-2")])
+        #expect(try office.service.store.personalData.lateCards().isEmpty && data.answers.status(of: 1).later.isEmpty)
+        try await silent.stop()
+        try await office.close()
+    }
+
+    @Test func aBlockReachesALaterCardAndAnOpenSearchBarsTheDestruction() async throws {
+        let office = try await JoinedNodes()
+        let (centre, data) = (office.centre, office.service.personalData)
+        try await office.register()
+        _ = try await data.matters.begin(.block, Self.request("block", iin: Self.iin), Self.officer)
+        try await office.register([("wn1-000004", "wn1-2")])
         try await centre.until("the later card is blocked") { try data.answers.status(of: 1).later == [2] }
         let later = try data.answers.status(of: 2)
         #expect(later.state == "blocked" && later.follows == 1 && later.due != nil && later.records.count == 1)
-        try await silent.stop()
+        for number: UInt64 in [1, 2] {
+            let refusal = #expect(throws: NodeError.self) {
+                try data.checks.requireDestructible(try data.scope.matter(number, field: "matter"))
+            }
+            #expect("\(try #require(refusal))".contains("bars the destruction"))
+        }
         try await office.close()
     }
 

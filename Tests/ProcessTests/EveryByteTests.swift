@@ -133,6 +133,8 @@ extension ProcessTests {
             let plan = try centre.json(
                 ["personal", "plan", "--iin", Self.iin, "--search-all", "--basis", "claim 12", "--purpose", "test"])
             #expect(plan["records"].list.map { $0["text_only"].flag == true } == [false, true], "\(plan)")
+            // An open search would bar the destruction.
+            _ = try centre.done(["record", "cancel", records[0], "--reason", "ERR"])
             let block = ["personal", "block", "--iin", Self.iin, "--ground", "94-V/24/1/4"]
             let named = records.flatMap { ["--record", $0] }
             let open = try centre.run(block + named + Self.act)

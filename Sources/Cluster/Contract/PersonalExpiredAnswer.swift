@@ -7,8 +7,9 @@ package struct PersonalExpiredAnswer: PlainAnswer, DescribedValue {
         package var kind: String
         /// Last day of the storage term.
         package var expired: String
-        /// `ready`; or the reason why the data stay: `blocked`, `held`, `claim` (a person disputes them), `case`
-        /// (another record of the same case stays), `large-case` (one act cannot destroy all records of the case).
+        /// `ready`; or the reason why the data stay: `blocked`, `held`, `claim` (a person disputes them), `search`
+        /// (a search is open), `case` (another record of the same case stays), `large-case` (one act cannot destroy all
+        /// records of the case).
         package var state: String
         /// Number of the block or the hold.
         package var matter: UInt64?

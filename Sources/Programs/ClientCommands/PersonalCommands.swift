@@ -347,8 +347,8 @@ enum PlanText {
         let searches = persons.flatMap(\.searches)
         if !searches.isEmpty {
             lines.append(
-                "An open search: \(searches.joined(separator: ", ")). A block hides whom it is about. The body that "
-                    + "searches gets the finding P010.")
+                "An open search: \(searches.joined(separator: ", ")). It stays visible under a block, and bars a "
+                    + "destruction. The body that searches gets the finding P010.")
         }
         return lines.joined(separator: "\n")
     }

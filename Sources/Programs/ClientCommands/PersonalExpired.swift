@@ -45,6 +45,7 @@ enum ExpiredText {
             record.together.isEmpty
                 ? "can be destroyed" : "can be destroyed with \(record.together.joined(separator: " "))"
         case "claim": "stay: the claim \(record.other ?? "") about them is open"
+        case "search": "stay: a search that can be for one of the persons is open"
         case "case": "stay: \(record.other ?? "another record") of the same case must stay"
         case "large-case": "stay: the case has too many records for one act"
         default: "stay: \(record.state)\(matter)"

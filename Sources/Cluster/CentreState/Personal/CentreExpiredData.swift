@@ -37,6 +37,8 @@ package struct CentreExpiredData {
         case held(matter: UInt32)
         /// A person of the record has a claim about the own data that is not decided.
         case disputed(claim: Serial)
+        /// A search is open for a person of the record, or for somebody who is perhaps the same.
+        case searched
         /// Another record of the same case must stay: it has not expired, or an act concerns it.
         case kept(Serial)
         /// The case has more records than one act can destroy.
@@ -119,10 +121,14 @@ package struct CentreExpiredData {
         let blocked = matters.first { $0.state == .blocked }.map { Bar.blocked(matter: $0.number) }
         let held = matters.first { $0.isHeld(on: today) }.map { Bar.held(matter: $0.number) }
         let disputed = blocked == nil && held == nil ? try claim(of: data.subjects) : nil
-        let found = RecordTerm(
+        var found = RecordTerm(
             data: data, end: edition.storageEnd(of: data.kind, record.values, received: stored.day),
             bar: blocked ?? held ?? disputed.map { Bar.disputed(claim: $0) },
             isDestroyed: data.parts.allSatisfy(destroyed.contains))
+        for subject in data.subjects where found.bar == nil {
+            let searches = try store.subjects.openSearches(about: subject)
+            if !searches.own.isEmpty || !searches.perhaps.isEmpty { found.bar = .searched }
+        }
         known[anchor] = found
         return found
     }

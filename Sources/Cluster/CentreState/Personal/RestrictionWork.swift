@@ -6,9 +6,9 @@ import TerritoryShard
 
 /// Consequences of a block or a destruction for other cards about the person (level 4).
 ///
-/// A new card about such a person is late: voters note it in `late_card`. The leader then blocks it by an act
-/// (`LateCardRestriction`), so that every territory hides it, too. A body that searches for a blocked person
-/// gets a finding.
+/// A card that arrives about a blocked person is late, and so is one within the `DestructionReach` of a destroyed
+/// person's act. Voters note it in `late_card`. The leader then blocks it by an act (`LateCardRestriction`), so that
+/// every territory hides it, too. A body that searches for a blocked person gets a finding.
 struct RestrictionWork: CentreDuty {
     let apply: CentreApply
 
@@ -296,8 +296,8 @@ struct RestrictionWork: CentreDuty {
         return Set(persons.map(\.subjects).filter { !subjects.isDisjoint(with: $0) }.joined())
     }
 
-    /// Returns the last matter that has blocked the person, or that has destroyed all data of the person. Nil if there
-    /// is none.
+    /// Returns the last matter that has blocked the person, or that has destroyed all data of the person and reaches this
+    /// card. Nil if there is none.
     private func matter(restricting subject: SubjectNumber, except anchor: Int64) throws -> UInt32? {
         let members = try apply.persons().members(of: subject)
         let select = try connection.statement(
@@ -314,29 +314,35 @@ struct RestrictionWork: CentreDuty {
         if let blocked = found.filter({ $0.isWaiting || matters[$0.matter]?.state == .blocked }).map(\.matter).max() {
             return blocked
         }
-        let destroyed = apply.destroyedBeside[subject, default: []].union(found.map(\.matter)).filter { number in
-            // The end of a storage term says nothing against new cards.
-            matters[number].map { $0.state == .destroyed && $0.ground != CentreExpiredData.ground } ?? false
-        }
-        guard let last = destroyed.max() else { return nil }
-        return try members.contains { try hasCard($0, besides: anchor, leftBy: last) } ? nil : last
+        let last = try apply.destroyedBeside[subject, default: []].union(found.map(\.matter)).sorted()
+            .compactMap { matters[$0] }
+            .last { matter in
+                // The end of a storage term says nothing against other cards.
+                try matter.state == .destroyed && matter.ground != CentreExpiredData.ground
+                    && DestructionReach(apply: apply).includes(anchor, in: matter)
+            }
+        guard let last else { return nil }
+        return try members.contains { try hasCard($0, besides: anchor, leftBy: last) } ? nil : last.number
     }
 
     /// Returns true if the officer of a matter has left another card about the subject. A claim and a consent stay in
-    /// any case, and cards that `noteArrived` has still to compare came after the matter.
-    private func hasCard(_ subject: SubjectNumber, besides anchor: Int64, leftBy matter: UInt32) throws -> Bool {
+    /// any case. Cards that `noteArrived` has still to compare came after the matter, as did those beyond its reach.
+    private func hasCard(
+        _ subject: SubjectNumber, besides anchor: Int64, leftBy matter: PersonalRegister.Matter
+    ) throws -> Bool {
         let select = try connection.statement(
             """
-            SELECT record.kind FROM link JOIN record ON record.at = link.record
+            SELECT record.kind, record.at FROM link JOIN record ON record.at = link.record
             WHERE link.subject = ?1 AND link.record <> ?2 AND NOT EXISTS(
                 SELECT 1 FROM late_card AS waiting
                 WHERE waiting.record = link.record AND waiting.matter >= ?3 AND waiting.subject IN (
                     SELECT 0 UNION ALL SELECT -place FROM amendment WHERE amendment.record = link.record))
             """)
-        select.bind(Int64(subject.number), anchor, Int64(matter))
+        select.bind(Int64(subject.number), anchor, Int64(matter.number))
         defer { select.reset() }
         while try select.next() {
-            if !isAboutOwnData(select.text(0)) { return true }
+            guard !isAboutOwnData(select.text(0)) else { continue }
+            if try DestructionReach(apply: apply).includes(select.integer(1), in: matter) { return true }
         }
         return false
     }

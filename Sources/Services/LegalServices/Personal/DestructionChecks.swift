@@ -15,7 +15,8 @@ struct DestructionChecks {
     let cards: any ProceedingStore
     let scope: PersonalScope
 
-    /// Throws if a destruction would leave records on which the person's accounts rest, or take another person's data.
+    /// Throws if a destruction would take another person's data, hide a search, or leave records on which the person's
+    /// accounts rest.
     func requireDestructible(_ matter: PersonalRegister.Matter) throws(NodeError) {
         let lines = try scope.lines(of: matter)
         let (omitted, corrected) = try NodeError.translating { () throws(StorageError) in
@@ -34,6 +35,7 @@ struct DestructionChecks {
                     + "Former values in a corrected record can be destroyed with `esep record correct --erase-old`.",
                 field: "matter")
         }
+        try requireNoSearch(for: Set(lines.flatMap(\.subjects)))
         guard omitted.isEmpty else {
             throw NodeError(
                 .refused,
@@ -44,6 +46,20 @@ struct DestructionChecks {
         }
         try requireOpenClaim(of: matter, lines)
         try requireKnown(Set(lines.flatMap(\.subjects)))
+    }
+
+    /// Throws while one of the persons is searched for (Law 510, Art. 13(4)). Also the card of a fine can be all that
+    /// ties the search to the person's IIN.
+    private func requireNoSearch(for subjects: Set<SubjectNumber>) throws(NodeError) {
+        for subject in subjects.sorted() {
+            guard let search = try NodeError.translated(store.subjects.openSearches(about: subject)).own.first else {
+                continue
+            }
+            throw NodeError(
+                .refused, "The open search \(search.number.text) bars the destruction. Nothing was changed.",
+                remedy: "The data can stay blocked. Ask the body that searches to end or cancel the search first.",
+                field: "matter")
+        }
     }
 
     /// Throws if the claim for which the data were blocked has ended in another way.

@@ -114,6 +114,7 @@ extension PersonalExpiredAnswer.Record {
         case .blocked(let matter): (state, self.matter) = ("blocked", UInt64(matter))
         case .held(let matter): (state, self.matter) = ("held", UInt64(matter))
         case .disputed(let claim): (state, other) = ("claim", ConfirmedNumber(claim).text)
+        case .searched: state = "search"
         case .kept(let other): (state, self.other) = ("case", ConfirmedNumber(other).text)
         case .tooMany: state = "large-case"
         }

@@ -93,6 +93,8 @@ extension PersonalExpiredPage {
         "claim": Labels(
             en: "stays: a claim about it is open", kk: "қалады: ол туралы өтініш қаралуда",
             ru: "остаётся: по ней рассматривается обращение"),
+        "search": Labels(
+            en: "stays: a search is open", kk: "қалады: іздеу жүріп жатыр", ru: "остаётся: идёт розыск"),
         "case": Labels(
             en: "stays: another record of the case must stay", kk: "қалады: істің басқа жазбасы сақталуы керек",
             ru: "остаётся: другая запись дела должна остаться"),

@@ -61,9 +61,9 @@ struct PersonalPersons {
         kk: "Бұл нөмір бірнеше адамның карточкасында тұр. Адамды таңдаңыз.",
         ru: "Этот номер стоит в карточках нескольких лиц. Выберите лицо.")
     private static let search = Labels(
-        en: "There is an open search. A block hides whom it is about; the body that searches is told.",
-        kk: "Іздеу жүріп жатыр. Бұғаттау кімнің іздеуде екенін жасырады; іздеп жатқан органға хабарланады.",
-        ru: "Есть открытый розыск. Блокирование скроет, кого ищут; орган розыска получит сообщение.")
+        en: "There is an open search. It stays visible under a block, and bars a destruction.",
+        kk: "Іздеу жүріп жатыр. Ол бұғаттау кезінде де көрінеді және деректерді жоюға жол бермейді.",
+        ru: "Есть открытый розыск. Он виден и при блокировании и не позволяет уничтожить данные.")
     private static let notReached = Labels(
         en: "No act reaches those who are perhaps the same. An officer can decide first on the page “Persons”.",
         kk: "Акт бәлкім сол адам болып шығатындарды қамтымайды. Алдымен «Адамдар» бетінде шешім қабылдауға болады.",

@@ -1,0 +1,38 @@
+import Law
+import Records
+import Storage
+import Wire
+
+/// Decides whether a destruction reaches a record that its act does not name.
+///
+/// From level 5 on, it reaches the records that were first registered before the act, whenever they arrive. A later
+/// record is about something new: to block it would hide what the act never judged.
+struct DestructionReach: CentreDuty {
+    let apply: CentreApply
+
+    func includes(_ anchor: Int64, in matter: PersonalRegister.Matter) throws -> Bool {
+        guard law.nation.level >= .fifth else { return true }
+        let reading = CentreReading(store: store, connection: connection)
+        guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
+        else { return true }
+        // A card of an earlier register counts on its own day. An act that a recovered centre has decided again keeps
+        // its day, but not its stamp.
+        guard record.counted == matter.day else { return record.counted < matter.day }
+        return try stamp(ofDestruction: matter.number).map { record.accepted < $0 } ?? true
+    }
+
+    private func stamp(ofDestruction matter: UInt32) throws -> Stamp? {
+        let select = try connection.statement(
+            """
+            SELECT archive.bytes FROM decision CROSS JOIN archive ON archive.at = decision.at ORDER BY decision.at DESC
+            """)
+        defer { select.reset() }
+        while try select.next() {
+            let entry = try EntryCodec.decode(select.bytes(0))
+            guard case .control(.decision(let decision)) = entry.body, case .personal(let act) = decision.matter
+            else { continue }
+            if act.verb == .destroy, act.number == matter { return entry.stamp }
+        }
+        return nil
+    }
+}
