@@ -253,7 +253,7 @@ struct JudgingTests {
             [("accident_ref", .text("MVD/A1")), ("injury", .text("DEAD-0"))]
                 + person(iin: "850707100017", "Әбенова", "Әсел"))
         try fixture.send(shymkent)
-        #expect(try newFindings(almaty) == ["+R306W person"])
+        #expect(try newFindings(almaty) == ["+V405W person"])
     }
 
     /// The cards about a person are remembered for one card only.
@@ -264,7 +264,7 @@ struct JudgingTests {
             [("accident_ref", .text("MVD/A1")), ("injury", .text("DEAD-0"))]
                 + person(iin: "850707100017", "Әбенова", "Әсел"))
         try fixture.send(almaty)
-        #expect(try newFindings(almaty).contains("+R306W person"))
+        #expect(try newFindings(almaty).contains("+V405W person"))
     }
 
     @Test(arguments: [false, true])

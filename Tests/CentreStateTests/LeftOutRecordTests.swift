@@ -72,7 +72,7 @@ struct LeftOutRecordTests {
         let second = try search("W2")
         #expect(try found("V402") == [second])
         try register("WN-2", "E1", [("start_ref", .text("MVD/" + ended)), ("outcome", .text("DETAINED"))])
-        #expect(try found("V402") == (ended == "W1" ? [] : [second]))
+        #expect(try found("V402") == [])
         almaty.amend(.cancel, "WN-2", record: ("MVD", "E1"), "E1-x", [])
         try fixture.send(almaty)
         #expect(try found("V402") == [second])

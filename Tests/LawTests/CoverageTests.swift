@@ -26,6 +26,9 @@ import Testing
         "V109": .init(
             fires: "PersonStoreTests.aCorrectedNumberEndsTheQuestion",
             quiet: "PersonStoreTests.otherSpellingsAndANewSurnameStayWithThePerson"),
+        "V405": .init(
+            fires: "WhereaboutsTests.custodyIsShownWithItsDayUntilItsCaseEnds",
+            quiet: "WhereaboutsTests.threeDaysInCustodyForATheftEndNoSearchForARobbery"),
         "V110": .init(
             fires: "SubjectActTests.aConflictWaitsForADecision",
             quiet: "SubjectActTests.aPersonWithTwoNumbersIsFoundByNameAfterTheDecision"),

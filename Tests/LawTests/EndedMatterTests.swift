@@ -1,8 +1,8 @@
 import Law
 import Testing
 
-/// Checks the findings about searches that should have ended (R306, R307) or are double (R315), and about dismissals
-/// and debts of persons who were cleared later (R308, R318).
+/// Checks the findings about searches that should have ended (R306, R307, V405) or are double (R315), and about
+/// dismissals and debts of persons who were cleared later (R308, R318).
 struct EndedMatterTests {
     private var desk: Desk
     private let edition: Edition
@@ -32,7 +32,7 @@ struct EndedMatterTests {
         nation.entries[type, default: []].append(Self.entry("=" + own.name, "WANTED", isOpen ? nil : "2026-06-01"))
         return NationalRules.findings(
             about: own, in: nation, edition: edition, today: Day(year: 2026, month: 7, day: 1)
-        ).map(\.code).filter { ["R306", "R307", "R308", "R315", "R318"].contains($0) }
+        ).map(\.code).filter { ["R306", "R307", "R308", "R315", "R318", "V405"].contains($0) }
     }
 
     @Test(arguments: ["TERM", "TERM-N", "TERM-U", "MED", "ACQ", "CANCELLED"])
@@ -141,13 +141,13 @@ struct EndedMatterTests {
         var suite = self
         let search = try suite.desk.record(
             "WN-1", [("case_no", nil), ("enforcement_no", .text("39-ИП-26-000210"))])
-        let (paid, earlier) = (Self.entry("=A", "PAID", "2026-04-02"), Self.entry("=B", "PAID", "2026-03-02"))
-        #expect(suite.found(search, on: "15", ["14": [paid]]) == ["R306"])
-        #expect(suite.found(search, on: "15", ["14": [earlier]]) == [], "paid before the search")
-        for state in ["OWES", "RETURNED"] {
-            #expect(
-                suite.found(search, on: "15", ["14": [paid, Self.entry("=C", state)]]) == [], "another debt is left")
+        let debt = try suite.desk.record("ED-1", [("enforcement_no", .text("39-ИП-26-000210"))])
+        func found(_ entries: NationAccount...) -> [String] {
+            suite.found(search, on: "15", beside: [debt], ["14": entries])
         }
+        let paid = Self.entry("=" + debt.name, "PAID", "2026-04-02")
+        #expect(found(paid) == ["R306"] && found(paid, Self.entry("=C", "OWES")) == ["R306"])
+        #expect(found(Self.entry("=B", "PAID", "2026-04-02")) == [], "another debt was paid")
     }
 
     @Test func aSearchForADefendantWhoseClaimWasDeniedIsFound() throws {
@@ -188,18 +188,18 @@ struct EndedMatterTests {
         var suite = self
         let wanted = try suite.desk.record("WN-1", [])
         let corpse = try suite.desk.record("UC-2", [])
-        #expect(suite.found(wanted, on: "3", beside: [corpse]) == ["R306"])
+        #expect(suite.found(wanted, on: "3", beside: [corpse]) == ["V405"])
         let person: [(String, JSONValue?)] = [
             ("person.iin", .text("850707100017")), ("person.birth_date", .text("1985-07-07")),
             ("person.sex", .text("M")),
         ]
         let victim = try suite.desk.record("RA-2", [("injury", .text("DEAD-0"))] + person)
         let convict = try suite.desk.record("CT-2", [("event", .text("DIED"))])
-        for dead in [victim, convict] { #expect(suite.found(wanted, on: "3", beside: [dead]) == ["R306"]) }
+        for dead in [victim, convict] { #expect(suite.found(wanted, on: "3", beside: [dead]) == ["V405"]) }
         let missing = try suite.desk.record("MS-1", [])
         #expect(suite.found(missing, on: "4", beside: [corpse]) == [], "somebody else died")
         let patient = try suite.desk.record("UP-2", [])
-        #expect(suite.found(missing, on: "4", beside: [patient]) == ["R306"])
+        #expect(suite.found(missing, on: "4", beside: [patient]) == ["R307"])
         #expect(suite.found(missing, on: "4", isOpen: false, beside: [patient]) == [])
         let again = try suite.desk.record(
             "MS-1",
@@ -218,24 +218,24 @@ struct EndedMatterTests {
             try suite.desk.record(
                 "CR-2",
                 [
-                    ("measure_of_restraint", .text("CUSTODY")), ("detained_from", .text(day)),
+                    ("measure_of_restraint", .text("CUSTODY")), ("detained_from", .text(day)), ("detained_to", nil),
                     ("doc_date", .text("2026-03-13")),
                 ])
         }
         let (later, earlier) = (try arrested("2026-03-12"), try arrested("2026-03-04"))
-        #expect(suite.found(wanted, on: "3", beside: [later]) == ["R306"])
-        #expect(suite.found(wanted, on: "3", beside: [earlier]) == [], "the person can have escaped")
+        let accused = ["1": [Self.entry("#263900031000017", "ACCU")]]
+        #expect(suite.found(wanted, on: "3", beside: [later], accused) == ["V405"])
+        #expect(suite.found(wanted, on: "3", beside: [earlier], accused) == [], "the person can have escaped")
         let held: [(String, JSONValue?)] = [
             ("measure_of_restraint", .text("CUSTODY")), ("person.iin", .text("981125201807")),
             ("person.birth_date", .text("1998-11-25")), ("person.sex", .text("F")),
-        ]
-        let released: [(String, JSONValue?)] = [
-            ("detained_from", .text("2026-03-03")), ("detained_to", .text("2026-03-04")),
+            ("detained_from", .text("2026-03-12")), ("doc_date", .text("2026-03-13")),
         ]
         let missing = try suite.desk.record("MS-1", [])
-        let (inside, outside) = (try suite.desk.record("CR-2", held), try suite.desk.record("CR-2", held + released))
-        #expect(suite.found(missing, on: "4", beside: [inside]) == ["R306"])
-        #expect(suite.found(missing, on: "4", beside: [outside]) == [], "the person was released")
+        let inside = try suite.desk.record("CR-2", held + [("detained_to", nil)])
+        let outside = try suite.desk.record("CR-2", held + [("detained_to", .text("2026-03-13"))])
+        #expect(suite.found(missing, on: "4", beside: [inside], accused) == ["V405"])
+        #expect(suite.found(missing, on: "4", beside: [outside], accused) == [], "the person was released")
     }
 
     /// The wife and the firm of a missing man reported him at two offices.
@@ -275,11 +275,10 @@ struct EndedMatterTests {
         func found(_ type: String, _ ended: String) -> [String] {
             suite.found(again, on: "4", [type: [Self.entry("=POL-KZ-75/M1", "FOUND-A", ended)]])
         }
-        for type in ["4", "16-2"] {
+        for type in ["3", "4", "16-2"] {
             #expect(found(type, "2026-03-12") == [], "account \(type)")
             #expect(found(type, "2026-03-13") == ["R307"], "account \(type)")
         }
-        #expect(found("3", "2026-03-12") == ["R307"], "the police can have detained her on that evening")
     }
 
     @Test func aDismissalOfAPersonWhoWasClearedLaterIsFound() throws {

@@ -136,19 +136,6 @@ let nationalCases: [NationalCase] =
             code: "V404", kind: "UP-2", path: "date", own: [("started", nil), ("date", text("2026-02-01"))],
             fires: [Beside("UP-1")], quiet: []),
         NationalCase(
-            code: "V405", kind: "WN-1", path: "person",
-            fires: [
-                Beside(
-                    "CR-2", ("measure_of_restraint", text("CUSTODY")), ("detained_from", text("2026-03-12")),
-                    ("doc_date", text("2026-03-13"))
-                ).ofSamePerson
-            ],
-            // A person who was detained before the search can have escaped.
-            quiet: [
-                Beside("CR-2", ("measure_of_restraint", text("CUSTODY")), ("detained_from", text("2026-03-04")))
-                    .ofSamePerson
-            ]),
-        NationalCase(
             code: "V404", kind: "ED-2", path: "date", own: [("date", text("2026-02-01"))], fires: [Beside("ED-1")],
             quiet: []),
         NationalCase(

@@ -231,7 +231,7 @@ extension Desk {
     }
 
     @Test mutating func aPersonIsSearchedForOnceByOneInitiatorInOneCase() throws {
-        let own = try record("WN-1")
+        let own = try record("WN-1", at: 1)
         let double = try record("WN-1", ("doc_id", .text("wn1-000001")))
         #expect(found(own, beside: [double]) == ["V402"])
         let ended = try record("WN-2", ("start_ref", .text("POL-KZ-39/wn1-000001")))
@@ -262,7 +262,8 @@ extension Desk {
             try suite.record(
                 "WN-1", ("doc_id", .text(document)), ("case_no", nil), ("enforcement_no", .text(enforcement)))
         }
-        let own = try search("wn1-000001", "E-1")
+        var own = try search("wn1-000001", "E-1")
+        own.acceptedMilliseconds = 1
         let (other, double) = (try search("wn1-000002", "E-2"), try search("wn1-000003", "E-1"))
         #expect(suite.found(own, beside: [other]) == [])
         #expect(suite.found(own, beside: [double]) == ["V402"])

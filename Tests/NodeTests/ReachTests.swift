@@ -241,9 +241,9 @@ struct ReachTests {
             ])
         #expect(
             try await work(centre, .nation, .supervisor) == [
-                "approvals", "late-proceedings", "due-proceedings", "discrepancies", "persons", "divided-persons",
-                "changed-accounts", "findings", "late-forms", "missing-holidays", "ending-lists",
-                "sender-certificates", "waiting-collections",
+                "approvals", "late-proceedings", "due-proceedings", "discrepancies", "persons", "search-pairs",
+                "divided-persons", "changed-accounts", "findings", "late-forms", "missing-holidays",
+                "ending-lists", "sender-certificates", "waiting-collections",
             ])
         #expect(
             try await work(centre, .nation, .analyst) == [

@@ -32,6 +32,7 @@ package final class CentreStore: Sendable {
     let likeness = LikenessMemory()
     /// Answers of the last readings of reports.
     let counted = CountMemory()
+    let searchPairs = SearchPairMemory()
     private let indexTrouble = Mutex<StorageError?>(nil)
     /// Last record whose names this process has folded again by the current rules.
     let refolded = Mutex<Int64?>(nil)
@@ -204,7 +205,7 @@ package final class CentreStore: Sendable {
 
     // Each part answers queries about one subject matter from the last committed transaction.
 
-    package var accounts: CentreAccounts { CentreAccounts(file: file, law: law) }
+    package var accounts: CentreAccounts { CentreAccounts(store: self, law: law) }
     package var check: CentreCheck { CentreCheck(store: self) }
     package var doubts: CentreDoubts { CentreDoubts(store: self) }
     package var duties: CentreDuties { CentreDuties(file: file, law: law) }

@@ -14,6 +14,8 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         case discrepancies
         /// Questions whether two persons are one.
         case persons
+        /// Pairs of persons with an open search, also those who are only perhaps the same.
+        case searchPairs = "search-pairs"
         /// Persons whose cards were one person before the upgrade to level 4.
         case dividedPersons = "divided-persons"
         /// Account entries whose state new rules have changed in the last month.
@@ -45,7 +47,7 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
             case .approvals: .decideApproval
             case .lateProceedings, .dueProceedings: .listProceedings
             case .discrepancies: .listDiscrepancies
-            case .persons, .dividedPersons: .decidePersons
+            case .persons, .searchPairs, .dividedPersons: .decidePersons
             case .changedAccounts: .listAccounts
             case .lateBlocks: .changePersonal
             case .findings: .correctRecord

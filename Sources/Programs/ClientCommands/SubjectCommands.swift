@@ -11,8 +11,9 @@ struct PersonConflicts: NodeCommand {
         abstract: "List pairs of subjects that may be one person and need a decision. At the centre.",
         discussion: """
             V109: same IIN or BIN, but different names and birth dates. V110: same name and birth date, or same \
-            identity document, but different numbers. The program never links them by itself. Decide with \
-            `esep person link` or `esep person unlink`. The query is journaled.
+            identity document, but different numbers. R322: a decision in a case can mean either person. R323: a \
+            person with an open search is perhaps the other one. Pairs with an open search come first. The program \
+            never links them by itself. Decide with `esep person link` or `esep person unlink`. The query is journaled.
 
             --divided lists persons whose cards were one person until the upgrade to level 4. Somebody can have \
             received data of another. A decision takes a pair off the list.

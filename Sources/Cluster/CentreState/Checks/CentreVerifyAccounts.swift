@@ -231,6 +231,7 @@ final class AccountsCheck {
             entries.reset()
         }
         let reading = AccountRows(connection)
+        let matter = store.matters(connection)
         var sum = EventSum()
         var scope: AccountScope?
         var events: [AccountEvent] = []
@@ -241,8 +242,7 @@ final class AccountsCheck {
                 name(kept: before, derived: nil)
                 entry = try CentreAccounts.next(entries)
             }
-            let type = events.map(\.day).min().flatMap { store.rules.type(scope.type, on: $0) }
-            for derived in type.map({ accountEntries(of: events, type: $0) }) ?? [] {
+            for derived in try matter.entries(of: events) {
                 verification.compared += 1
                 let derived = StoredAccount(derived)
                 let kept = entry?.scope == scope ? entry : nil

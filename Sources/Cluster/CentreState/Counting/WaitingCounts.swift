@@ -109,15 +109,26 @@ package struct WaitingCounts {
         try store.file.read { connection in
             let select = try connection.statement("SELECT first, second, day FROM question ORDER BY day")
             defer { select.reset() }
-            var count = Count(number: 0)
+            var count = self.count(try store.subjects.unclearPairs(limit: limit, connection))
             while count.number < limit, try select.next() {
                 let pair = [select.integer(0), select.integer(1)].map { SubjectNumber(UInt64($0)) }
                 guard blocked.isDisjoint(with: pair) else { continue }
                 count.number += 1
-                count.since = count.since ?? Day(Int32(clamping: select.integer(2)))
+                let day = Day(Int32(clamping: select.integer(2)))
+                count.since = min(count.since ?? day, day)
             }
             return count
         }
+    }
+
+    /// Counts the pairs of persons with an open search about which an official must decide.
+    package func searchPairs() throws(StorageError) -> Count {
+        count(try store.subjects.waitingPairs(limit: limit, comparing: CentreSubjects.comparedSearches.desk).sought)
+    }
+
+    private func count(_ pairs: [CentreSubjects.Conflict]) -> Count {
+        let shown = pairs.filter { blocked.isDisjoint(with: [$0.pair.first, $0.pair.second]) }
+        return Count(number: min(limit, Set(shown.map(\.pair)).count), since: shown.map(\.day).min())
     }
 
     /// Counts account entries whose state new rules have changed. Returns none if the last change was before `day`.

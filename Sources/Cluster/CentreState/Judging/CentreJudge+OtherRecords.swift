@@ -18,6 +18,7 @@ extension CentreJudge {
             tokens = Array(Set(tokens + previous.heard + names))
             try noteTestsSatisfiedBefore(record, previous)
             try noteTestsOfRecordsLeftOutBefore(record, previous)
+            try noteTestsExplainedBefore(by: previous)
         } else {
             // Findings wait for a new card by its name only if other cards name it.
             if plan.isAwaitedByName, record.isCounted, try isNamed(record) {
@@ -26,6 +27,7 @@ extension CentreJudge {
             try noteCounts(changedBy: record)
         }
         for token in tokens { try noteAwaiting(token) }
+        try noteTestsOfSearches(affectedBy: record, subjects: subjects, previous: previous)
         guard !plan.presenceElsewhere.isEmpty, record.isCounted, record.isOpened, !record.isCancelled else { return }
         let context = ConditionContext(edition: record.judgingEdition, received: today)
         for test in plan.presenceElsewhere {
@@ -139,6 +141,9 @@ extension CentreJudge {
                 let known = try apply.known(RecordID(name: name))
             else { continue }
             try note(test, aboutSubjectsOf: known.opening.packed)
+            if referring.includesOwn {
+                apply.judging.again.insert(Judging.Key(anchor: known.opening.packed, code: test.code, path: test.path))
+            }
         }
     }
 
@@ -204,7 +209,7 @@ extension CentreJudge {
             return found
         case .countDiffers(let referring, _): return try named(referring.path)
         case .sumExceeds(let balance): return try holders(balance.key.own, ownText(balance.key.otherPath))
-        case .found, .onAccount, .overdue: return []
+        case .found, .onAccount, .overdue, .whereabouts, .unclear: return []
         }
     }
 }
@@ -214,7 +219,7 @@ extension NationalTest {
     fileprivate var readsPersons: Bool {
         switch probe {
         case .found(let search), .missing(let search): search.subject != nil
-        case .onAccount: true
+        case .onAccount, .whereabouts, .unclear: true
         case .countDiffers, .sumExceeds, .overdue: !accountTypes.isEmpty
         }
     }

@@ -87,7 +87,7 @@ struct CentreJudge: CentreDuty {
                 record: own, edition: record.judgingEdition, at: at, asking: record.asking)
         }
         let isTested = law.persons == .present
-        var found = plan.presence.isEmpty || !isTested ? [] : try presence(of: own, record, subjects: subjects)
+        var found = plan.presence.isEmpty || !isTested ? [] : try presence(of: own, record, anchor, subjects)
         if let previous { found += brokenByMerging(record, previous) }
         found += brokenByUnknownEdition(record)
         for one in open where isJudgedAtOnce(one.finding, of: record) {
@@ -110,12 +110,16 @@ struct CentreJudge: CentreDuty {
     }
 
     private func presence(
-        of own: NationRecord, _ record: DescribedRecord, subjects: [UInt16: SubjectNumber]
+        of own: NationRecord, _ record: DescribedRecord, _ anchor: Int64, _ subjects: [UInt16: SubjectNumber]
     ) throws -> [Law.Finding] {
         let view = CentreNation(apply: apply, subjects: subjects, asking: record.asking)
         let found = NationalRules.findings(
             about: own, in: view, edition: record.judgingEdition, today: today, nature: .presence)
         if let failure = view.failure { throw failure }
+        for finding in found {
+            let tests = record.judgingEdition.nationPlan(of: own.kind).presence.filter { $0.code == finding.code }
+            try scheduleEnd(of: tests, about: own, anchor: anchor, edition: record.judgingEdition, in: view)
+        }
         return found
     }
 
@@ -202,6 +206,7 @@ struct CentreJudge: CentreDuty {
         for key in apply.judging.again.sorted() { try judge(key, cause: .again, &noted) }
         apply.judging.came = [:]
         apply.judging.again = []
+        if !deferred.isEmpty { noted = nil }
         for key in deferred { try judge(key, cause: .due, &noted) }
         for (day, key) in due {
             try judge(key, cause: .due, &noted)
@@ -231,8 +236,10 @@ struct CentreJudge: CentreDuty {
     private func judge(_ key: Judging.Key, cause: Judging.Cause, _ last: inout Noted?) throws {
         if try apply.likenessReview.judgeReview(key) || apply.proceedings.judgeTerm(key) { return }
         let noted = try last.flatMap { $0.anchor == key.anchor ? $0 : nil } ?? read(key.anchor)
+        let isFirst = last?.anchor != key.anchor
         last = noted
         guard let came = noted.came else { return }
+        if isFirst, cause == .due { try withdrawFindingsWithoutTest(of: came, anchor: key.anchor) }
         let tests = came.edition.nationPlan(of: came.record.kind)
         if let test = tests.absence.first(where: { $0.code == key.code && $0.path == key.path }) {
             try judge(test, of: came, anchor: key.anchor, cause: cause)
@@ -265,6 +272,7 @@ struct CentreJudge: CentreDuty {
             try withdraw(one, of: anchor, isTold: first.isTold)
         }
         guard let (test, finding) = found else { return }
+        try scheduleEnd(of: [test], about: came.record, anchor: anchor, edition: came.edition, in: view)
         if open.contains(where: { $0.finding.other == finding.other }) {
             try replaceWaits(of: finding, by: tests, about: came.record, anchor: anchor)
         } else {

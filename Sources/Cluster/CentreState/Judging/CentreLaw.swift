@@ -21,6 +21,14 @@ struct CentreLaw: Sendable {
     private(set) var lastingTests: [String: [String: [TestName]]]
     /// Codes of the rules whose findings answers show beside account entries.
     private(set) var shownBeside: Set<String>
+    /// Codes of all rules that have national tests.
+    private(set) var testedCodes: Set<String>
+    /// Tests that ask whom a card means in its matter, by account type.
+    private(set) var meaningTests: [String: [NationalTest]] = [:]
+    /// Code of the rule about decisions that can mean several persons; nil below level 5.
+    private(set) var unclearCode: String?
+    /// Account types whose entries about persons belong to the number of a case, ascending.
+    private(set) var caseTypes: [String]
     /// Fields, by card kind, that national rules read of records other than the one they judge.
     private(set) var askedOfOthers: [String: Set<FieldNumber>]
     /// References between cards, by kind.
@@ -84,7 +92,16 @@ struct CentreLaw: Sendable {
         }
         shownBeside = Set(tests.filter(\.isShownBeside).map(\.code))
         lastingTests = Self.lasting(tests)
+        testedCodes = Set(tests.map(\.code))
+        unclearCode = tests.first { $0.probe == .unclear }?.code
+        caseTypes = Set(catalogue.editions.flatMap(\.accountTypes).filter(\.hasCases).map(\.code)).sorted()
+        for test in tests {
+            for type in test.meant?.types ?? [] { meaningTests[type, default: []].append(test) }
+        }
     }
+
+    /// True if a decision also reaches the person whom it means in its matter. Voters below level 5 do not do that.
+    var reachesMeantPersons: Bool { catalogue.level >= 5 }
 
     private static func lasting(_ tests: [NationalTest]) -> [String: [String: [TestName]]] {
         var lasting: [String: [String: [TestName]]] = [:]
@@ -144,6 +161,14 @@ struct CentreLaw: Sendable {
         guard level > nation.level else { return }
         nation.raise(to: level)
         self = CentreLaw(nation, persons: persons)
+    }
+}
+
+extension AccountType {
+    fileprivate var hasCases: Bool {
+        rules.contains { rule in
+            if case .key = rule.scope, case .party = rule.subject { true } else { false }
+        }
     }
 }
 

@@ -165,7 +165,23 @@ struct PersonDecisions: CentreDuty {
         }
         try store(ended, isSame: false, at: at, named: pair)
         try settle(ended)
+        try deriveMatters(of: pair)
         return nil
+    }
+
+    /// Derives the accounts of two different persons again, because a decision about one can have meant the other.
+    private func deriveMatters(of pair: SubjectBonds.Bond) throws {
+        guard law.reachesMeantPersons, law.persons == .present else { return }
+        let anchors = try persons.members(of: [pair.first, pair.second]).flatMap {
+            try apply.records(of: $0, limit: Int(Int32.max), in: set)
+        }
+        for (place, anchor) in Set(anchors).sorted().enumerated() {
+            if place < CentreLimits.awaitingRecords {
+                try PersonGrouping(apply: apply, set: set).deriveAccounts(of: anchor)
+            } else {
+                try apply.deferredTasks.put(off: .moved, on: anchor)
+            }
+        }
     }
 
     // MARK: Corrected cards

@@ -33,8 +33,10 @@ extension StoredAccount {
 
 /// Reads account entries.
 package struct CentreAccounts {
-    let file: DatabaseFile
+    let store: CentreStore
     let law: CentreLaw
+
+    var file: DatabaseFile { store.file }
 
     static let select = """
         SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict FROM account
@@ -81,20 +83,9 @@ package struct CentreAccounts {
         }
     }
 
-    /// Returns the codes of the open findings that answers show beside an account entry.
+    /// Returns the codes of the remarks that answers show beside an account entry.
     package func remarks(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
-        guard !account.isEnded(on: day), !law.shownBeside.isEmpty else { return [] }
-        return try file.readDerived { connection in
-            let rows = try connection.statement(
-                """
-                SELECT DISTINCT code FROM confirmed JOIN finding ON finding.record = confirmed.record
-                WHERE confirmed.number = ? AND finding.withdrawn IS NULL ORDER BY code
-                """)
-            rows.bind(account.number.serial.packed)
-            var codes: [String] = []
-            while try rows.next() { codes.append(rows.text(0)) }
-            return codes.filter(law.shownBeside.contains)
-        }
+        try store.remarks.codes(of: account, on: day)
     }
 
     /// Returns the state of an account entry on a day.
@@ -125,7 +116,7 @@ package struct CentreAccounts {
         }
     }
 
-    private func entry(_ wanted: AccountNumber, _ connection: Connection) throws -> AccountEntry? {
+    func entry(_ wanted: AccountNumber, _ connection: Connection) throws -> AccountEntry? {
         let select = try connection.statement(
             """
             SELECT DISTINCT account_event.scope FROM confirmed
@@ -158,10 +149,8 @@ package struct CentreAccounts {
     }
 
     func entries(in scope: AccountScope, _ connection: Connection) throws -> [AccountEntry] {
-        let events = try AccountRows(connection).events(
-            of: scope, connection.statement(CentreSQL.selectEvents.text))
-        guard let first = events.map(\.day).min(), let type = law.rules.type(scope.type, on: first) else { return [] }
-        return accountEntries(of: events, type: type)
+        let matter = store.matters(connection)
+        return try matter.entries(of: matter.events(of: scope))
     }
 
     /// Counts the account entries that are open on the day of the log, by type.

@@ -79,22 +79,41 @@ final class CentreNation: NationView {
     func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount] {
         guarded([]) {
             guard let subject = try subject(of: record, slot: slot) else { return [] }
-            if let known = heldAccounts[subject]?[type] { return known }
-            let select = try apply.connection.statement(
-                """
-                SELECT scope, state, is_ended, IFNULL(ended, opened) FROM account
-                WHERE subject = ? AND subject > 0 AND type = ?
-                """)
-            select.bind(Int64(try apply.persons().person(of: subject).number), type)
-            var found: [NationAccount] = []
-            while try select.next() {
-                found.append(
-                    NationAccount(
-                        scope: select.text(0), state: select.text(1),
-                        ended: select.integer(2) == 0 ? nil : Day(Int32(select.integer(3)))))
+            return try accounts(type: type, of: subject)
+        }
+    }
+
+    private func accounts(type: String, of subject: SubjectNumber) throws -> [NationAccount] {
+        if let known = heldAccounts[subject]?[type] { return known }
+        let select = try apply.connection.statement(
+            """
+            SELECT scope, state, is_ended, IFNULL(ended, opened), year, serial FROM account
+            WHERE subject = ? AND subject > 0 AND type = ?
+            """)
+        select.bind(Int64(try apply.persons().person(of: subject).number), type)
+        var found: [NationAccount] = []
+        while try select.next() {
+            let opening = Serial(year: UInt16(select.integer(4)), serial: UInt32(select.integer(5)))
+            found.append(
+                NationAccount(
+                    scope: select.text(0), state: select.text(1),
+                    ended: select.integer(2) == 0 ? nil : Day(Int32(select.integer(3))),
+                    opening: ConfirmedNumber(opening).text))
+        }
+        heldAccounts[subject, default: [:]][type] = found
+        return found
+    }
+
+    func meaning(type: String, scope: String, of record: NationRecord, slot: UInt16) -> NationMeaning {
+        guarded(.nobody) {
+            guard let subject = try subject(of: record, slot: slot) else { return .nobody }
+            let person = try apply.persons().person(of: subject)
+            switch try apply.matters().meaning(of: subject, person: person, in: AccountScope(type: type, key: scope)) {
+            case .nobody: return .nobody
+            case .unclear: return .unclear
+            case .persons(let persons):
+                return .entries(try persons.flatMap { try accounts(type: type, of: $0) }.filter { $0.scope == scope })
             }
-            heldAccounts[subject, default: [:]][type] = found
-            return found
         }
     }
 

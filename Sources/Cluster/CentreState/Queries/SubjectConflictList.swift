@@ -23,9 +23,32 @@ extension CentreSubjects {
         package var day: Day
     }
 
-    /// Returns conflicts that wait for a decision, the oldest first; at most `limit`. Persons with an
-    /// open search, accusation or conviction come before others.
+    /// Returns pairs that wait for a decision; at most `limit`. Those with an open search come first.
     package func conflicts(limit: Int) throws(StorageError) -> [Conflict] {
+        let (sought, others) = try waitingPairs(limit: limit, comparing: Self.comparedSearches.list)
+        return Array((sought + others).prefix(limit))
+    }
+
+    /// Returns the pairs with an open search, the oldest first, and the other pairs. Each pair comes once.
+    ///
+    /// - Parameters:
+    ///   - limit: largest number of contradictions, and of unclear decisions, that are read.
+    ///   - count: number of sought persons who are compared with others now.
+    func waitingPairs(limit: Int, comparing count: Int) throws(StorageError) -> (sought: [Conflict], others: [Conflict])
+    {
+        let (searches, unclear) = try store.file.readDerived {
+            (try self.searches($0), try unclearPairs(limit: limit, $0))
+        }
+        var seen: Set<SubjectBonds.Bond> = []
+        let all = try (unclear + questions(limit: limit) + possiblePairs(of: searches, comparing: count))
+            .filter { seen.insert($0.pair).inserted }
+        func isSought(_ one: Conflict) -> Bool { searches[one.pair.first] != nil || searches[one.pair.second] != nil }
+        return (all.filter(isSought).sorted { $0.day < $1.day }, all.filter { !isSought($0) })
+    }
+
+    /// Returns pairs whose cards contradict each other, the oldest first; at most `limit`. Persons with an open search,
+    /// accusation or conviction come before others.
+    private func questions(limit: Int) throws(StorageError) -> [Conflict] {
         // Accounts that can also name organisations are about fines and debts.
         let types = store.catalogue.allAccountTypes.filter { $0.subject == .person }.map { "'\($0.code)'" }
         return try store.file.readDerived { connection in

@@ -262,7 +262,7 @@ struct AccountWork: CentreDuty {
     /// - Parameter newEvents: number of events just inserted for a record that had none. If the scope has no others, it
     ///   has no account entries yet, so the delete is skipped.
     func derive(_ scope: AccountScope, newEvents: Int = 0) throws {
-        for set in statements.sets { try derive(scope, in: set, newEvents) }
+        for set in statements.sets { try MatterWork(apply: apply, set: set).derive(scope, newEvents: newEvents) }
         if statements.sets.contains(.next) {
             // Rows from before level 4 have the numbers in clear.
             let sealed = apply.sealed(scope)
@@ -270,19 +270,6 @@ struct AccountWork: CentreDuty {
         }
         if statements.sets.contains(.present), law.edition(decidingOn: today).likeness.accounts.contains(scope.type) {
             apply.likeness.touched.insert(scope)
-        }
-    }
-
-    private func derive(_ scope: AccountScope, in set: TableSet, _ newEvents: Int) throws {
-        let scope = apply.sealed(scope)
-        let events = try AccountRows(connection).events(of: scope, try statements[.selectEvents, in: set])
-        if newEvents == 0 || events.count != newEvents {
-            let delete = try statements[.deleteAccounts, in: set]
-            try delete.run(scope.type, scope.key)
-        }
-        guard let first = events.map(\.day).min(), let type = law.rules.type(scope.type, on: first) else { return }
-        for entry in accountEntries(of: events, type: type) {
-            try AccountRows(connection).insert(entry, try statements[.insertAccount, in: set])
         }
     }
 }

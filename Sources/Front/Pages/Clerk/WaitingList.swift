@@ -64,7 +64,7 @@ extension DeskAnswer.Work {
         case .lateProceedings: "proceedings?late=true&proceeding=" + Proceeding.own
         case .dueProceedings: "proceedings?proceeding=" + Proceeding.own
         case .discrepancies: "discrepancies"
-        case .persons: "conflicts"
+        case .persons, .searchPairs: "conflicts"
         case .dividedPersons: "conflicts?divided=true"
         case .changedAccounts: "accounts/" + AccountListPage.allChanged
         case .lateBlocks: "personal"
@@ -82,7 +82,8 @@ extension DeskAnswer.Work {
     fileprivate var isShownAtTerritories: Bool {
         switch self {
         case .lateProceedings, .dueProceedings, .discrepancies, .findings, .lateForms: true
-        case .approvals, .persons, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays, .endingLists,
+        case .approvals, .persons, .searchPairs, .dividedPersons, .changedAccounts, .lateBlocks, .missingHolidays,
+            .endingLists,
             .senderCertificates, .collections, .territories, .members, .warnings:
             false
         }
@@ -108,6 +109,11 @@ extension DeskAnswer.Work {
             Labels(
                 en: "Records about one person or two", kk: "Бір адам не екі адам туралы жазбалар",
                 ru: "Записи об одном лице или о двух")
+        case .searchPairs:
+            Labels(
+                en: "Wanted or missing persons who may be somebody else on record",
+                kk: "Есептегі басқа адаммен бір адам болуы мүмкін іздеудегілер",
+                ru: "Разыскиваемые, которые могут совпадать с другим лицом")
         case .dividedPersons:
             Labels(
                 en: "Persons who were one before the upgrade", kk: "Жаңартуға дейін бір адам болып есептелгендер",

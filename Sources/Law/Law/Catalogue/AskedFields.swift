@@ -70,7 +70,12 @@ extension NationalTest {
         case .sumExceeds(let balance):
             let fields = [balance.key.other, balance.amount] + balance.equal.map(\.other)
             return [balance.kind: Set(fields + balance.taken.fields + balance.due.fields)]
-        case .onAccount, .overdue: return [:]
+        case .whereabouts(let sighting):
+            return sighting.sources.filter { !$0.kind.isEmpty }.reduce(into: [:]) { asked, source in
+                asked[source.kind, default: []].formUnion(source.fields)
+            }
+        case .onAccount(let search): return search.openers.map { [$0.kind: [$0.key.other]] } ?? [:]
+        case .overdue, .unclear: return [:]
         }
     }
 

@@ -22,6 +22,10 @@ package final class NationPlan: Sendable {
     package let presenceOfEarlier: [NationalTest]
     /// Tests of presence by subject that leave out a record if a card of this kind names the record.
     package let presenceUnlessNamed: [NationalTest]
+    /// Tests of presence, about cards of any kind, that cards of this kind can explain.
+    package let presenceExplained: [NationalTest]
+    /// Tests about the whereabouts of sought persons, and the ways in which cards of this kind state them.
+    package let whereabouts: (tests: [NationalTest], sources: [WhereaboutsSource])
 
     static func all(_ tests: [NationalTest], _ kinds: [CardKind]) -> [String: NationPlan] {
         var plans: [String: NationPlan] = [:]
@@ -42,6 +46,8 @@ package final class NationPlan: Sendable {
         presenceElsewhere = []
         presenceOfEarlier = []
         presenceUnlessNamed = []
+        presenceExplained = []
+        whereabouts = ([], [])
     }
 
     private init(_ kind: CardKind, _ tests: [NationalTest], _ kinds: [CardKind]) {
@@ -87,10 +93,18 @@ package final class NationPlan: Sendable {
             guard case .found(let search) = test.probe else { return false }
             return search.subject != nil && search.unlessReferred?.kind == kind.code
         }
+        presenceExplained = tests.filter { !$0.isOfAbsence && $0.explanations.contains { $0.kind == kind.code } }
+        // All such tests have the same sources.
+        let sighted = tests.filter { $0.sighting != nil }
+        whereabouts = (sighted, sighted.first?.sighting?.sources.filter { $0.kind == kind.code } ?? [])
     }
 }
 
 extension NationalTest {
+    package var sighting: Sighting? {
+        if case .whereabouts(let sighting) = probe { sighting } else { nil }
+    }
+
     /// Returns the kinds whose new cards can change the answer, and the key field that connects the cards. The key is
     /// nil if cards are connected by name, and empty if no key connects them.
     func lookedFor(in kinds: [CardKind]) -> (kinds: [String], keyPath: String?) {
@@ -106,7 +120,7 @@ extension NationalTest {
             return ([search.kind], key.otherPath)
         case .countDiffers(let referring, _): return ([referring.kind], referring.path)
         case .sumExceeds(let balance): return ([balance.kind], balance.key.otherPath)
-        case .onAccount, .overdue: return ([], "")
+        case .onAccount, .overdue, .whereabouts, .unclear: return ([], "")
         }
     }
 }

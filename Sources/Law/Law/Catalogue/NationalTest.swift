@@ -70,6 +70,8 @@ package struct NationalTest: Hashable, Sendable {
         package var kind: String
         package var path: String
         package var condition: Condition = .always
+        /// True if such a card also excuses the judged record.
+        package var includesOwn = false
     }
 
     /// A search for account entries of the party in a slot.
@@ -88,6 +90,33 @@ package struct NationalTest: Hashable, Sendable {
         package var without: [String]
         /// True if the test fires for a party without any such entry, whatever its state.
         package var isMissing: Bool
+        /// Only entries count that one of these cards opened.
+        package var openers: Sharing?
+    }
+
+    /// A comparison of a search with the last known whereabouts of its person.
+    package struct Sighting: Hashable, Sendable {
+        package var sources: [WhereaboutsSource]
+        /// The facts that the test reports.
+        package var facts: [WhereaboutsSource.Fact] = []
+        /// Own day fields. The first one with a value is the start of the search.
+        package var since: [FieldNumber] = []
+        /// The own field with the number of the case.
+        package var key: FieldNumber?
+    }
+
+    /// The matter in which a card can mean a person whom the nation does not know to be the same.
+    package struct Meant: Hashable, Sendable {
+        /// The account types with the entries of the matter.
+        package var types: [String]
+        /// The own field with the number of the case, or with the name of the card that opened the matter.
+        package var field: FieldNumber
+        package var path: String
+        package var isReference: Bool
+        /// A set of persons, if the card names several.
+        package var each: FieldNumber?
+        /// The states in which the entry of the meant person answers a test of absence; empty for all states.
+        package var states: [String]
     }
 
     /// Indirect, because a test is copied far more often than its search is read.
@@ -101,6 +130,9 @@ package struct NationalTest: Hashable, Sendable {
         case sumExceeds(Balance)
         /// No search. The test fires if the condition holds after the end of the grace: a term has run out.
         case overdue
+        case whereabouts(Sighting)
+        /// The card can mean several persons of its matter, or one whose facts differ (`meant`).
+        case unclear
     }
 
     /// Two sums over the cards with the same key and equal fields. The sum of the `taken` cards must not exceed the sum
@@ -152,12 +184,16 @@ package struct NationalTest: Hashable, Sendable {
     package var openKey: FieldNumber?
     /// Cards by which the test follows the case of its key to later numbers. Nil if only the own number counts.
     package var moves: Moves?
+    /// Nil if only the card's own person counts.
+    package var meant: Meant?
+    /// Further account types after whose changes a lasting test is judged again.
+    package var watched: [String] = []
 
     /// True if later cards or the passing of time can change the answer: tests of absence, counts, sums and terms.
     package var isOfAbsence: Bool {
         switch probe {
         case .missing, .countDiffers, .sumExceeds, .overdue: true
-        case .found, .onAccount: false
+        case .found, .onAccount, .whereabouts, .unclear: false
         }
     }
 
@@ -165,7 +201,7 @@ package struct NationalTest: Hashable, Sendable {
     package var reference: FieldNumber? {
         switch probe {
         case .missing(let search), .found(let search): search.reference
-        case .countDiffers, .sumExceeds, .onAccount, .overdue: nil
+        case .countDiffers, .sumExceeds, .onAccount, .overdue, .whereabouts, .unclear: nil
         }
     }
 
@@ -173,7 +209,7 @@ package struct NationalTest: Hashable, Sendable {
     package var explanations: [Sharing] {
         switch probe {
         case .found(let search), .missing(let search): search.unlessShared
-        case .countDiffers, .sumExceeds, .onAccount, .overdue: []
+        case .countDiffers, .sumExceeds, .onAccount, .overdue, .whereabouts, .unclear: []
         }
     }
 
@@ -182,6 +218,16 @@ package struct NationalTest: Hashable, Sendable {
 
     /// The account types that the test reads.
     package var accountTypes: [String] {
-        if case .onAccount(let search) = probe { whileOpenOn + [search.type] } else { whileOpenOn }
+        whileOpenOn + watched + probedTypes
+    }
+
+    /// The account types whose entries can cause the finding.
+    package var probedTypes: [String] {
+        switch probe {
+        case .onAccount(let search): [search.type]
+        case .whereabouts(let sighting): Set(sighting.sources.flatMap { $0.entries?.types ?? [] }).sorted()
+        case .unclear: meant?.types ?? []
+        case .found, .missing, .countDiffers, .sumExceeds, .overdue: []
+        }
     }
 }

@@ -113,7 +113,7 @@ package struct BoundRule: Hashable, Sendable {
 extension Edition {
     /// Codes of the rules that later releases added to the program's own edition.
     static let laterRules = Set(["D006", "D007", "D008", "D009", "P010", "P011", "R802"])
-        .union((301...321).map { "R\($0)" })
+        .union((301...323).map { "R\($0)" })
         .union((1...9).map { "P00\($0)" })
 
     /// Returns the rules, with later rules that this edition lacks. Their messages need texts.

@@ -33,10 +33,24 @@ package protocol NationView {
     func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount]
     /// Returns the scope of account entries about this number, as `accounts` returns it.
     func scope(of number: String) -> String
+    /// Returns whom the party in this slot means among the other persons with an entry of this type and scope.
+    func meaning(type: String, scope: String, of record: NationRecord, slot: UInt16) -> NationMeaning
+}
+
+/// The persons of a matter whom a card means, although the nation does not know them to be the card's person.
+package enum NationMeaning: Hashable, Sendable {
+    case nobody
+    /// The entries of the one person whom the card can mean.
+    case entries([NationAccount])
+    case unclear
 }
 
 extension NationView {
     package func scope(of number: String) -> String { "#" + number }
+
+    package func meaning(type: String, scope: String, of record: NationRecord, slot: UInt16) -> NationMeaning {
+        .nobody
+    }
 }
 
 /// An account entry for the national rules.
@@ -46,10 +60,13 @@ package struct NationAccount: Hashable, Sendable {
     package var state: String
     /// The day of the end; nil for an open entry.
     package var ended: Day?
+    /// The confirmed number of the card that opened the entry.
+    package var opening: String
 
-    package init(scope: String, state: String, ended: Day? = nil) {
+    package init(scope: String, state: String, ended: Day? = nil, opening: String = "") {
         self.scope = scope
         self.state = state
         self.ended = ended
+        self.opening = opening
     }
 }

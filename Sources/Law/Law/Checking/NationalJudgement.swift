@@ -12,10 +12,18 @@ struct NationalJudgement {
         switch test.probe {
         case .found(let search):
             guard let found = first(search, in: view) else { return nil }
+            if let ending = search.unlessReferred, ending.includesOwn, isNamed(record, by: ending, in: view) {
+                return nil
+            }
             return isExplained(in: view) ? nil : found.name
         case .missing(let search):
-            return canSearch(search) && !exists(search, in: view) && !isExplained(in: view) ? "" : nil
-        case .onAccount(let search): return isOnAccount(search, in: view) ? "" : nil
+            guard canSearch(search), !exists(search, in: view) else { return nil }
+            return isExplained(in: view) || isMeant(NationalTest.ownSlot, in: view) ? nil : ""
+        case .onAccount(let search): return entry(search, in: view)
+        case .whereabouts(let sighting): return sighting.whereabouts(of: record, in: view, context)?.basis
+        case .unclear:
+            let slots = test.meant?.slots(in: values) ?? []
+            return slots.contains { meanings(of: $0, in: view).contains(.unclear) } ? "" : nil
         case .countDiffers(let referring, let fields):
             let sum = fields.reduce(Int64(0)) { $0 + (values.integer($1) ?? 0) }
             return Int64(view.count(kind: referring.kind, keyPath: referring.path, text: record.name)) == sum ? nil : ""
@@ -44,31 +52,65 @@ struct NationalJudgement {
         }
     }
 
-    private func isOnAccount(_ search: NationalTest.AccountSearch, in view: some NationView) -> Bool {
-        let scopes = Set((search.key.map { numbers(in: $0, view) } ?? []).map { view.scope(of: $0) })
+    /// Returns whom the party in a slot means in the test's matter, for each of its account types.
+    private func meanings(of slot: UInt16, in view: some NationView) -> [NationMeaning] {
+        guard let meant = test.meant, let text = values.text(meant.field),
+            meant.isReference || WrittenNumbers.isNumber(text)
+        else { return [] }
+        let scope = meant.isReference ? "=" + text : view.scope(of: text)
+        return meant.types.map { view.meaning(type: $0, scope: scope, of: record, slot: slot) }
+    }
+
+    /// True if the matter has the person whom the card means, or if an official must say who that is.
+    private func isMeant(_ slot: UInt16, in view: some NationView) -> Bool {
+        let states = test.meant?.states ?? []
+        return meanings(of: slot, in: view).contains { meaning in
+            guard case .entries(let entries) = meaning else { return meaning == .unclear }
+            return entries.contains { states.isEmpty || states.contains($0.state) }
+        }
+    }
+
+    /// Returns nil if the test does not fire. Otherwise returns the number of the card that opened the entry, if a
+    /// remark states its end, or an empty text.
+    private func entry(_ search: NationalTest.AccountSearch, in view: some NationView) -> String? {
+        var scopes = Set((search.key.map { numbers(in: $0, view) } ?? []).map { view.scope(of: $0) })
+        if let cards = search.openers, let text = values.text(cards.key.own), WrittenNumbers.isNumber(text) {
+            scopes.formUnion(
+                view.records(kind: cards.kind, keyPath: cards.key.otherPath, text: text).map { "=" + $0.name })
+        }
         let slots = search.each.map { (0..<values[$0].count).map { UInt16(clamping: Int(search.slot) + $0) } }
-        return (slots ?? [search.slot]).contains { slot in
-            let all = view.accounts(type: search.type, of: record, slot: slot)
+        for slot in slots ?? [search.slot] {
+            var all = view.accounts(type: search.type, of: record, slot: slot)
+            let hasOwn = all.contains { scopes.contains($0.scope) }
             if search.isMissing {
                 // The decision can have ended an entry under the earlier number of the case.
                 let decided = search.since.flatMap { values.dayOrTime($0) }
-                return !all.contains { scopes.contains($0.scope) || decided != nil && $0.ended == decided }
+                if hasOwn || all.contains(where: { decided != nil && $0.ended == decided }) { continue }
+                if !isMeant(slot, in: view) { return "" }
+                continue
             }
-            // The case can still be open under another of its numbers.
-            let goesOn = all.contains {
-                scopes.contains($0.scope) && $0.ended == nil && !search.states.contains($0.state)
+            if !hasOwn {
+                for case .entries(let entries) in meanings(of: slot, in: view) { all += entries }
             }
-            if scopes.count > 1, goesOn { return false }
-            let accounts = all.filter { account in
-                if search.without.contains(account.state) { return true }
-                if search.key != nil, !scopes.contains(account.scope) { return false }
-                guard let since = search.since else { return true }
-                guard let first = values.dayOrTime(since), let ended = account.ended else { return false }
-                return ended >= first
-            }
-            return accounts.contains { search.states.contains($0.state) }
-                && !accounts.contains { search.without.contains($0.state) }
+            guard let found = first(search, among: all, in: scopes) else { continue }
+            return test.isShownBeside && edition.level >= 5 ? found.opening : ""
         }
+        return nil
+    }
+
+    private func first(
+        _ search: NationalTest.AccountSearch, among all: [NationAccount], in scopes: Set<String>
+    ) -> NationAccount? {
+        // The case can still be open under another of its numbers.
+        let goesOn = all.contains { scopes.contains($0.scope) && $0.ended == nil && !search.states.contains($0.state) }
+        if scopes.count > 1 && goesOn || all.contains(where: { search.without.contains($0.state) }) { return nil }
+        return all.filter { account in
+            guard search.states.contains(account.state) else { return false }
+            if search.key != nil || search.openers != nil, !scopes.contains(account.scope) { return false }
+            guard let since = search.since else { return true }
+            guard let first = values.dayOrTime(since), let ended = account.ended else { return false }
+            return ended >= first
+        }.max { ($0.ended?.number ?? .max, $0.opening) < ($1.ended?.number ?? .max, $1.opening) }
     }
 
     /// Returns the number in a field, and those under which the person's case went on.
@@ -107,7 +149,12 @@ struct NationalJudgement {
     }
 
     private func first(_ search: NationalTest.Search, in view: some NationView) -> NationRecord? {
-        candidates(search, in: view).first { matches($0, search, in: view) }
+        var all = candidates(search, in: view)
+        // Cards of one batch have one time. Only the later number counts as later, or both would get the finding.
+        if search.isEarlier, !test.watched.isEmpty, let own = all.firstIndex(where: { $0.name == record.name }) {
+            all = all[..<own] + all[own...].filter { $0.acceptedMilliseconds < record.acceptedMilliseconds }
+        }
+        return all.first { matches($0, search, in: view) }
     }
 
     private func candidates(_ search: NationalTest.Search, in view: some NationView) -> [NationRecord] {

@@ -90,13 +90,20 @@ extension NationalTest {
         case .countDiffers(let referring, _):
             return [.key(domain: referring.kind + "." + referring.path, text: record.name)]
         case .overdue: return []
+        case .whereabouts: return [.record(other)]
+        case .unclear:
+            guard let meant else { return [] }
+            return meant.slots(in: values).flatMap { slot in meant.types.map { .account(type: $0, slot: slot) } }
         case .sumExceeds(let balance):
             return values.text(balance.key.own).map {
                 [.key(domain: balance.kind + "." + balance.key.otherPath, text: $0)]
             } ?? []
         case .found(let search):
             guard !other.isEmpty else { return [] }
-            let ended = search.unlessReferred.map { [NationalWait.key(domain: $0.kind + "." + $0.path, text: other)] }
+            let ended = search.unlessReferred.map { ending in
+                ([other] + (ending.includesOwn ? [record.name] : []))
+                    .map { NationalWait.key(domain: ending.kind + "." + ending.path, text: $0) }
+            }
             return [.record(other)] + (ended ?? [])
         case .onAccount(let search):
             let count = search.each.map { values[$0].count } ?? 1
@@ -119,8 +126,15 @@ extension NationalTest {
         case .countDiffers(let referring, _):
             return SearchTerm(domain: referring.kind + "." + referring.path, text: record.name)
         case .sumExceeds(let balance): return term(balance.kind, balance.key)
-        case .onAccount, .overdue: return nil
+        case .onAccount, .overdue, .whereabouts, .unclear: return nil
         }
+    }
+}
+
+extension NationalTest.Meant {
+    /// Returns the slots of the persons whom a card names.
+    func slots(in values: Values) -> [UInt16] {
+        (0..<(each.map { values[$0].count } ?? 1)).map { UInt16(clamping: Int(NationalTest.ownSlot) + $0) }
     }
 }
 
@@ -146,7 +160,7 @@ extension NationRecord {
 
 extension Values {
     /// Returns the day of a day field, or of a time field in UTC+5.
-    func dayOrTime(_ field: FieldNumber) -> Day? {
+    package func dayOrTime(_ field: FieldNumber) -> Day? {
         switch first(field) {
         case .day(let day): day
         case .time(let milliseconds): Day(milliseconds: UInt64(max(0, milliseconds)))

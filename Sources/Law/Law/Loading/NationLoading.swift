@@ -14,18 +14,36 @@ struct NationLoader {
                     ?? .always,
                 probe: try probe(cell, own), grace: try grace(cell, own), path: try cell.text("path"),
                 isTold: !cell.flag("list"))
-            test.isLasting = cell.flag("lasts")
+            if let types = cell.member("lasts"), types.isArray { test.watched = try Self.texts(types) }
+            test.isLasting = cell.flag("lasts") || !test.watched.isEmpty
             test.isShownBeside = cell.flag("beside")
             for type in try cell.elements("while") { test.whileOpenOn.append(try type.text()) }
             test.endState = try cell.member("ended").map { cell throws(CatalogueDefect) in try cell.text() }
             test.openKey = try cell.member("while_by").map { cell throws(CatalogueDefect) in try own.field(cell) }
             test.moves = try cell.member("moves").map { cell throws(CatalogueDefect) in try moves(cell) }
+            test.meant = try cell.member("meant").map { cell throws(CatalogueDefect) in try meant(cell, own) }
             tests.append(test)
         }
         return tests
     }
 
-    private func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
+    static func texts(_ cell: Cell) throws(CatalogueDefect) -> [String] {
+        var texts: [String] = []
+        for text in try cell.elements() { texts.append(try text.text()) }
+        return texts
+    }
+
+    private func meant(_ cell: Cell, _ own: PathResolver) throws(CatalogueDefect) -> NationalTest.Meant {
+        let reference = cell.member("ref")
+        let field = if let reference { reference } else { try cell.required("by") }
+        return NationalTest.Meant(
+            types: try Self.texts(cell.required("types")), field: try own.field(field), path: try field.text(),
+            isReference: reference != nil,
+            each: try cell.member("each").map { cell throws(CatalogueDefect) in try own.field(cell) },
+            states: try cell.member("states").map(Self.texts) ?? [])
+    }
+
+    func resolver(_ kind: String, _ cell: Cell) throws(CatalogueDefect) -> PathResolver {
         guard let resolver = resolvers[kind] else { throw cell.unresolved("no card kind \(kind)") }
         return resolver
     }
@@ -68,6 +86,11 @@ struct NationLoader {
             return .countDiffers(NationalTest.Referring(kind: kind, path: try count.text("ref")), sum: sum)
         }
         if let sum = cell.member("sum") { return .sumExceeds(try balance(sum, own)) }
+        if let sighting = cell.member("whereabouts") { return .whereabouts(try self.sighting(sighting, own)) }
+        if try cell.text("fires") == "unclear" {
+            guard cell.member("meant") != nil else { throw cell.defect("an unclear person needs `meant`") }
+            return .unclear
+        }
         if try cell.text("fires") == "overdue" {
             guard cell.member("after") != nil else { throw cell.defect("a term that runs out needs `after`") }
             return .overdue
@@ -76,7 +99,7 @@ struct NationLoader {
         switch try cell.text("fires") {
         case "found": return .found(search)
         case "missing": return .missing(search)
-        default: throw cell.defect("a test fires on found, missing or overdue")
+        default: throw cell.defect("a test fires on found, missing, overdue or unclear")
         }
     }
 
@@ -84,9 +107,12 @@ struct NationLoader {
         _ cell: Cell, _ own: PathResolver, isMissing: Bool
     ) throws(CatalogueDefect) -> NationalTest.AccountSearch {
         func texts(_ name: StaticString) throws(CatalogueDefect) -> [String] {
-            var texts: [String] = []
-            for text in try cell.elements(name) { texts.append(try text.text()) }
-            return texts
+            try cell.member(name).map(Self.texts) ?? []
+        }
+        let openers = try cell.member("of").map { card throws(CatalogueDefect) in
+            let kind = try card.text("kind")
+            return NationalTest.Sharing(
+                kind: kind, key: try pair(card.required("by"), own, resolver(kind, card)), condition: .always)
         }
         return NationalTest.AccountSearch(
             type: try cell.text("type"), states: try texts("states"),
@@ -94,7 +120,7 @@ struct NationLoader {
             each: try cell.member("each").map { cell throws(CatalogueDefect) in try own.field(cell) },
             key: try cell.member("by").map { cell throws(CatalogueDefect) in try own.field(cell) },
             since: try cell.member("since").map { cell throws(CatalogueDefect) in try own.field(cell) },
-            without: try texts("without"), isMissing: isMissing)
+            without: try texts("without"), isMissing: isMissing, openers: openers)
     }
 
     private func balance(_ cell: Cell, _ own: PathResolver) throws(CatalogueDefect) -> NationalTest.Balance {
@@ -156,6 +182,7 @@ struct NationLoader {
             if let condition = unless.member("if") {
                 referring.condition = try resolver(referring.kind, unless).condition(condition)
             }
+            referring.includesOwn = unless.flag("own")
             search.unlessReferred = referring
         }
         return search

@@ -49,6 +49,7 @@ struct WaitingWork {
         case .findings: return try NodeError.translated(stored.findings(of: territory))
         case _ where territory != nil: return nil
         case .persons: return try NodeError.translated(stored.persons())
+        case .searchPairs: return try NodeError.translated(stored.searchPairs())
         case .dividedPersons:
             let pairs = try NodeError.translated(
                 store.subjects.divided(except: blocked, limit: DeskAnswer.Line.most + 1))

@@ -1,0 +1,147 @@
+import Accounts
+package import Law
+package import Records
+package import Storage
+
+/// A reason to ask before acting on an account entry, with the fact on which it rests.
+package struct StoredRemark: Hashable, Sendable {
+    /// Code of the rule.
+    package var code: String
+    /// The person's whereabouts; nil for remarks about a case or a debt.
+    package var fact: WhereaboutsSource.Fact?
+    /// Type and state of the account entry on which the remark rests.
+    package var account: String?
+    package var state: String?
+    package var day: Day?
+    /// Last day of a custody or sentence.
+    package var until: Day?
+    /// Territory and number of the card that states the fact.
+    package var territory: String?
+    package var record: Serial?
+}
+
+/// Reads what answers show beside account entries.
+package struct CentreRemarks {
+    let store: CentreStore
+
+    /// Returns the codes of the remarks on an account entry, ascending.
+    func codes(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
+        guard !account.isEnded(on: day), !store.law.shownBeside.isEmpty else { return [] }
+        return try store.file.readDerived { try findings(on: account, $0).map(\.code) }
+    }
+
+    /// Returns the remarks on an account entry with their facts, in the order of their codes. A remark has only its
+    /// code if the person is blocked, or if the card does not state the fact any more.
+    package func grounds(of account: StoredAccount, on day: Day) throws(StorageError) -> [StoredRemark] {
+        guard !account.isEnded(on: day), !store.law.shownBeside.isEmpty else { return [] }
+        let found = try store.file.readDerived { try findings(on: account, $0) }
+        guard !found.isEmpty, try store.personalData.blocks(of: account.subject.map { [$0] } ?? []).isEmpty else {
+            return found.map { StoredRemark(code: $0.code) }
+        }
+        return try store.file.readDerived { connection in
+            try found.map { code, other in
+                let tests = store.law.catalogue.editions.flatMap(\.nationalTests).filter { $0.code == code }
+                let remark =
+                    try ConfirmedNumber(other) == nil
+                    ? self.remark(tests, byCard: other, connection) : self.remark(tests, byEntryOf: other, connection)
+                return remark ?? StoredRemark(code: code)
+            }
+        }
+    }
+
+    /// Returns one finding for each rule. A finding that names its cause comes first.
+    private func findings(on account: StoredAccount, _ connection: Connection) throws -> [(code: String, other: String)]
+    {
+        var found = try connection.rows(
+            """
+            SELECT code, MAX(other) FROM confirmed JOIN finding ON finding.record = confirmed.record
+            WHERE confirmed.number = ? AND finding.withdrawn IS NULL GROUP BY code
+            """, account.number.serial.packed
+        ) { (code: $0.text(0), other: $0.text(1)) }.filter { store.law.shownBeside.contains($0.code) }
+        if let code = store.law.unclearCode, try isUnclear(account, connection) { found.append((code, "")) }
+        return found.sorted { $0.code < $1.code }
+    }
+
+    // MARK: Decisions that can mean another person
+
+    /// True if a decision in the entry's matter, or in the case of its search, waits for an official.
+    private func isUnclear(_ account: StoredAccount, _ connection: Connection) throws -> Bool {
+        guard let person = account.subject else { return false }
+        let matter = store.matters(connection)
+        func isUnclear(_ scope: AccountScope) throws -> Bool {
+            try matter.reaches(of: matter.events(of: scope)).contains { reach in
+                if case .unclear(let persons) = reach.meaning { persons.contains(person) } else { false }
+            }
+        }
+        if try isUnclear(account.scope) { return true }
+        guard account.scope.isOfRecord, account.state == CentreSubjects.searchState else { return false }
+        let cases = try connection.rows(
+            "SELECT type, scope FROM account WHERE subject = ? AND subject > 0 AND is_ended = 0", Int64(person.number)
+        ) { AccountScope(type: $0.text(0), key: $0.text(1)) }.filter { try !$0.isOfRecord && isUnclear($0) }
+        guard !cases.isEmpty, let (search, _) = try card(named: String(account.scope.key.dropFirst()), connection),
+            let number = search.kind.field(role: .caseNumber).flatMap({ search.values.text($0.number) })
+        else { return false }
+        return cases.contains { $0 == AccountScope(type: $0.type, key: "#" + number).sealed(by: store.blind) }
+    }
+
+    // MARK: Facts
+
+    private func card(named name: String, _ connection: Connection) throws -> (DescribedRecord, CentreReading.Record)? {
+        let identity = RecordID(name: name)
+        guard let known = try store.index.known([identity])[identity],
+            let stored = try CentreReading(store: store, connection: connection).record(known.opening.packed)
+        else { return nil }
+        return store.preparer(salts: AuthorSalts()).merge(stored).map { ($0, stored) }
+    }
+
+    private func remark(_ tests: [NationalTest], byCard name: String, _ connection: Connection) throws -> StoredRemark?
+    {
+        guard let code = tests.first?.code, !name.isEmpty, let (card, stored) = try card(named: name, connection) else {
+            return nil
+        }
+        var remark = StoredRemark(code: code, territory: stored.territory, record: stored.number)
+        guard let sighting = tests.lazy.compactMap(\.sighting).first else {
+            let days = tests.compactMap { test -> Day? in
+                guard case .found(let search) = test.probe, search.kind == card.kind.code else { return nil }
+                return search.before.flatMap { card.values.dayOrTime($0.other) }
+            }
+            remark.day = days.first ?? card.kind.documentDay(in: card.values)
+            return remark
+        }
+        let context = ConditionContext(edition: card.judgingEdition, received: card.accounted)
+        let stated = card.judgingEdition.nationPlan(of: card.kind.code).whereabouts.sources
+            .compactMap { $0.whereabouts(in: NationRecord(card), context) }.filter { sighting.facts.contains($0.fact) }
+        guard let found = stated.first(where: { $0.fact == .dead }) ?? stated.first else { return nil }
+        (remark.fact, remark.day, remark.until) = (found.fact, found.day, found.until)
+        return remark
+    }
+
+    /// - Parameter number: confirmed number of the card that opened the entry.
+    private func remark(
+        _ tests: [NationalTest], byEntryOf number: String, _ connection: Connection
+    ) throws -> StoredRemark? {
+        guard let code = tests.first?.code, let serial = ConfirmedNumber(number)?.number else { return nil }
+        for type in Set(tests.flatMap(\.probedTypes)).sorted() {
+            guard let entry = try store.accounts.entry(AccountNumber(type: type, serial: serial, part: 1), connection)
+            else { continue }
+            let step = entry.history.last { $0.moved }
+            let territory = try step.flatMap { step in
+                try connection.row(
+                    "SELECT territory FROM confirmed JOIN record ON record.at = confirmed.record WHERE number = ?",
+                    step.basis.packed
+                ) { $0.text(0) }
+            }
+            let source = tests.compactMap(\.sighting).flatMap(\.sources).first {
+                $0.kind.isEmpty && $0.entries?.states.contains(entry.state) == true
+            }
+            return StoredRemark(
+                code: code, fact: source?.fact, account: type, state: entry.state, day: entry.ended ?? step?.day,
+                territory: territory, record: step?.basis)
+        }
+        return nil
+    }
+}
+
+extension CentreStore {
+    package var remarks: CentreRemarks { CentreRemarks(store: self) }
+}
