@@ -36,6 +36,7 @@ SCENARIOS = {
     "19": jobs.refuse_act,
     "20": jobs.known_number,
     "21": jobs.report_forms,
+    "22": nation.wanted_first,
     "budgets": looks.budgets,
     "paper": clerk.paper,
     "pictures": looks.pictures,

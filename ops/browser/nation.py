@@ -3,6 +3,7 @@
 import csv
 import http.server
 import io
+import json
 import re
 import threading
 
@@ -43,6 +44,51 @@ def find_person(stage):
     for node in (stage.centre, stage.territory):
         with open(node.log) as log:
             assert iin not in log.read(), f"the log {node.log} has the IIN"
+
+
+def wanted_first(stage):
+    """On a telephone, the first screen says that a man is wanted and whom to call, also among 14 namesakes."""
+    iin, surname, body = "850707100017", "Байғабылов", "Қостанай қаласының полиция басқармасы"
+    known = {"surname": surname, "name": "Ерлан", "patronymic": "Серікұлы", "identity_kind": "EST", "sex": "M",
+             "citizenship": "KZ", "birth_place": {"country": "KZ"}}
+    man = known | {"iin": iin, "birth_date": "1985-07-07"}
+    cards = [("CR-2", known | {"no_iin_reason": "UNKNOWN", "birth_date": f"{year}-03-1{year % 10}"})
+             for year in range(1970, 1983)]
+    cards += [("AD-1", man)] * 9 + [("CR-2", man), ("WN-1", man)]
+    examples = {kind: stage.example(kind) for kind in ("CR-2", "AD-1", "WN-1")}
+    stage.territory.register("".join(
+        json.dumps(examples[kind] | {"doc_id": f"wanted-{place}", "person": who}) + "\n"
+        for place, (kind, who) in enumerate(cards)))
+    stage.wait_for_centre()
+    window = stage.become("requester")
+    window.resize(360, 640)
+
+    def first_screen(head):
+        shown = window.script("""
+            const lines = [...document.querySelectorAll('#wanted h2, #wanted ul li')];
+            return lines.filter(one => one.getBoundingClientRect().bottom + scrollY <= innerHeight)
+                .map(one => one.textContent)""")
+        assert shown[:1] == [head], f"the first screen has {shown}"
+        assert window.script("return document.documentElement.scrollWidth <= innerWidth"), "the page scrolls sideways"
+        return " · ".join(shown)
+
+    heads = {"kk": "ІЗДЕУДЕ: ҰСТАУ", "ru": "В РОЗЫСКЕ: ЗАДЕРЖАТЬ", "en": "WANTED: DETAIN"}
+    for language in LANGUAGES:
+        window.open(stage.address("persons", language=language))
+        ask(iin=iin)(stage, window)
+        line = first_screen(heads[language])
+        assert len(line.split(" · ")) == len(window.all("#wanted h2, #wanted ul li")), f"only {line} is on the screen"
+        assert all(part in line for part in ["10.03.2026", "CC-188", body, surname]), f"{language}: {line}"
+        assert "esep " not in window.text("main"), "a requester is sent to a command"
+    window.open(stage.address("persons", language="en"))
+    ask(surname=surname, name="Ерлан")(stage, window)
+    assert "born 07.07.1985" in first_screen("PERHAPS WANTED")
+    assert len(window.all("tbody .wanted")) == 1 and window.text("tbody tr:first-child .wanted") == heads["en"]
+    window.press("tbody tr:first-child a")
+    first_screen(heads["en"])
+    window.open(stage.address("persons", language="en"))
+    ask(surname=surname, name="Ерлан", birth="11.03.1971")(stage, window)
+    first_screen("No open search")
 
 
 def block_data(stage):

@@ -19,7 +19,10 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
 package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("PersonFindAnswer", Self.self)
 
+    /// Whether the person is wanted; nil from a centre of an earlier release.
+    @OptionalMember package var wanted: WantedAnswer? = nil
     package var freshness: [FreshnessAnswer]
+    /// Persons with an open search come first.
     package var subjects: [SubjectAnswer]
     /// True if more subjects match than the answer has.
     @OptionalMember package var isCut: Bool
@@ -27,9 +30,16 @@ package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var leftOut: UInt64
     /// Percentage of entries whose accounts follow the rules in force; nil if all do.
     @OptionalMember package var derivedPercent: UInt64?
+    /// Number of persons with an open search among those who are left out.
+    @OptionalMember package var searchesLeftOut: UInt64 = 0
+    /// True if too many persons fit to compare all of them.
+    @OptionalMember package var isPartlyCompared: Bool = false
+    /// Number of records whose personal data the centre cannot read; nil if there are none.
+    @OptionalMember package var unreadRecords: UInt64? = nil
 
     private enum CodingKeys: String, CodingKey {
-        case freshness, subjects, isCut = "is_cut", leftOut = "left_out", derivedPercent
+        case wanted, freshness, subjects, isCut = "is_cut", leftOut = "left_out", derivedPercent, searchesLeftOut
+        case isPartlyCompared, unreadRecords
     }
 
     package init(
@@ -76,6 +86,10 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var remarks: [String]
         /// Substance of the entry.
         @OptionalMember package var substance: SubstanceAnswer? = nil
+        /// Facts by which the cards of an open entry belong to the person of the question.
+        @OptionalMember package var tie: CardTie? = nil
+        /// The card of an open search.
+        @OptionalMember package var search: SearchAnswer? = nil
 
         package init(type: String, number: String, state: String, until: String? = nil, remarks: [String] = []) {
             self.type = type
@@ -130,10 +144,17 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     /// True if too many others have the same name and birth date to compare all of them, or to show all with open
     /// account entries.
     @OptionalMember package var hasTooManyNamesakes: Bool
+    /// Number of persons with an open search who are perhaps the same, and whom `perhaps` cannot hold.
+    @OptionalMember package var searchesLeftOut: UInt64 = 0
+    /// True if the question identifies the person: by a number or a paper, or by name and birth date.
+    @OptionalMember package var isCertain: Bool = false
+    /// True if the person shares only a part of the question, and contradicts the rest.
+    @OptionalMember package var isSomebodyElse: Bool = false
 
     private enum CodingKeys: String, CodingKey {
         case subject, linked, iin, bin, names, isOtherSpelling = "is_other_spelling", birth, records, accounts, bonds
-        case foundBy = "found_by", perhaps, hasTooManyNamesakes = "has_too_many_namesakes"
+        case foundBy = "found_by", perhaps, hasTooManyNamesakes = "has_too_many_namesakes", searchesLeftOut
+        case isCertain, isSomebodyElse
     }
 
     package init(
@@ -168,7 +189,7 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
 }
 
 /// Facts about persons that were compared: `number`, `paper`, `surname`, `name`, `patronymic`, `birth`, `sex`,
-/// `citizenship`, `birth_country`, `death` and `own_words`. Facts that one side does not state are missing.
+/// `citizenship`, `birth_country`, `birth_region`, `death` and `own_words`. Facts that one side does not state are missing.
 package struct ComparedFacts: PlainAnswer, DescribedValue {
     package static let schema = Schema("ComparedFacts", Self.self)
 
@@ -205,7 +226,7 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     package var type: String
     package var number: String
     package var state: String
-    /// Name and IIN or BIN of the subject; empty if the account has none.
+    /// Name and IIN or BIN as the cards of this entry state them; empty if the account has no subject.
     package var subject: String
     /// Numbers of the documents that justify the entry.
     package var basis: [String]
@@ -226,9 +247,17 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var remarks: [String]
     /// Substance of the entry.
     @OptionalMember package var substance: SubstanceAnswer? = nil
-    /// Acts that block the person of the entry. The answer then tells nothing else. The last element of a list names
-    /// all blocks in force, because the list leaves out the entries of these persons.
+    /// Acts that block the person of the entry. The answer then has nothing else but an open search. The last element
+    /// of a list names all blocks in force, because the list leaves out the other entries of these persons.
     @OptionalMember package var blocks: [RestrictionAnswer]
+    /// The card of a search.
+    @OptionalMember package var search: SearchAnswer? = nil
+    /// Facts that the entry's cards share with the person's other cards. Only in one entry whose cards have no number.
+    @OptionalMember package var tie: CardTie? = nil
+    /// Name and IIN of the person on those other cards.
+    @OptionalMember package var tiedTo: String? = nil
+    /// Number of records whose personal data the centre cannot read; nil if there are none.
+    @OptionalMember package var unreadRecords: UInt64? = nil
 
     package init(
         type: String, number: String, state: String, subject: String, basis: [String], history: [Change] = [],

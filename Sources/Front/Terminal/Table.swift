@@ -118,6 +118,12 @@ package struct Table {
         return line
     }
 
+    /// Wraps a text at spaces, as a cell is wrapped. Further lines have two more spaces in front than the first.
+    package static func wrapped(_ text: String, width: Int, indent: Int = 0) -> String {
+        let space = String(repeating: " ", count: indent)
+        return space + lines(of: text, width: max(1, width - indent - 2)).joined(separator: "\n  " + space)
+    }
+
     private static func lines(of cell: String, width: Int) -> [String] {
         guard DisplayText.width(cell) > width else { return [cell] }
         return joined(words(cell)) { DisplayText.width($0) + 1 + DisplayText.width($1) <= width }

@@ -87,8 +87,10 @@ struct AccountList: NodeCommand {
                     .text("number"), .text("state"), .text("subject"), .text("basis"), .text("about"))
             for account in rest.prefix(while: { $0.type == type }) {
                 guard let former = account.formerState else {
+                    let acts = account.search?.disputedBy ?? []
                     table.add(
-                        account.number, names.state(of: account), account.subject,
+                        account.number, names.state(of: account),
+                        acts.isEmpty ? account.subject : RestrictionText.text(acts),
                         account.basis.joined(separator: ", "), names.about(account.substance))
                     continue
                 }
@@ -108,34 +110,57 @@ struct AccountShow: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "show", abstract: "Show one entry of a special account with its history.")
 
-    @Option(help: "The account type.") var type: String
-    @Argument(help: "The entry's number.") var number: String
+    @Option(help: "The account type. Without it, the type is the first part of the number.") var type: String?
+    @Argument(help: "The entry's number, such as 3/2026/00000052.") var number: String
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 
+    mutating func validate() throws {
+        guard
+            type != nil
+                || number.split(separator: "/", omittingEmptySubsequences: false).count == 3 && !number.hasPrefix("/")
+        else {
+            throw ValidationError("The number begins with the account type, such as 3/2026/00000052.")
+        }
+    }
+
     func execute() async throws {
         try await connection.withClient { client in
             let account: AccountAnswer = try await client.ask(
-                .showAccount, of: ["type": type, "number": number], query: basis.given)
+                .showAccount, of: ["type": type ?? String(number.prefix { $0 != "/" }), "number": number],
+                query: basis.given)
             basis.warnIfMissing()
             guard !json else { return Console.say(account.json) }
-            let names = try await Names(words, connection)
-            Console.say("account \(account.type): \(names.account(account.type))")
-            Console.say("entry \(account.number): \(names.state(of: account))")
-            if !account.subject.isEmpty { Console.say(DisplayText.printable(account.subject)) }
-            let about = names.about(account.substance)
-            if !about.isEmpty { Console.say(about) }
-            var table = names.language.table(.text("day"), .text("state"), .text("basis"))
-            for change in account.history {
-                table.add(change.day, names.state(change.state, of: account.type), change.basis)
-            }
-            Console.say(table.text)
-            let derivation = DerivationText.note(account.derivedPercent).dropFirst()
-            if !derivation.isEmpty { Console.say(String(derivation)) }
+            Console.say(Self.text(account, try await Names(words, connection)))
             guard try connection.mayUse(.listTerritories) else { return }
             Console.say(await client.freshness())
         }
+    }
+
+    /// Returns the entry with its history. An open search begins with the line that `esep person find` begins with.
+    static func text(_ account: AccountAnswer, _ names: Names) -> String {
+        let words = WantedWords(names.catalogue, names.language)
+        let first = WantedAnswer(account).map { wanted in
+            Table.wrapped(DisplayText.printable(words.line(wanted).text), width: Table.screenWidth ?? .max) + "\n"
+        }
+        let facts = (account.search.map(words.facts) ?? []).map { "\($0.name): \($0.text)" }
+        let ties = [
+            account.isOpenSearch ? nil : account.tie.map { WantedWords.tie($0, in: names.language) },
+            account.tiedTo.map { WantedWords.tied(to: $0, in: names.language) },
+        ]
+        let heads = [
+            "account \(account.type): \(names.shortAccount(account.type))",
+            "entry \(account.number): \(names.state(of: account))", account.subject,
+        ]
+        let lines = (heads + facts + [names.about(account.substance)] + ties.compactMap(\.self)).filter { !$0.isEmpty }
+            .map { Table.wrapped(DisplayText.printable($0), width: Table.screenWidth ?? 120) }
+        var table = names.language.table(.text("day"), .text("state"), .text("basis"))
+        for change in account.history {
+            table.add(change.day, names.state(change.state, of: account.type), change.basis)
+        }
+        return ([first].compactMap(\.self) + lines + [table.text]).joined(separator: "\n")
+            + DerivationText.note(account.derivedPercent)
     }
 }
 

@@ -70,8 +70,7 @@ struct PersonFind: NodeCommand {
         try await connection.withClient { client in
             let answer: PersonFindAnswer = try await client.ask(.findPersons, request)
             guard !json else { return Console.say(answer.json) }
-            let names = try await Names(words, connection)
-            Console.say(Self.text(answer, names) + (await client.heldBackNote()))
+            try await say(answer, client)
         }
     }
 }

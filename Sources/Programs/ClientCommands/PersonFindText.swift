@@ -1,73 +1,128 @@
+import Client
 import Contract
 import Law
-import Pages
 import Terminal
 
 extension PersonFind {
-    static func text(_ answer: PersonFindAnswer, _ names: Names) -> String {
-        var parts: [String] = []
-        for subject in answer.subjects {
-            guard subject.blocks.isEmpty else {
-                parts.append("subject \(subject.subject) · \(RestrictionText.text(subject.blocks))")
-                if let facts = subject.foundBy { parts.append(FactWords.foundBy(facts, in: names.language)) }
-                continue
-            }
-            let number = subject.iin.map { "IIN \($0)" } ?? subject.bin.map { "BIN \($0)" } ?? "no number"
-            let shown = subject.names.isEmpty ? ["no name shown"] : subject.names
-            let called = shown.map(DisplayText.printable).joined(separator: "; also ")
-            let linked = subject.linked.isEmpty ? "" : ", linked with \(subject.linked.joined(separator: ", "))"
-            let born = subject.birth.map { " · born \($0)" } ?? ""
-            parts.append("\(called) · \(number)\(born) · subject \(subject.subject)\(linked)")
-            if let facts = subject.foundBy { parts.append(FactWords.foundBy(facts, in: names.language)) }
-            if subject.isOtherSpelling {
-                parts.append(
-                    names.language.word(
-                        "found by another spelling of the name, or without a birth date: compare the papers"))
-            }
-            var records = names.language.table(.text("record"), .text("kind"), .text("territory"))
-            for record in subject.records { records.add(record.number, names.kind(record.kind), record.territory) }
-            parts.append(records.text)
-            for record in subject.records where !record.restrictions.isEmpty {
-                parts.append("data in \(record.number) are hidden: \(RestrictionText.text(record.restrictions))")
-            }
-            if !subject.accounts.isEmpty {
-                var accounts = names.language.table(
-                    .text("account"), .text("number"), .text("state"), .text("name of the account"), .text("about"))
-                for account in subject.accounts {
-                    accounts.add(
-                        account.type, account.number, names.state(of: account), names.shortAccount(account.type),
-                        names.about(account.substance))
-                }
-                parts.append(accounts.text)
-            }
-            if !subject.perhaps.isEmpty { parts.append(perhaps(subject, names)) }
-            if subject.hasTooManyNamesakes { parts.append(FactWords.tooMany[names.language]) }
-        }
-        if parts.isEmpty { parts.append("No person or organisation was found.") }
-        if answer.leftOut > 0 {
-            parts.append(FactWords.leftOut(answer.leftOut, in: names.language))
-        } else if answer.isCut {
-            parts.append(
-                names.language.word(
-                    "More persons have this name than are shown. Search again with the date of birth or the IIN."))
-        }
-        return (parts + [FreshnessText.heard(answer.freshness) + DerivationText.note(answer.derivedPercent)])
-            .joined(separator: "\n\n")
+    /// Prints the answer. It names no command that the caller's role may not use.
+    func say(_ answer: PersonFindAnswer, _ client: Client) async throws {
+        let names = try await Names(words, connection)
+        let text = Self.text(answer, names, mayDecide: try connection.mayUse(.decidePersons))
+        Console.say(text + (try connection.mayUse(.listTerritories) ? await client.heldBackNote() : ""))
+    }
+
+    static func text(_ answer: PersonFindAnswer, _ names: Names, mayDecide: Bool = false) -> String {
+        PersonFindText(answer: answer, names: names, mayDecide: mayDecide).text
     }
 }
 
-extension PersonFind {
-    /// Returns a line for each other person who is perhaps the same, and how an official decides it.
-    private static func perhaps(_ subject: SubjectAnswer, _ names: Names) -> String {
-        let lines = subject.perhaps.map { other in
-            let states = other.accounts.map { account in
-                "\(names.shortAccount(account.type)): \(names.state(of: account))"
-            }
-            let facts = FactWords.comparison(other.facts, in: names.language)
-            let title = "\(FactWords.perhaps[names.language]): \(names.language.word("subject")) \(other.subject)"
-            return ([title] + states + [facts]).joined(separator: " · ")
+/// Answer about a person for a terminal: open searches, other open entries, ended entries, and then the cards.
+private struct PersonFindText {
+    let answer: PersonFindAnswer
+    let names: Names
+    let mayDecide: Bool
+
+    private var language: Language { names.language }
+    private var words: WantedWords { WantedWords(names.catalogue, language) }
+
+    var text: String {
+        let wanted = WantedAnswer(answer)
+        // In a pipe, each search keeps one line, so that `head -1` and `grep` give all of it.
+        let searches = ([words.line(wanted)] + wanted.searches.dropFirst().map { words.line($0) }).map { line in
+            Table.wrapped(DisplayText.printable(line.text), width: Table.screenWidth ?? .max)
         }
-        return (lines + [names.language.word("An officer decides with `esep person link` or `unlink`.")])
-            .joined(separator: "\n")
+        var parts = [searches.joined(separator: "\n")] + answer.subjects.flatMap(paragraphs)
+        if answer.subjects.isEmpty, wanted.gaps.isEmpty { parts.append("No person or organisation was found.") }
+        if answer.leftOut > 0 {
+            parts.append(line(FactWords.leftOut(answer.leftOut, in: language)))
+        } else if answer.isCut {
+            parts.append(
+                line(
+                    language.word(
+                        "More persons have this name than are shown. Search again with the date of birth or the IIN.")))
+        }
+        let notes = FreshnessText.heard(answer.freshness) + DerivationText.note(answer.derivedPercent)
+        return (parts + [notes.split(separator: "\n").map { line(String($0)) }.joined(separator: "\n")])
+            .joined(separator: "\n\n")
     }
+
+    private func paragraphs(about subject: SubjectAnswer) -> [String] {
+        let (open, ended) = (subject.accounts.filter { !isEnded($0) }, subject.accounts.filter(isEnded))
+        let blocks = [
+            identity(subject), entries(Self.searches, open.filter(\.isOpenSearch)), perhaps(subject),
+            entries(Self.open, open.filter { !$0.isOpenSearch }), entries(Self.ended, ended), cards(subject),
+        ]
+        return blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
+    }
+
+    private func identity(_ subject: SubjectAnswer) -> [String] {
+        let number = subject.iin.map { "IIN \($0)" } ?? subject.bin.map { "BIN \($0)" } ?? "no number"
+        let called = (subject.names.isEmpty ? ["no name shown"] : subject.names).joined(separator: "; also ")
+        let linked = subject.linked.isEmpty ? "" : ", linked with \(subject.linked.joined(separator: ", "))"
+        let born = subject.birth.map { " · born \($0)" } ?? ""
+        let person =
+            subject.blocks.isEmpty
+            ? "\(called) · \(number)\(born) · subject \(subject.subject)\(linked)"
+            : "subject \(subject.subject) · \(RestrictionText.text(subject.blocks))"
+        let mark = WantedAnswer(answer, about: subject).searches.first.map { "[\(words.head($0))] " }
+        let spelling = language.word(
+            "found by another spelling of the name, or without a birth date: compare the papers")
+        let lines: [String?] = [
+            (answer.subjects.count > 1 || subject.isSomebodyElse ? mark ?? "" : "") + person,
+            subject.foundBy.map { FactWords.foundBy($0, in: language) }, subject.isOtherSpelling ? spelling : nil,
+        ]
+        return lines.compactMap(\.self).map { line($0) }
+    }
+
+    private func entries(_ title: Labels, _ accounts: [SubjectAnswer.Account]) -> [String] {
+        accounts.isEmpty ? [] : [title[language]] + accounts.flatMap { entry($0, indent: 2) }
+    }
+
+    private func entry(_ account: SubjectAnswer.Account, indent: Int) -> [String] {
+        let facts = account.search.map(words.facts) ?? []
+        let about = ([names.about(account.substance)] + facts.map { "\($0.name): \($0.text)" }).filter { !$0.isEmpty }
+        let tie = account.tie.flatMap { $0.statesNumber ? nil : WantedWords.tie($0, in: language) }
+        let head = "\(account.number) · \(names.shortAccount(account.type)) · \(names.state(of: account))"
+        let details = [about.joined(separator: "; "), tie ?? ""].filter { !$0.isEmpty }
+        return [line(head, indent: indent)] + details.map { line($0, indent: indent + 4) }
+    }
+
+    /// Returns the other persons who are perhaps the same, and who decides it.
+    private func perhaps(_ subject: SubjectAnswer) -> [String] {
+        var lines = subject.perhaps.flatMap { other in
+            let title = "\(FactWords.perhaps[language]): \(language.word("subject")) \(other.subject)"
+            return [line("\(title) · \(FactWords.comparison(other.facts, in: language))")]
+                + other.accounts.flatMap { entry($0, indent: 2) }
+        }
+        if !lines.isEmpty {
+            let decides = language.word("An officer decides with `esep person link` or `unlink`.")
+            lines.append(line(mayDecide ? decides : WantedWords.supervisorDecides[language]))
+        }
+        return lines + (subject.hasTooManyNamesakes ? [line(FactWords.tooMany[language])] : [])
+    }
+
+    private func cards(_ subject: SubjectAnswer) -> [String] {
+        guard subject.blocks.isEmpty else { return [] }
+        var records = language.table(.text("record"), .text("kind"), .text("territory"))
+        for record in subject.records { records.add(record.number, names.kind(record.kind), record.territory) }
+        return [Table.$screenWidth.withValue(Self.width) { records.text }]
+            + subject.records.filter { !$0.restrictions.isEmpty }.map { record in
+                line("data in \(record.number) are hidden: \(RestrictionText.text(record.restrictions))")
+            }
+    }
+
+    private func isEnded(_ account: SubjectAnswer.Account) -> Bool {
+        account.ended != nil || account.state == AccountType.cancelledState
+            || names.accountType(account.type)?.states.contains { $0.code == account.state && $0.isEnd } == true
+    }
+
+    private func line(_ text: String, indent: Int = 0) -> String {
+        Table.wrapped(DisplayText.printable(text), width: Self.width, indent: indent)
+    }
+
+    private static var width: Int { Table.screenWidth ?? 120 }
+
+    private static let searches = Labels(en: "Open searches", kk: "Жарияланған іздеулер", ru: "Действующий розыск")
+    private static let open = Labels(en: "Open entries", kk: "Қолданыстағы жазбалар", ru: "Открытые записи")
+    private static let ended = Labels(en: "Ended entries", kk: "Аяқталған жазбалар", ru: "Закрытые записи")
 }

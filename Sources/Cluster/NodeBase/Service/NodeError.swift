@@ -85,7 +85,8 @@ extension NodeError {
 
     package static let noLine = NodeError(
         .noLine, "There is no line to the centre, and only the centre can answer this query.",
-        remedy: "Repeat the query when the line is back. `esep cluster status` shows the line.", isDefinite: false)
+        remedy: "Repeat the query when the line is back. The node's operator sees the state of the line.",
+        isDefinite: false)
 
     package static func wrongCursor(_ text: String) -> NodeError {
         NodeError(.invalid, "after is \(text).", remedy: "Give `next` of the previous page.", field: "after")

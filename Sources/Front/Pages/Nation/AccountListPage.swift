@@ -48,10 +48,13 @@ struct AccountListPage: LookPage {
         let rows: [HTML] = entries.filter(\.blocks.isEmpty).map { entry in
             let history = AccountView.history(entry, visit)
             let account: HTML = "<br><span class=\"hint\">\(LookWords(visit).account(entry.type))</span>"
-            let subject: HTML = "\(entry.subject.isEmpty ? "–" : entry.subject)\(account, if: isOfAll)"
+            let acts = entry.search?.disputedBy ?? []
+            let name = !acts.isEmpty ? LookWords(visit).blocked(by: acts) : entry.subject.isEmpty ? "–" : entry.subject
+            let subject: HTML = "\(name)\(account, if: isOfAll)"
             return """
                 <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td><td><details>\
-                <summary class="num">\(entry.number)</summary>\(LookWords(visit).about(entry.substance))\(history)\
+                <summary class="num">\(entry.number)</summary>\(LookWords(visit).about(entry.substance))\
+                \(WantedView(visit).card(entry.search, nil))\(history)\
                 </details></td></tr>
                 """
         }
@@ -106,14 +109,20 @@ struct AccountEntryPage: LookPage {
             look, names: ["type": visit.name("type"), "number": number(visit)], query: LookQuery.of(visit), body: nil)
     }
 
+    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+        WantedAnswer(try AccountAnswer(json: kept.answer)).map(WantedView(form.visit).banner) ?? .empty
+    }
+
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let entry = try AccountAnswer(json: kept.answer)
         let visit = form.visit
         let words = LookWords(visit)
+        let tied = entry.tiedTo.map { WantedWords.tied(to: $0, in: visit.language) }
         let subject: HTML = "<p class=\"subject\">\(entry.subject)</p>"
         return """
             <section class="panel"><h2>\(words.account(entry.type))</h2>\(subject, if: !entry.subject.isEmpty)\
             <p>\(AccountView.state(entry, visit))</p>\(words.about(entry.substance))\
+            \(WantedView(visit).card(entry.search, entry.tie))\("<p>\(tied ?? "")</p>", if: tied != nil)\
             \(words.derivation(entry.derivedPercent))</section>\
             <section class="panel"><h2>\(visit(Self.history))</h2>\(AccountView.history(entry, visit))</section>
             """
@@ -135,7 +144,9 @@ enum AccountView {
             ? "" : LookWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks)
         let former = entry.formerState.map { $0.isEmpty ? "–" : LookWords(visit).state($0, of: entry.type) }
         let before: HTML = former.map { "<span class=\"hint\">\($0) →</span> " } ?? ""
-        return "\(before)<b>\(entry.state.isEmpty ? "–" : state)</b>\(beside)\(conflict, if: entry.isConflict)"
+        let mark: HTML = " class=\"wanted\""
+        return "\(before)<b\(mark, if: entry.isOpenSearch)>\(entry.state.isEmpty ? "–" : state)</b>"
+            + "\(beside)\(conflict, if: entry.isConflict)"
     }
 
     static func history(_ entry: AccountAnswer, _ visit: Visit) -> HTML {

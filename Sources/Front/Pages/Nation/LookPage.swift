@@ -19,6 +19,8 @@ protocol LookPage: Page {
     /// Returns problems of the submitted fields that are visible without the node.
     func problems(_ visit: Visit) -> [LookProblem]
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue
+    /// Returns the part of the answer that stands above everything else; empty if there is none.
+    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML
     /// Returns the answer as a page. The form has the problems of a refused decision.
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML
     /// Carries out a decision about a part of the answer, and returns its result.
@@ -32,6 +34,7 @@ extension LookPage {
     func intro(_ visit: Visit) -> HTML { "" }
     func fields(_ form: LookForm) -> HTML { "" }
     func problems(_ visit: Visit) -> [LookProblem] { [] }
+    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML { "" }
 
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
         throw .invalid("This page has no decisions. Nothing was changed.")
@@ -122,16 +125,18 @@ extension LookPage {
     private func page(
         _ title: String, _ kept: KeptAnswers.Kept, _ form: LookForm
     ) throws(ProblemAnswer) -> HTML {
+        let first: HTML
         let content: HTML
         do throws(ContractError) {
+            first = try headline(kept, form)
             content = try answer(kept, form)
         } catch {
             throw .invalid("The answer to \(look.id) has another form than expected: \(error)")
         }
         let visit = form.visit
         return """
-            \(LookText.head(title, ""))<div class="wide answered">\(form.summary)\(LookText.origin(kept, visit))\
-            \(content)</div>
+            \(LookText.head(title, ""))<div class="wide answered">\(form.summary)\(first)\
+            \(LookText.origin(kept, visit))\(content)</div>
             """
     }
 

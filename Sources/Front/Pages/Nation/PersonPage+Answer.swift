@@ -2,31 +2,45 @@ import Contract
 import Law
 
 extension PersonPage {
+    /// Returns whether the person is wanted.
+    func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
+        let found = try PersonFindAnswer(json: kept.answer)
+        let chosen = found.subjects.count > 1 ? chosen(in: found, form.visit) : nil
+        return WantedView(form.visit).banner(WantedAnswer(found, about: chosen))
+    }
+
+    /// Returns the person whom the visitor has picked from the list, or about whom a decision was sent.
+    private func chosen(in found: PersonFindAnswer, _ visit: Visit) -> SubjectAnswer? {
+        let part = visit.field("part").split(separator: "-").first.map(String.init)
+        guard let number = visit.query["subject"] ?? part else { return nil }
+        // A decision can be about two subjects that are linked with the chosen one.
+        return found.subjects.first { ([$0.subject] + $0.linked).contains(number) }
+    }
+
     /// Returns the only subject, or the subject that the visitor chose, or a list without details.
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let found = try PersonFindAnswer(json: kept.answer)
         let visit = form.visit
-        let part = visit.field("part").split(separator: "-").first.map(String.init)
-        let chosen = visit.query["subject"] ?? part
         let words = LookWords(visit)
         let freshness = words.freshness(found.freshness) + words.derivation(found.derivedPercent)
-        // A decision can be about two subjects that are linked with the chosen one.
-        if let chosen, let subject = found.subjects.first(where: { ([$0.subject] + $0.linked).contains(chosen) }) {
+        if let subject = chosen(in: found, visit) {
             let back: HTML = "<p><a href=\"\(visit.link(path))?answer=\(kept.key)\">\(visit(Self.allFound))</a></p>"
             return "\(back, if: found.subjects.count > 1)\(SubjectView(subject, kept, form).html)\(freshness)"
         }
         let others = found.leftOut > 0 ? FactWords.leftOut(found.leftOut, in: visit.language) : visit(Self.cut)
         let cut: HTML = found.isCut ? "<p class=\"remark warn\">\(others)</p>" : ""
         if found.subjects.isEmpty {
-            return "\(cut)<div class=\"panel\"><h2>\(visit(Self.nobody))</h2></div>\(freshness)"
+            let nobody: HTML = "<div class=\"panel\"><h2>\(visit(Self.nobody))</h2></div>"
+            return "\(cut)\(nobody, if: WantedAnswer(found).gaps.isEmpty)\(freshness)"
         }
         if found.subjects.count == 1 { return "\(cut)\(SubjectView(found.subjects[0], kept, form).html)\(freshness)" }
-        return "\(cut)\(list(found.subjects, kept, visit))\(freshness)"
+        return "\(cut)\(list(found, kept, visit))\(freshness)"
     }
 
-    private func list(_ subjects: [SubjectAnswer], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
+    private func list(_ found: PersonFindAnswer, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let words = LookWords(visit)
-        let rows: [HTML] = subjects.map { subject in
+        let rows: [HTML] = found.subjects.map { subject in
+            let mark = WantedView(visit).mark(WantedAnswer(found, about: subject))
             let address = visit.link(path) + "?answer=\(kept.key)&subject=\(subject.subject)"
             var places: [String] = []
             for place in subject.records.map({ words.territory($0.territory) })
@@ -42,7 +56,7 @@ extension PersonPage {
             let hidden = subject.blocks.isEmpty ? visit(Self.noName) : words.blocked(by: subject.blocks)
             let name = subject.names.first ?? hidden
             return """
-                <tr><th scope="row"><a href="\(address)">\(name)</a>\(other)</th>\
+                <tr><th scope="row">\(mark)<a href="\(address)">\(name)</a>\(other)</th>\
                 <td>\(subject.birth.map(words.day) ?? "–")</td><td>\(places.joined(separator: ", "))</td></tr>
                 """
         }

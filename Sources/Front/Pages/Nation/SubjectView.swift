@@ -18,10 +18,12 @@ struct SubjectView {
 
     var html: HTML {
         guard subject.blocks.isEmpty else {
+            // The banner has all that may be shown of open searches.
             return "<section class=\"panel\"><h2 class=\"subject\">\(words.blocked(by: subject.blocks))</h2></section>"
         }
         let cards = subject.bin == nil && visit.may(.partCards) ? CardDecision.html(subject.subject, kept, form) : ""
-        return "\(identity)\(accounts)\(perhaps)\(records)\(cards)"
+        let isPerhapsWanted = subject.perhaps.contains { $0.accounts.contains(where: \.isOpenSearch) }
+        return "\(identity)\(isPerhapsWanted ? perhaps + accounts : accounts + perhaps)\(records)\(cards)"
     }
 
     // MARK: Identity
@@ -67,15 +69,20 @@ struct SubjectView {
         let parts: [HTML] = subject.perhaps.map { other in
             let states: [HTML] = other.accounts.map { account in
                 let state = words.state(account.state, of: account.type)
-                let text: HTML = "\(words.account(account.type)): \(state)"
+                let text: HTML = "\(shortName(of: account)): \(state)"
                 let beside = words.beside(until: account.until, ended: account.ended, account.remarks)
-                return "<br>\(words.isEnded(account.state, of: account.type) ? text : "<b>\(text)</b>")\(beside)"
+                let details = words.about(account.substance) + WantedView(visit).card(account.search, nil)
+                return """
+                    <div>\(words.isEnded(account.state, of: account.type) ? text : "<b>\(text)</b>") \
+                    <span class="num">\(account.number)</span>\(beside)\(details, if: account.isOpenSearch)\
+                    \(button(account))</div>
+                    """
             }
             let decision = DecisionForm.html(
                 "\(subject.subject)-\(other.subject)", [SubjectDecision.one, SubjectDecision.two], kept, form)
             return """
                 <div class="remark warn"><b>\(visit(FactWords.perhaps))</b>: \(visit(Self.subjectWord)) \
-                \(other.subject)\(states)<br>\(FactWords.comparison(other.facts, in: visit.language))</div>\
+                \(other.subject)\(states)\(FactWords.comparison(other.facts, in: visit.language))</div>\
                 \(decision, if: visit.may(.decidePersons))
                 """
         }
@@ -83,6 +90,7 @@ struct SubjectView {
         guard !parts.isEmpty || subject.hasTooManyNamesakes else { return "" }
         return """
             <section class="panel"><h2>\(visit(Self.whoElse))</h2>\(note, if: subject.hasTooManyNamesakes)\(parts)\
+            \("<p>\(visit(WantedWords.supervisorDecides))</p>", if: !parts.isEmpty && !visit.may(.decidePersons))\
             </section>
             """
     }
@@ -98,24 +106,30 @@ struct SubjectView {
 
     // MARK: Tables
 
-    /// Open entries come first and are bold.
+    /// Open searches come first and are marked. Other open entries follow and are bold.
     private var accounts: HTML {
         guard !subject.accounts.isEmpty else {
             return "<section class=\"panel\"><h2>\(visit(Self.noAccounts))</h2></section>"
         }
         let ended = subject.accounts.filter { words.isEnded($0.state, of: $0.type) }
         let open = subject.accounts.filter { !words.isEnded($0.state, of: $0.type) }
+            .sorted { $0.isOpenSearch && !$1.isOpenSearch }
         let rows: [HTML] = (open + ended).enumerated().map { place, account in
             let name = words.state(account.state, of: account.type)
-            let state: HTML = place < open.count ? "<b>\(name)</b>" : "\(name)"
+            let mark: HTML = " class=\"wanted\""
+            let state: HTML = place < open.count ? "<b\(mark, if: account.isOpenSearch)>\(name)</b>" : "\(name)"
             return """
-                <tr><th scope="row">\(words.account(account.type))</th>\
+                <tr><th scope="row">\(shortName(of: account))</th>\
                 <td>\(state)\(words.beside(until: account.until, ended: account.ended, account.remarks))\
-                \(words.about(account.substance))</td>\
+                \(words.about(account.substance))\(WantedView(visit).card(account.search, account.tie))</td>\
                 <td class="num">\(account.number)</td><td>\(button(account))</td></tr>
                 """
         }
         return table(Self.accountsTitle, [Self.account, Self.state, Self.entry, nil], rows)
+    }
+
+    private func shortName(of account: SubjectAnswer.Account) -> String {
+        words.accountType(account.type)?.shortName(in: visit.language).capitalizedFirst ?? account.type
     }
 
     /// Returns a button that opens the entry with the reasons of this answer.

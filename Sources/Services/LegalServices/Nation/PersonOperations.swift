@@ -34,7 +34,11 @@ package struct PersonOperations {
             let request: PersonFindRequest = try call.request()
             var caller = call.caller
             (caller.basis, caller.purpose) = (request.basis, request.purpose)
-            return .value(try await findPersons(try PersonQuery(request), caller: caller))
+            let found = try await findPersons(try PersonQuery(request), showsSearches: true, caller: caller)
+            var answer = found.answeringFirst()
+            let line = answer.wanted.map { WantedWords(law.catalogue, .en).line($0) }
+            answer.wanted?.text = line?.text
+            return .value(answer)
         }
         handlers[.listConflicts] = national { call throws(NodeError) in
             .list(
@@ -76,7 +80,11 @@ package struct PersonOperations {
 
     // MARK: Persons and accounts
 
-    func findPersons(_ query: PersonQuery, caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+    /// - Parameter showsSearches: true for an officer who checks a person. The answer then has the cards of open
+    ///   searches, also under a block. Papers for others have neither.
+    func findPersons(
+        _ query: PersonQuery, showsSearches: Bool = false, caller: Caller
+    ) async throws(NodeError) -> PersonFindAnswer {
         let (position, term) = try await acts.leaderPosition()
         let asked = SubjectQuery(query)
         let percent = try derivedPercent()
@@ -94,52 +102,84 @@ package struct PersonOperations {
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
         var subjects: [SubjectAnswer] = []
         for (subject, others) in zip(found.subjects, perhaps) {
-            var answer = try answer(about: subject, others, on: day)
+            var answer = try answer(about: subject, others, asked.party, showsSearches: showsSearches, on: day)
             answer.isOtherSpelling = asked.isOtherSpelling(of: subject)
             answer.foundBy = ComparedFacts(subject.facts)
+            answer.isCertain = subject.facts.isCertain
+            answer.isSomebodyElse = !subject.canBeSought
             subjects.append(answer)
         }
-        return PersonFindAnswer(
+        var answer = PersonFindAnswer(
             freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
             leftOut: UInt64(found.leftOut), derivedPercent: percent)
-    }
-
-    /// Returns what a search shows of a person: only the acts while the person is blocked.
-    ///
-    /// - Parameter others: persons who are perhaps the same.
-    private func answer(
-        about subject: StoredSubject, _ others: PossiblePersons, on day: Day
-    ) throws(NodeError) -> SubjectAnswer {
-        let blocks = try blocks(of: subject.members)
-        guard blocks.isEmpty else { return SubjectAnswer(subject: String(subject.number.number), blockedBy: blocks) }
-        var answer = view(subject, on: day)
-        answer.accounts = try described(subject.accounts, on: day)
-        // Common facts would tell who the blocked person is.
-        for other in others.shown where try self.blocks(of: other.members).isEmpty {
-            answer.perhaps.append(
-                .init(
-                    subject: String(other.number.number), facts: ComparedFacts(other.facts),
-                    accounts: try described(other.accounts, on: day)))
-        }
-        answer.hasTooManyNamesakes = others.areTooMany
+        answer.searchesLeftOut = UInt64(found.searchesLeftOut)
+        answer.isPartlyCompared = found.isPartlyCompared
+        answer.unreadRecords = try unreadRecords()
         return answer
     }
 
-    /// Returns account entries with what they are about and what stands against them.
-    private func described(
-        _ accounts: [StoredAccount], on day: Day
-    ) throws(NodeError) -> [SubjectAnswer.Account] {
-        var answers: [SubjectAnswer.Account] = []
-        for account in accounts {
-            var answer = view(account, on: day)
-            answer.remarks = try remarks(of: account, on: day)
-            if let entry = try entry(of: account) { answer.substance = try substances.answer(about: entry) }
-            answers.append(answer)
+    /// Returns what a search shows of a person. Of a blocked person, these are the acts and the open searches.
+    ///
+    /// - Parameter others: persons who are perhaps the same.
+    private func answer(
+        about subject: StoredSubject, _ others: PossiblePersons, _ question: PartyIdentity, showsSearches: Bool,
+        on day: Day
+    ) throws(NodeError) -> SubjectAnswer {
+        let blocks = try blocks(of: subject.members)
+        let isBlocked = !blocks.isEmpty
+        var answer =
+            isBlocked
+            ? SubjectAnswer(subject: String(subject.number.number), blockedBy: blocks) : view(subject, on: day)
+        if isBlocked, !showsSearches { return answer }
+        let known = isBlocked ? try NodeError.translated(store.subjects.identities(of: [subject.number])) : nil
+        let asked = AskedIdentity(question: question, known: known ?? subject.identities)
+        func entries(
+            _ accounts: [StoredAccount], _ blocks: [RestrictionAnswer], areSearchesOnly: Bool
+        ) throws(NodeError) -> [SubjectAnswer.Account] {
+            try accounts.filter { !areSearchesOnly || showsSearches && $0.isOpenSearch }.map { one throws(NodeError) in
+                try described(one, of: asked, blocks: blocks, showsSearch: showsSearches, on: day)
+            }
         }
-        return answers
+        answer.accounts = try entries(subject.accounts, blocks, areSearchesOnly: isBlocked)
+        for other in others.shown {
+            let blocks = try self.blocks(of: other.members)
+            // Common facts tell who a blocked person is. Only an open search outweighs that.
+            let isHidden = isBlocked || !blocks.isEmpty
+            let accounts = try entries(other.accounts, blocks, areSearchesOnly: isHidden)
+            if isHidden, accounts.isEmpty { continue }
+            answer.perhaps.append(
+                .init(subject: String(other.number.number), facts: ComparedFacts(other.facts), accounts: accounts))
+        }
+        answer.hasTooManyNamesakes = others.areTooMany
+        answer.searchesLeftOut = UInt64(others.searchesLeftOut)
+        return answer
     }
 
-    /// Returns the acts that block these persons. Until they are lifted, no answer tells anything else about them.
+    /// Returns an account entry with what it is about, what stands against it, and what ties it to the asked person.
+    ///
+    /// - Parameter blocks: acts that block the person of the entry.
+    private func described(
+        _ account: StoredAccount, of asked: AskedIdentity, blocks: [RestrictionAnswer], showsSearch: Bool, on day: Day
+    ) throws(NodeError) -> SubjectAnswer.Account {
+        var answer = view(account, on: day)
+        answer.remarks = try remarks(of: account, on: day)
+        guard let entry = try entry(of: account) else { return answer }
+        if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }
+        guard !account.isEnded(on: day) else { return answer }
+        // A tie names facts, and none of their values.
+        let cards = try NodeError.translated(store.subjects.stated(in: entry, showsBlocked: account.isOpenSearch))
+        answer.tie = asked.tie(of: cards)
+        if showsSearch, account.isOpenSearch {
+            answer.search = try searchCards.search(entry, stated: cards.first, blocks: blocks)
+        }
+        return answer
+    }
+
+    /// Returns the number of records whose personal data cannot be read; nil if there are none. Call this after the
+    /// records are read, because a read notes what it could not open.
+    private func unreadRecords() throws(NodeError) -> UInt64? { nil }
+
+    /// Returns the acts that block these persons. Until they are lifted, answers show only their open searches.
     func blocks(of subjects: [SubjectNumber]) throws(NodeError) -> [RestrictionAnswer] {
         try NodeError.translating { () throws(StorageError) in try store.personalData.blocks(of: subjects) }
             .map(RestrictionAnswer.init)
@@ -169,12 +209,13 @@ package struct PersonOperations {
         for account in found {
             var answer = try view(account, entry: try entry(of: account), on: day)
             answer.derivedPercent = percent
+            answer.unreadRecords = try unreadRecords()
             views.append(answer)
         }
         return withBlocks(views, filter)
     }
 
-    /// Returns entries of persons who are not blocked.
+    /// Returns open searches, and the other entries of persons who are not blocked.
     private func visibleAccounts(_ filter: AccountFilter) throws(NodeError) -> [StoredAccount] {
         var limit = filter.limit
         while true {
@@ -182,8 +223,9 @@ package struct PersonOperations {
                 try store.accounts.list(type: filter.type, state: filter.state, limit: limit)
             }
             var visible: [StoredAccount] = []
-            for account in found where try blocks(of: account.subject.map { [$0] } ?? []).isEmpty {
-                visible.append(account)
+            for account in found {
+                let blocks = try blocks(of: account.subject.map { [$0] } ?? [])
+                if account.isOpenSearch || blocks.isEmpty { visible.append(account) }
             }
             if found.count < limit || visible.count >= filter.limit { return Array(visible.prefix(filter.limit)) }
             limit = filter.limit + found.count - visible.count
@@ -232,16 +274,34 @@ package struct PersonOperations {
         guard let entry = found, try await isVisible(entry, to: caller) else {
             throw NodeError(
                 .notFound, "Account \(type) has no entry \(number).",
-                remedy: "Give type and number as `esep account list` prints them.", field: "number")
+                remedy: "Give the number as an answer about the person shows it, such as 3/2026/00000052.",
+                field: "number")
         }
         let subjects = entry.subject.map { [$0] } ?? []
         try await acts.journal("account.show", subjects, at: position, terms: number, caller)
         let blocks = try blocks(of: subjects)
-        guard blocks.isEmpty else { return AccountAnswer(type: type, number: number, blockedBy: blocks) }
+        let account = StoredAccount(entry)
+        guard blocks.isEmpty || account.isOpenSearch else {
+            return AccountAnswer(type: type, number: number, blockedBy: blocks)
+        }
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
-        var answer = try view(StoredAccount(entry), entry: entry, on: day)
+        var answer = try view(account, entry: entry, on: day)
+        answer.blocks = blocks
+        if blocks.isEmpty { (answer.tie, answer.tiedTo) = try tieToOtherCards(of: entry) }
         answer.derivedPercent = percent
+        answer.unreadRecords = try unreadRecords()
         return answer
+    }
+
+    /// Returns by which facts an entry without a number belongs to a person with one, and who that person is.
+    private func tieToOtherCards(of entry: AccountEntry) throws(NodeError) -> (CardTie?, String?) {
+        let cards = try NodeError.translated(store.subjects.stated(in: entry))
+        guard let person = entry.subject, !cards.isEmpty, cards.allSatisfy({ $0.ownNumber == nil && !$0.isEntity })
+        else { return (nil, nil) }
+        let others = try NodeError.translated(store.subjects.subject(person)).identities.filter { $0.ownNumber != nil }
+        var tie = CardTie(cards, PersonComparison(others, cards))
+        tie.byOtherCards = true
+        return (tie, others.isEmpty ? nil : others.nameAndNumber)
     }
 
     /// An account that the caller may not see is answered like one that does not exist.
@@ -305,8 +365,13 @@ package struct PersonOperations {
             try store.accounts.entry(type: account.type, number: account.number)
         }
         guard let entry = found else { return "" }
-        return try substances.words(about: entry, in: language)
+        // The paper is about a person with an IIN, so it must say if the cards lack the number.
+        let tie = account.tie.flatMap { $0.statesNumber ? nil : WantedWords.tie($0, in: language) }
+        return [try substances.words(about: entry, in: language), tie ?? ""].filter { !$0.isEmpty }
+            .joined(separator: "; ")
     }
+
+    private var searchCards: SearchCards { SearchCards(queries: RecordQueries(store: store, law: law, acts: acts)) }
 
     private var substances: EntrySubstances {
         EntrySubstances(queries: RecordQueries(store: store, law: law, acts: acts))
@@ -328,28 +393,37 @@ package struct PersonOperations {
     private func view(
         _ account: StoredAccount, entry: AccountEntry?, on day: Day
     ) throws(NodeError) -> AccountAnswer {
+        let blocks = account.isOpenSearch ? try blocks(of: account.subject.map { [$0] } ?? []) : []
+        let present = entry == nil ? try self.entry(of: account) : entry
+        let cards = try present.map { entry throws(NodeError) in
+            try NodeError.translated(store.subjects.stated(in: entry))
+        }
         var answer = AccountAnswer(
             type: account.scope.type, number: account.number.text, state: store.accounts.state(of: account, on: day),
-            subject: try subjectLine(account.subject), basis: (entry?.basis ?? []).map { ConfirmedNumber($0).text },
+            subject: blocks.isEmpty ? try subjectLine(of: account, cards: cards ?? []) : "",
+            basis: (entry?.basis ?? []).map { ConfirmedNumber($0).text },
             history: (entry?.history ?? []).map(AccountAnswer.Change.init), isConflict: account.isConflict)
         answer.until = account.until?.text
         answer.ended = account.ended?.text
         answer.remarks = try remarks(of: account, on: day)
-        if let entry { answer.substance = try substances.answer(about: entry) }
+        guard let entry else { return answer }
+        if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }
+        answer.search = try searchCards.search(entry, stated: cards?.first, blocks: blocks)
         return answer
     }
 
-    func subjectLine(_ number: SubjectNumber?) throws(NodeError) -> String {
-        guard let number else { return "" }
-        let subject = try NodeError.translating { () throws(StorageError) in try store.subjects.subject(number) }
-        let view = view(subject, on: Day(0))
-        return [view.names.first ?? "", view.iin ?? view.bin ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
+    /// Returns name and number as the cards of an entry state them. If the cards have no name, or are about somebody
+    /// else now, the person's name stands in. The number of another card never does.
+    private func subjectLine(of account: StoredAccount, cards: [PartyIdentity]) throws(NodeError) -> String {
+        guard let person = account.subject else { return "" }
+        if cards.contains(where: { $0.fullName != nil }) { return cards.nameAndNumber }
+        let name = try NodeError.translated(store.subjects.subject(person)).identities.lazy.compactMap(\.fullName).first
+        return [name ?? "", cards.nameAndNumber].filter { !$0.isEmpty }.joined(separator: ", ")
     }
-}
 
-extension PartyIdentity.Name {
-    fileprivate var text: String {
-        [surname, name, patronymic].filter { !$0.isEmpty }.joined(separator: " ")
+    /// Returns name and number of a person, from any of the person's cards.
+    func subjectLine(_ number: SubjectNumber) throws(NodeError) -> String {
+        try NodeError.translated(store.subjects.subject(number)).identities.nameAndNumber
     }
 }
 

@@ -1,7 +1,6 @@
-package import Contract
 package import Law
 
-/// Names of the facts by which persons are found and compared, for pages and commands.
+/// Names of the facts by which persons are found and compared, for pages, commands and letters.
 package enum FactWords {
     /// Returns a text such as "found by: surname, birth date; written differently: first name".
     package static func foundBy(_ facts: ComparedFacts, in language: Language) -> String {
@@ -9,7 +8,7 @@ package enum FactWords {
     }
 
     /// Returns the facts of `foundBy` without the words in front, for a row that has them as its name.
-    static func facts(_ facts: ComparedFacts, in language: Language) -> String { text(facts, nil, language) }
+    package static func facts(_ facts: ComparedFacts, in language: Language) -> String { text(facts, nil, language) }
 
     /// Returns a text such as "the same: surname, birth date; different: identity document".
     package static func comparison(_ facts: ComparedFacts, in language: Language) -> String {
@@ -38,8 +37,8 @@ package enum FactWords {
     private static let more = Labels(
         en: "{1} more persons fit as well. Add the birth date, the father's name or a paper.",
         kk: "Тағы {1} адам дәл солай сәйкес келеді. Туған күнін, әкесінің атын немесе құжатын қосыңыз.",
-        ru: "Так же подходят ещё лица: {1}. Добавьте дату рождения, отчество или документ.")
-    static let found = Labels(en: "found by", kk: "сәйкес келгені", ru: "найдено по признакам")
+        ru: "Подходящих лиц ещё {1}. Добавьте дату рождения, отчество или документ.")
+    package static let found = Labels(en: "found by", kk: "сәйкес келгені", ru: "найдено по признакам")
     private static let same = Labels(en: "the same", kk: "сәйкес", ru: "совпадает")
     private static let similar = Labels(en: "written differently", kk: "басқаша жазылған", ru: "написано иначе")
     private static let differs = Labels(en: "different", kk: "өзгеше", ru: "отличается")
@@ -53,6 +52,11 @@ package enum FactWords {
         "sex": Labels(en: "sex", kk: "жынысы", ru: "пол"),
         "citizenship": Labels(en: "citizenship", kk: "азаматтығы", ru: "гражданство"),
         "birth_country": Labels(en: "country of birth", kk: "туған елі", ru: "страна рождения"),
+        "birth_region": Labels(en: "region of birth", kk: "туған өңірі", ru: "регион рождения"),
+        "birth_place": Labels(en: "place of birth", kk: "туған жері", ru: "место рождения"),
+        "birth_year": Labels(en: "year of birth", kk: "туған жылы", ru: "год рождения"),
+        "initials": Labels(en: "initials", kk: "аты-жөнінің бас әріптері", ru: "инициалы"),
+        "fingerprints": Labels(en: "fingerprints", kk: "саусақ іздері", ru: "отпечатки пальцев"),
         "death": Labels(
             en: "an event after the death", kk: "қайтыс болғаннан кейінгі оқиға", ru: "событие после смерти"),
         "own_words": Labels(

@@ -1,0 +1,225 @@
+/// Facts by which the cards of an account entry belong to the person of a question.
+package struct CardTie: PlainAnswer, DescribedValue {
+    package static let schema = Schema("CardTie", Self.self)
+
+    /// True if the cards of the entry state an IIN or a BIN.
+    package var statesNumber: Bool
+    /// True if they state the number of an identity document.
+    package var statesPaper: Bool
+    /// The cards compared with the question.
+    package var facts: ComparedFacts
+    /// True if `facts` also compares them with other cards, which the question has found.
+    @OptionalMember package var byOtherCards: Bool
+
+    package init(statesNumber: Bool, statesPaper: Bool, facts: ComparedFacts, byOtherCards: Bool = false) {
+        self.statesNumber = statesNumber
+        self.statesPaper = statesPaper
+        self.facts = facts
+        self.byOtherCards = byOtherCards
+    }
+
+    /// True if the cards share a number or an identity document with the person. Otherwise a namesake fits, too.
+    package var isByNumberOrPaper: Bool { facts.same.contains("number") || facts.same.contains("paper") }
+}
+
+/// Content of the card that has opened a search. It has no fact from another card about the person.
+package struct SearchAnswer: PlainAnswer, DescribedValue {
+    package static let schema = Schema("Search", Self.self)
+
+    /// First day of the search.
+    package var since: String
+    /// True if the person is missing or out of touch, and hides from nobody.
+    @OptionalMember package var isMissing: Bool = false
+    /// True if the person was under 18 at the start of the search.
+    @OptionalMember package var isMinor: Bool = false
+    /// Code of the list `wanted_measure`.
+    @OptionalMember package var measure: String? = nil
+    /// Code of the list `wanted_ground`, or of `missing_kind` for a missing person.
+    @OptionalMember package var ground: String? = nil
+    /// Number of the case or of the enforcement.
+    @OptionalMember package var caseNumber: String? = nil
+    /// Offences of the case, as codes of the list `article`.
+    @OptionalMember package var articles: [String] = []
+    /// Body to call: the initiator, or else the body in charge of the case, or else the sender of the card.
+    @OptionalMember package var initiator: String? = nil
+    @OptionalMember package var name: String? = nil
+    @OptionalMember package var birth: String? = nil
+    @OptionalMember package var iin: String? = nil
+    /// True if another card contradicts the state of the search.
+    @OptionalMember package var isConflict: Bool = false
+    /// Acts that block the person's data. Case, offences, name, birth date and IIN are then left out.
+    @OptionalMember package var disputedBy: [RestrictionAnswer] = []
+
+    package init(since: String) { self.since = since }
+}
+
+/// The answer to "is this person wanted?". Commands, pages and `/v1` all begin with it.
+package struct WantedAnswer: PlainAnswer, DescribedValue {
+    package static let schema = Schema("Wanted", Self.self)
+
+    /// The most urgent state comes first.
+    package enum State: String, CaseIterable, MemberValue {
+        case wanted
+        /// A remark or a card stands against the search.
+        case askFirst = "ask_first"
+        /// The search can be about somebody else.
+        case perhaps
+        /// No open search is shown, but the answer has gaps.
+        case unknown
+        case noOpenSearch = "no_open_search"
+
+        var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
+    }
+
+    /// Reason why an answer can lack a search.
+    package enum Gap: String, CaseIterable, MemberValue {
+        /// The personal data of some records cannot be read.
+        case unreadable
+        /// The centre derives the accounts again.
+        case deriving
+        /// Too many persons fit to compare all of them.
+        case notCompared = "not_compared"
+        /// More persons fit than the answer has.
+        case cut
+        /// A centre of an earlier release shows no search of a blocked person.
+        case blocked
+        /// The answer is about one person of a list, and another person of the list has an open search.
+        case otherPerson = "other_person"
+    }
+
+    /// Open search of a person who was found, or of one who is perhaps the same.
+    package struct Search: PlainAnswer {
+        package var state: State
+        /// Person who has the entry.
+        package var subject: String
+        package var entry: SubjectAnswer.Account
+    }
+
+    package var state: State
+    /// The first line in English.
+    @OptionalMember package var text: String? = nil
+    /// Open searches, the most urgent first.
+    package var searches: [Search]
+    /// Number of persons with an open search who fit and are not in the answer.
+    @OptionalMember package var leftOut: UInt64 = 0
+    @OptionalMember package var gaps: [Gap] = []
+    /// Number of listed persons with an open search who contradict the question.
+    @OptionalMember package var wantedNamesakes: UInt64 = 0
+    /// Number of territories that the centre has not heard from in the last hour.
+    @OptionalMember package var silentTerritories: UInt64 = 0
+}
+
+extension WantedAnswer {
+    /// Decides whether the person of a question is wanted.
+    ///
+    /// - Parameter chosen: the found person whom the reader has picked from the list; nil for the whole answer.
+    package init(_ answer: PersonFindAnswer, about chosen: SubjectAnswer? = nil) {
+        let fitting = answer.subjects.filter { !$0.isSomebodyElse }
+        let subjects = chosen.map { [$0] } ?? fitting
+        // Two holders of one IIN, or namesakes of one birthday: the question does not say which of them is meant.
+        let isOnePerson = answer.subjects.count(where: answer.isCertain) == 1
+        let all = subjects.flatMap {
+            Self.searches(of: $0, isMeant: chosen != nil || isOnePerson && answer.isCertain($0))
+        }
+        var numbers: Set<String> = []
+        let searches = all.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
+        let leftOut = subjects.reduce(chosen == nil ? answer.searchesLeftOut : 0) { $0 + $1.searchesLeftOut }
+        let hasOthers = fitting.contains { !Self.searches(of: $0, isMeant: false).isEmpty }
+        let gaps: [(Gap, Bool)] = [
+            (.unreadable, answer.unreadRecords != nil), (.deriving, answer.derivedPercent != nil),
+            (.notCompared, answer.isPartlyCompared || subjects.contains(where: \.hasTooManyNamesakes)),
+            (.cut, chosen == nil && answer.isCut && !answer.isPartlyCompared && leftOut == 0),
+            (.blocked, answer.wanted == nil && subjects.contains { !$0.blocks.isEmpty && $0.accounts.isEmpty }),
+            (.otherPerson, chosen != nil && searches.isEmpty && (hasOthers || answer.searchesLeftOut > 0)),
+        ]
+        let open = gaps.filter(\.1).map(\.0)
+        self.init(
+            state: searches.first?.state ?? (leftOut > 0 ? .perhaps : open.isEmpty ? .noOpenSearch : .unknown),
+            searches: searches)
+        self.leftOut = leftOut
+        self.gaps = open
+        let others = chosen == nil ? answer.subjects.filter(\.isSomebodyElse) : []
+        wantedNamesakes = UInt64(others.count { $0.accounts.contains(where: \.isOpenSearch) })
+        silentTerritories = UInt64(answer.freshness.count(where: \.isSilent))
+    }
+
+    /// Creates the first line of one entry; nil if the entry is no open search.
+    package init?(_ account: AccountAnswer) {
+        guard account.isOpenSearch else { return nil }
+        var entry = SubjectAnswer.Account(
+            type: account.type, number: account.number, state: account.state, remarks: account.remarks)
+        (entry.search, entry.tie) = (account.search, account.tie)
+        self.init(state: entry.isDoubted ? .askFirst : .wanted, searches: [])
+        searches = [Search(state: state, subject: "", entry: entry)]
+    }
+
+    /// - Parameter isMeant: false if the person only resembles the person of the question.
+    private static func searches(of subject: SubjectAnswer, isMeant: Bool) -> [Search] {
+        let own = subject.accounts.filter(\.isOpenSearch).map { entry in
+            // Names and birth date join a card to a person. Another region of birth can still show a namesake, unless
+            // an official has decided. One person can have two identity documents.
+            let isContradicted = entry.tie.map { tie in
+                !tie.isByNumberOrPaper && tie.byOtherCards && subject.bonds.isEmpty
+                    && tie.facts.differs.contains { $0 != "paper" }
+            }
+            return Search(
+                state: !isMeant || isContradicted == true ? .perhaps : entry.isDoubted ? .askFirst : .wanted,
+                subject: subject.subject, entry: entry)
+        }
+        return own
+            + subject.perhaps.flatMap { other in
+                other.accounts.filter(\.isOpenSearch).map { Search(state: .perhaps, subject: other.subject, entry: $0) }
+            }
+    }
+}
+
+extension WantedAnswer.Search {
+    /// Sorts by state, then a detention before other measures, then the card that fits better.
+    fileprivate var urgency: (Int, Int, Int) {
+        let fit = entry.tie.map { 2 * ($0.facts.same.count - $0.facts.differs.count) + $0.facts.similar.count }
+        return (state.rank, entry.search?.measure == "DETAIN" ? 0 : 1, -(fit ?? 0))
+    }
+}
+
+extension PersonFindAnswer {
+    /// Returns the answer with `wanted`. Persons with an open search come first. Entries keep their released order.
+    package func answeringFirst() -> PersonFindAnswer {
+        var answer = self
+        // The member tells `WantedAnswer` that this centre shows the searches of blocked persons.
+        answer.wanted = WantedAnswer(state: .unknown, searches: [])
+        let wanted = WantedAnswer(answer)
+        func place(_ subjects: [String]) -> Int {
+            wanted.searches.firstIndex { subjects.contains($0.subject) } ?? .max
+        }
+        answer.subjects.sort { one, other in
+            let places = [one, other].map { (place([$0.subject]), place($0.perhaps.map(\.subject))) }
+            return places[0] < places[1]
+        }
+        for index in answer.subjects.indices {
+            answer.subjects[index].perhaps.sort { place([$0.subject]) < place([$1.subject]) }
+        }
+        answer.wanted = wanted
+        return answer
+    }
+
+    /// A centre of an earlier release does not say who is certain. Only a number counts there.
+    fileprivate func isCertain(_ subject: SubjectAnswer) -> Bool {
+        subject.isCertain || wanted == nil && subject.foundBy?.same.contains("number") == true
+    }
+}
+
+extension SubjectAnswer.Account {
+    /// True for an open entry of any account of wanted or missing persons.
+    package var isOpenSearch: Bool { state == "WANTED" }
+
+    fileprivate var isDoubted: Bool { !remarks.isEmpty || search?.isConflict == true }
+}
+
+extension AccountAnswer {
+    package var isOpenSearch: Bool { state == "WANTED" }
+}
+
+extension FreshnessAnswer {
+    /// True if the centre has not heard from the territory in the last hour.
+    package var isSilent: Bool { (ageSeconds ?? .max) > 3600 }
+}

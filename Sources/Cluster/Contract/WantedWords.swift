@@ -1,0 +1,259 @@
+package import Law
+
+/// Words of the first line of an answer about a person, for commands, pages, letters and `/v1`.
+package struct WantedWords {
+    /// Headline, such as "WANTED: DETAIN", and the facts behind it in the order of their urgency.
+    package struct Line: Hashable, Sendable {
+        package var head: String
+        package var parts: [String]
+
+        package var text: String { ([head] + parts).joined(separator: " · ") }
+    }
+
+    private let catalogue: Catalogue
+    private let language: Language
+
+    package init(_ catalogue: Catalogue, _ language: Language) {
+        self.catalogue = catalogue
+        self.language = language
+    }
+
+    /// Returns the first line: the most urgent search, the number of further ones, and what the answer can lack.
+    package func line(_ answer: WantedAnswer) -> Line {
+        var line: Line
+        if let first = answer.searches.first {
+            line = self.line(first)
+        } else {
+            let head =
+                answer.state == .perhaps ? Self.perhapsWanted : answer.state == .unknown ? Self.unknown : Self.none
+            line = Line(head: head[language], parts: [])
+        }
+        var counts: [String] = []
+        if answer.searches.count > 1 { counts.append(fill(Self.further, String(answer.searches.count - 1))) }
+        if answer.leftOut > 0 { counts.append(fill(Self.leftOut, String(answer.leftOut))) }
+        line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
+        if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
+            line.parts.append(fill(Self.namesakes, String(answer.wantedNamesakes)))
+        }
+        if answer.searches.isEmpty, answer.silentTerritories > 0 {
+            line.parts.append(fill(Self.silent, String(answer.silentTerritories)))
+        }
+        return line
+    }
+
+    /// Returns the line of one open search.
+    package func line(_ found: WantedAnswer.Search) -> Line {
+        let (entry, search) = (found.entry, found.entry.search)
+        let person = search.flatMap(person)
+        let tie = entry.tie.map { Self.tie($0, in: language) }
+        let doubts = doubts(about: entry)
+        let measure = search.map(measure)
+        let matter = [
+            search.map { fill(Self.since, day($0.since)) }, search.flatMap(reason),
+            search?.initiator.map { fill(Self.call, $0) }, entry.number,
+        ]
+        let disputed = search.flatMap(dispute)
+        let parts: [String?] =
+            switch found.state {
+            case .perhaps: [person, tie, disputed] + doubts + [measure] + matter
+            case .askFirst: doubts + [disputed, measure] + matter + [person, tie]
+            default: [disputed] + matter + [person, tie]
+            }
+        return Line(head: head(found), parts: parts.compactMap(\.self))
+    }
+
+    /// Returns the headline of an open search. Lists use it as a mark.
+    package func head(_ found: WantedAnswer.Search) -> String {
+        let search = found.entry.search
+        let isMissing = search?.isMissing == true
+        if found.state == .perhaps { return (isMissing ? Self.perhapsMissing : Self.perhapsWanted)[language] }
+        let word = (!isMissing ? Self.wanted : search?.isMinor == true ? Self.missingChild : Self.missing)[language]
+        if found.state == .askFirst { return word + Self.askFirst[language] }
+        return search.map { "\(word): \(measure($0).uppercased())" } ?? word
+    }
+
+    /// Returns the facts of a search that its entry's substance lacks, each with its name.
+    package func facts(of search: SearchAnswer) -> [(name: String, text: String)] {
+        let absent = search.disputedBy.isEmpty ? Self.notStated[language] : nil
+        let facts: [(Labels, String?)] = [
+            (Self.birth, search.birth.map(day) ?? absent), (Self.iin, search.iin ?? absent),
+            (Self.caseNumber, search.caseNumber), (Self.offence, offences(search)),
+        ]
+        return facts.compactMap { name, text in text.map { (name[language], $0) } }
+    }
+
+    /// Returns by which facts cards belong to a person, such as "the card has no IIN and no identity document; the
+    /// same: surname, first name, birth date".
+    package static func tie(_ tie: CardTie, in language: Language) -> String {
+        var facts = tie.facts
+        var first: Labels?
+        if !tie.byOtherCards, tie.isByNumberOrPaper {
+            first = facts.same.contains("number") ? statesNumber : statesPaper
+            facts.same = []
+        } else if !tie.statesNumber {
+            first = tie.statesPaper ? lacksNumber : lacksBoth
+        }
+        let compared = FactWords.comparison(facts, in: language)
+        let source = tie.byOtherCards ? byOtherCards : byQuestion
+        let rest = compared.isEmpty ? nil : facts.same.isEmpty ? compared : "\(source[language]) \(compared)"
+        return [first?[language], rest].compactMap(\.self).joined(separator: "; ")
+    }
+
+    /// Returns with whose other cards the centre has joined the cards of an entry.
+    package static func tied(to person: String, in language: Language) -> String {
+        "\(otherCards[language]): \(person)"
+    }
+
+    // MARK: Parts
+
+    /// A missing person has done nothing, so the card has no measure.
+    private func measure(_ search: SearchAnswer) -> String {
+        if search.isMissing { return Self.report[language] }
+        return search.measure.map { name(of: $0, in: "wanted_measure") } ?? Self.noMeasure[language]
+    }
+
+    private func reason(_ search: SearchAnswer) -> String? {
+        offences(search) ?? search.ground.map { name(of: $0, in: search.isMissing ? "missing_kind" : "wanted_ground") }
+    }
+
+    private func offences(_ search: SearchAnswer) -> String? {
+        let names = search.articles.map { "\(name(of: $0, in: "article")) (\($0))" }
+        return names.isEmpty ? nil : names.joined(separator: ", ")
+    }
+
+    private func person(_ search: SearchAnswer) -> String? {
+        let parts = [search.name, search.birth.map { fill(Self.born, day($0)) }].compactMap(\.self)
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
+    }
+
+    private func dispute(_ search: SearchAnswer) -> String? {
+        let acts = Set(search.disputedBy.map { "\($0.act) (\(day($0.date)))" }).sorted()
+        return acts.isEmpty ? nil : fill(Self.disputed, acts.joined(separator: ", "))
+    }
+
+    private func doubts(about entry: SubjectAnswer.Account) -> [String?] {
+        entry.remarks.map { code in newest { $0.rule(code)?.message }?[language] ?? code }
+            + (entry.search?.isConflict == true ? [Self.conflict[language]] : [])
+    }
+
+    private func name(of code: String, in list: String) -> String {
+        newest { $0.codeList(list)?.code(code)?.labels }?[language] ?? code
+    }
+
+    private func newest(_ find: (Edition) -> Labels?) -> Labels? {
+        catalogue.editions.reversed().lazy.compactMap(find).first
+    }
+
+    private func day(_ text: String) -> String { text.split(separator: "-").reversed().joined(separator: ".") }
+
+    private func fill(_ labels: Labels, _ text: String) -> String { labels[language].replacing("{1}", with: text) }
+}
+
+// MARK: Texts
+
+extension WantedWords {
+    /// Advice to a role that may not decide whether two persons are one.
+    package static let supervisorDecides = Labels(
+        en: "Compare the papers. A supervisor at the centre decides whether this is one person.",
+        kk: "Құжаттарды салыстырыңыз. Бір адам екенін орталықтың бақылаушысы шешеді.",
+        ru: "Сверьте документы. Одно ли это лицо, решает контролёр центра.")
+
+    private static let wanted = Labels(en: "WANTED", kk: "ІЗДЕУДЕ", ru: "В РОЗЫСКЕ")
+    private static let missing = Labels(en: "MISSING PERSON", kk: "ЖОҒАЛҒАН АДАМ", ru: "ПРОПАВШИЙ ЧЕЛОВЕК")
+    private static let missingChild = Labels(en: "MISSING CHILD", kk: "ЖОҒАЛҒАН БАЛА", ru: "ПРОПАВШИЙ РЕБЁНОК")
+    private static let askFirst = Labels(
+        en: ", BUT ASK FIRST", kk: ", БІРАҚ АЛДЫМЕН НАҚТЫЛАҢЫЗ", ru: ", НО СНАЧАЛА УТОЧНИТЕ")
+    private static let perhapsWanted = Labels(
+        en: "PERHAPS WANTED", kk: "ІЗДЕУДЕ БОЛУЫ МҮМКІН", ru: "ВОЗМОЖНО, В РОЗЫСКЕ")
+    private static let perhapsMissing = Labels(
+        en: "PERHAPS A MISSING PERSON", kk: "ЖОҒАЛҒАН АДАМ БОЛУЫ МҮМКІН", ru: "ВОЗМОЖНО, ПРОПАВШИЙ ЧЕЛОВЕК")
+    private static let unknown = Labels(
+        en: "NOT KNOWN WHETHER WANTED", kk: "ІЗДЕУДЕ ЕКЕНІ БЕЛГІСІЗ", ru: "НЕИЗВЕСТНО, В РОЗЫСКЕ ЛИ")
+    private static let none = Labels(en: "No open search", kk: "Іздеуде жоқ", ru: "В розыске не значится")
+
+    private static let report = Labels(
+        en: "report the whereabouts", kk: "қайда екенін хабарлаңыз", ru: "сообщите о местонахождении")
+    private static let noMeasure = Labels(
+        en: "ask for the measure", kk: "шараны нақтылаңыз", ru: "уточните меру")
+    private static let since = Labels(en: "since {1}", kk: "{1} бастап", ru: "с {1}")
+    private static let born = Labels(en: "born {1}", kk: "{1} туған", ru: "род. {1}")
+    private static let call = Labels(en: "call: {1}", kk: "хабарласыңыз: {1}", ru: "связаться: {1}")
+    private static let disputed = Labels(
+        en: "the data are disputed and blocked by act {1}", kk: "деректер даулы, № {1} актімен бұғатталған",
+        ru: "данные оспариваются и заблокированы актом № {1}")
+    private static let conflict = Labels(
+        en: "another card contradicts this search", kk: "басқа карточка бұл іздеуге қайшы келеді",
+        ru: "другая карточка противоречит этому розыску")
+    private static let further = Labels(
+        en: "further open searches below: {1}", kk: "төменде тағы іздеулер бар: {1}", ru: "ещё розысков ниже: {1}")
+    private static let leftOut = Labels(
+        en: "wanted persons who fit and are not shown: {1}; add the birth date or the IIN",
+        kk: "сәйкес келетін, бірақ көрсетілмеген іздеудегі адамдар: {1}; туған күнін немесе ЖСН қосыңыз",
+        ru: "подходят, но не показаны разыскиваемые: {1}; добавьте дату рождения или ИИН")
+    private static let namesakes = Labels(
+        en: "wanted persons below who do not fit the question: {1}",
+        kk: "төмендегі, сұрауға сәйкес келмейтін іздеудегі адамдар: {1}",
+        ru: "разыскиваемые ниже, не подходящие под запрос: {1}")
+    private static let silent = Labels(
+        en: "territories not heard from in the last hour: {1}", kk: "соңғы сағатта байланысқа шықпаған аумақтар: {1}",
+        ru: "территорий без связи за последний час: {1}")
+
+    private static let statesNumber = Labels(
+        en: "the card states this IIN", kk: "карточкада осы ЖСН көрсетілген", ru: "в карточке указан этот ИИН")
+    private static let statesPaper = Labels(
+        en: "the card states this identity document", kk: "карточкада осы құжат көрсетілген",
+        ru: "в карточке указан этот документ")
+    private static let lacksNumber = Labels(
+        en: "the card has no IIN", kk: "карточкада ЖСН жоқ", ru: "в карточке нет ИИН")
+    private static let lacksBoth = Labels(
+        en: "the card has no IIN and no identity document", kk: "карточкада ЖСН де, жеке басының құжаты да жоқ",
+        ru: "в карточке нет ни ИИН, ни документа")
+    private static let byQuestion = Labels(en: "in card and question", kk: "сұраумен", ru: "с запросом")
+    private static let byOtherCards = Labels(
+        en: "in this and the person's other cards", kk: "адамның басқа карточкаларымен",
+        ru: "с другими карточками лица")
+
+    private static let otherCards = Labels(
+        en: "The person's other cards state", kk: "Адамның басқа карточкаларында", ru: "В других карточках лица")
+
+    private static let birth = Labels(
+        en: "Birth date on the card", kk: "Карточкадағы туған күні", ru: "Дата рождения в карточке")
+    private static let iin = Labels(en: "IIN on the card", kk: "Карточкадағы ЖСН", ru: "ИИН в карточке")
+    private static let caseNumber = Labels(en: "Case", kk: "Іс", ru: "Дело")
+    private static let offence = Labels(en: "Offence", kk: "Құқық бұзушылық", ru: "Правонарушение")
+    private static let notStated = Labels(en: "not stated", kk: "көрсетілмеген", ru: "нет")
+
+    private static func words(for gap: WantedAnswer.Gap) -> Labels {
+        switch gap {
+        case .unreadable:
+            Labels(
+                en: "incomplete: the centre cannot read the personal data of some records; tell its operator",
+                kk: "жауап толық емес: орталық кейбір жазбалардың дербес деректерін оқи алмайды; операторға хабарлаңыз",
+                ru: "ответ неполный: центр не может прочитать персональные данные части записей; сообщите оператору")
+        case .deriving:
+            Labels(
+                en: "incomplete: the centre derives the accounts again; ask again later",
+                kk: "жауап толық емес: орталық есепке алуды қайта құрып жатыр; кейінірек қайта сұраңыз",
+                ru: "ответ неполный: центр заново формирует учёты; повторите запрос позже")
+        case .notCompared:
+            Labels(
+                en: "incomplete: too many persons fit to compare all of them; add more facts",
+                kk: "жауап толық емес: сәйкес адамдар тым көп, бәрі салыстырылмады; дерек қосыңыз",
+                ru: "ответ неполный: подходящих лиц слишком много, сравнены не все; добавьте данные")
+        case .cut:
+            Labels(
+                en: "more persons fit than are shown; add the birth date or the IIN",
+                kk: "сәйкес адамдар көрсетілгеннен көп; туған күнін немесе ЖСН қосыңыз",
+                ru: "подходящих лиц больше, чем показано; добавьте дату рождения или ИИН")
+        case .blocked:
+            Labels(
+                en: "incomplete: the person's data are blocked", kk: "жауап толық емес: адамның деректері бұғатталған",
+                ru: "ответ неполный: данные лица заблокированы")
+        case .otherPerson:
+            Labels(
+                en: "this person has no open search, but another one who fits the question has; compare the papers",
+                kk: "бұл адам іздеуде жоқ, бірақ сұрауға сәйкес басқа адам іздеуде; құжаттарды салыстырыңыз",
+                ru: "это лицо не в розыске, но в розыске другое, подходящее под запрос; сверьте документы")
+        }
+    }
+}

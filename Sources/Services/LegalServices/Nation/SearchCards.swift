@@ -1,0 +1,92 @@
+import Accounts
+import CentreState
+import Contract
+import Law
+import NodeBase
+import Records
+import Storage
+import TerritoryShard
+
+/// Reads what an officer must know of a search: the measure, the matter, and the body to call.
+struct SearchCards {
+    let queries: RecordQueries
+
+    /// Cards of one kind and one case that are opened to find the offence.
+    private static let openedCards = 16
+
+    /// Returns nil if the entry is no search.
+    ///
+    /// - Parameters:
+    ///   - stated: the person as the card describes them.
+    ///   - blocks: acts that block the person.
+    func search(
+        _ entry: AccountEntry, stated: PartyIdentity?, blocks: [RestrictionAnswer]
+    ) throws(NodeError) -> SearchAnswer? {
+        guard entry.state != AccountEntry.cancelledState,
+            queries.store.accounts.type(of: entry)?.states.contains(where: { $0.code == "WANTED" }) == true
+        else { return nil }
+        var search = SearchAnswer(since: entry.opened.text)
+        search.isConflict = entry.isConflict
+        search.disputedBy = blocks
+        let stored = try NodeError.translated(queries.store.records.find(ConfirmedNumber(entry.number.serial).text))
+        guard let record = stored.flatMap(queries.read)?.unrestricted else { return search }
+        let values = record.computedValues
+        func value(_ path: String) -> Value? { record.kind.field(path: path).flatMap { values.first($0.number) } }
+        func text(_ path: String) -> String? { value(path)?.plainText }
+        search.disputedBy += record.restrictionsOfPersons.filter { $0.state == "blocked" && !blocks.contains($0) }
+        search.isMissing = record.kind.field(path: "missing_kind") != nil
+        search.isMinor = value("minor") == .flag(true)
+        search.measure = text("measure")
+        search.ground = text("wanted_ground") ?? text("missing_kind")
+        let sender = record.documents[0].entry.sender
+        let senderName = queries.law.current.senders.sender(sender)?.name ?? ""
+        search.initiator = text("initiator") ?? text("case_body") ?? (senderName.isEmpty ? sender : senderName)
+        guard search.disputedBy.isEmpty else { return search }
+        (search.name, search.birth, search.iin) = (stated?.fullName, stated?.birthDay?.text, stated?.ownNumber)
+        search.caseNumber = text("case_no") ?? text("enforcement_no")
+        // The case of a missing person is about somebody else's offence.
+        if let number = text("case_no"), !search.isMissing, let person = entry.subject {
+            search.articles = try offences(of: person, inCase: number, of: record.caseBody)
+        }
+        return search
+    }
+
+    /// Returns the articles of the person's newest verdict or card of a suspect in a case, or else those of the case's
+    /// offence. The articles of an accomplice do not count.
+    private func offences(of person: SubjectNumber, inCase number: String, of body: String?) throws(NodeError)
+        -> [String]
+    {
+        let store = queries.store
+        let members = Set(try NodeError.translated(store.subjects.members(of: person)))
+        for (kind, isAboutPerson) in [("CT-1", true), ("CR-2", true), ("CR-1", false)] {
+            let cards = try NodeError.translated(
+                store.records.records(kind: kind, path: "case_no", text: number, limit: Self.openedCards))
+            for stored in cards.sorted(by: { $0.confirmed.packed > $1.confirmed.packed }) {
+                if isAboutPerson,
+                    members.isDisjoint(with: try NodeError.translated(store.records.subjects(of: stored.anchor)))
+                {
+                    continue
+                }
+                guard let record = queries.read(stored), !record.merged.isCancelled,
+                    // The index also keeps former numbers, and two bodies can give one number.
+                    record.kind.field(role: .caseNumber).flatMap({ record.values.text($0.number) }) == number,
+                    body == nil || record.caseBody == nil || record.caseBody == body
+                else { continue }
+                let articles = Self.articles(of: record)
+                if !articles.isEmpty { return articles }
+            }
+        }
+        return []
+    }
+
+    private static func articles(of record: ReadRecord) -> [String] {
+        guard let field = record.kind.field(path: "articles"),
+            let code = field.members.first(where: { $0.path == "code" })
+        else { return [] }
+        let codes = record.values[field.number].compactMap { article -> String? in
+            guard case .group(let members) = article.value else { return nil }
+            return members.first { $0.field == code.number }?.value.plainText
+        }
+        return Set(codes).sorted()
+    }
+}

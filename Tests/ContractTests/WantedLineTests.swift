@@ -1,0 +1,112 @@
+import ArgumentParser
+import Contract
+import Law
+import Terminal
+import Testing
+
+@testable import ClientCommands
+
+/// The first line of an answer about a person, and the order and width of the lines behind it.
+struct WantedLineTests {
+    private static func search(_ serial: Int = 52) -> SubjectAnswer.Account {
+        var search = SearchAnswer(since: "2025-10-20")
+        (search.measure, search.articles, search.caseNumber) = ("DETAIN", ["CC-192"], "253900031000017")
+        (search.initiator, search.name, search.birth) = ("Kostanay police", "Ким Олег\u{1B}[2K", "1971-09-04")
+        var entry = SubjectAnswer.Account(type: "3", number: "3/2026/000000\(serial)", state: "WANTED")
+        entry.search = search
+        entry.tie = CardTie(statesNumber: true, statesPaper: false, facts: ComparedFacts(same: ["number"]))
+        return entry
+    }
+
+    private static func person(_ accounts: [SubjectAnswer.Account]) -> SubjectAnswer {
+        var person = SubjectAnswer(
+            subject: "17", iin: "850707100017", bin: nil, names: ["Ким Олег"], birth: "1985-07-07",
+            records: [.init(number: "2026/00000001", kind: "AD-1", territory: "KZ-39")], accounts: accounts,
+            foundBy: ComparedFacts(same: ["number"]))
+        person.isCertain = true
+        return person
+    }
+
+    private static func answer(_ subjects: [SubjectAnswer]) -> PersonFindAnswer {
+        PersonFindAnswer(freshness: [], subjects: subjects)
+    }
+
+    private static func lines(
+        _ answer: PersonFindAnswer, _ language: Language = .en, mayDecide: Bool = false
+    ) throws -> [String] {
+        PersonFind.text(answer, Names(try Catalogue.embedded(), language), mayDecide: mayDecide)
+            .split(separator: "\n").map(String.init)
+    }
+
+    @Test(arguments: Language.allCases)
+    func searchesStandBeforeOpenEntriesEndedEntriesAndCards(language: Language) throws {
+        var ended = SubjectAnswer.Account(type: "1", number: "1/2020/00000003", state: "SPENT")
+        ended.ended = "2024-01-01"
+        let debt = SubjectAnswer.Account(type: "14", number: "14/2026/00000004", state: "OWES")
+        let answer = Self.answer([Self.person([ended, debt, Self.search()])]).answeringFirst()
+        let lines = try Table.$screenWidth.withValue(80) { try Self.lines(answer, language) }
+        let head = Labels(en: "WANTED: DETAIN", kk: "ІЗДЕУДЕ: ҰСТАУ", ru: "В РОЗЫСКЕ: ЗАДЕРЖАТЬ")[language]
+        #expect(lines[0].hasPrefix(head) && lines[0].contains("20.10.2025"), "\(lines)")
+        let places = ["  3/2026/00000052 ·", "  14/2026/00000004", "  1/2020/00000003", "2026/00000001"].map { start in
+            lines.lastIndex { $0.hasPrefix(start) } ?? -1
+        }
+        #expect(places == places.sorted() && places[0] > 0, "\(lines)")
+        #expect(lines.allSatisfy { DisplayText.width($0) <= 80 && !$0.contains("\u{1B}") }, "\(lines)")
+    }
+
+    @Test func noOpenSearchIsNotSaidOfAnAnswerWithAGap() throws {
+        let changes: [(inout PersonFindAnswer) -> Void] = [
+            { $0.unreadRecords = 1 }, { $0.derivedPercent = 40 }, { $0.isCut = true }, { $0.isPartlyCompared = true },
+            { $0.subjects[0].hasTooManyNamesakes = true }, { $0.subjects[0].searchesLeftOut = 2 },
+            { $0.searchesLeftOut = 3 },
+            // A centre of an earlier release shows nothing of a blocked person.
+            {
+                $0.subjects = [
+                    .init(subject: "17", blockedBy: [.init(matter: 1, state: "blocked", act: "1", date: "")])
+                ]
+            },
+        ]
+        let whole = Self.answer([Self.person([])])
+        #expect(try Self.lines(whole)[0] == "No open search" && Self.lines(Self.answer([]))[0] == "No open search")
+        for change in changes {
+            var answer = whole
+            change(&answer)
+            let first = try Self.lines(answer)[0]
+            #expect(WantedAnswer(answer).state != .noOpenSearch && !first.contains("No open search"), "\(first)")
+        }
+        var late = whole
+        late.freshness = [FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: 86_400)]
+        #expect(try Self.lines(late)[0] == "No open search · territories not heard from in the last hour: 1")
+    }
+
+    @Test func onlyARoleThatDecidesIsSentToTheCommandForIt() throws {
+        var person = Self.person([])
+        person.perhaps = [.init(subject: "18", facts: ComparedFacts(same: ["name"]), accounts: [Self.search()])]
+        let answer = Self.answer([person]).answeringFirst()
+        let lines = try Self.lines(answer)
+        #expect(lines[0].hasPrefix("PERHAPS WANTED · Ким Олег") && lines[0].contains("call: Kostanay police"))
+        #expect(!lines.contains { $0.contains("esep") })
+        #expect(try Self.lines(answer, mayDecide: true).contains { $0.contains("esep person link") })
+    }
+
+    @Test func aWantedPersonMovesToTheTopOfAListAndIsMarked() throws {
+        var (clean, wanted) = (Self.person([]), Self.person([Self.search()]))
+        (clean.isCertain, wanted.isCertain, wanted.subject) = (false, false, "18")
+        let answer = Self.answer([clean, wanted]).answeringFirst()
+        #expect(answer.subjects.map(\.subject) == ["18", "17"] && answer.wanted?.state == .perhaps)
+        #expect(try Self.lines(answer).count { $0.hasPrefix("[WANTED: DETAIN] Ким Олег") } == 1)
+        #expect(try PersonFindAnswer(json: answer.json) == answer)
+    }
+
+    @Test func anEntryOfASearchShowsBirthDateCaseAndOffence() throws {
+        var entry = AccountAnswer(type: "3", number: "3/2026/00000052", state: "WANTED", subject: "Ким Олег", basis: [])
+        entry.search = Self.search().search
+        let text = AccountShow.text(entry, Names(try Catalogue.embedded(), .en))
+        #expect(text.hasPrefix("WANTED: DETAIN · since 20.10.2025"), "\(text)")
+        for fact in ["card: 04.09.1971", "IIN on the card: not stated", "Case: 253900031000017", "Offence: armed"] {
+            #expect(text.contains(fact), "\(text)")
+        }
+        #expect(try AccountShow.parse(["3/2026/00000052", "--data", "d"]).type == nil)
+        #expect(throws: (any Error).self) { try AccountShow.parse(["2026/00000052", "--data", "d"]) }
+    }
+}

@@ -1,0 +1,278 @@
+import CentreState
+import Contract
+import Law
+import Storage
+import Testing
+
+@testable import LegalServices
+@testable import Node
+@testable import NodeBase
+
+/// Checks of persons at real nodes: what the first line says when somebody is stopped.
+@Suite(.serialized, .timeLimit(.minutes(5)))
+struct WantedStoryTests {
+    private static let iin = "850707100017"
+    private static let otherIIN = "850707100027"
+    private static let citizen = Described(iin: iin, father: "Серікұлы")
+
+    @Test func theRobberWithNineFinesIsWantedInTheFirstLine() async throws {
+        let post = try await Checkpoint()
+        let robbery = JSONValue.array([.members(["code": .string("CC-192"), "part": .string("1")])])
+        for _ in 0..<9 { try await post.add("AD-1", Self.citizen) }
+        try await post.add("CT-1", Self.citizen, ["case_no": .string("263900031000099")])
+        try await post.add("CR-2", Self.citizen, ["case_no": Checkpoint.caseNumber, "articles": robbery])
+        try await post.add("WN-1", Self.citizen)
+        let answer = try await post.find(iin: Self.iin)
+        let number = try #require(answer.wanted?.searches.first?.entry.number)
+        #expect(
+            answer.wanted?.text == "WANTED: DETAIN · since 10.03.2026 · armed or violent robbery (CC-192) · call: "
+                + "Kostanay police · \(number) · Ахметов Ерлан Серікұлы, born 07.07.1985 · the card states this IIN")
+        guard case .object(let members) = answer.json else { throw BadPeerTests.Centre.Wrong() }
+        #expect(members.first?.name == "wanted" && number.hasPrefix("3/"))
+        let search = try #require(try await post.entry(number).search)
+        #expect(search.birth == "1985-07-07" && search.articles == ["CC-192"])
+        #expect(search.caseNumber.map(JSONValue.string) == Checkpoint.caseNumber)
+        try await post.nodes.close()
+    }
+
+    @Test func aSearchThatIsJoinedByNameNeverShowsTheNumberOfTheCitizen() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Described())
+        let answer = try await post.find(iin: Self.iin)
+        let text = try #require(answer.wanted?.text)
+        #expect(text.hasPrefix("WANTED: DETAIN") && !text.contains("Серікұлы"), "\(text)")
+        #expect(text.contains("the card has no IIN and no identity document"), "\(text)")
+        #expect(text.contains("the same: surname, first name, birth date"), "\(text)")
+        let found = try #require(answer.wanted?.searches.first?.entry)
+        let entry = try await post.entry(found.number)
+        #expect(entry.subject == "Ахметов Ерлан" && entry.search?.iin == nil && entry.tie?.statesNumber == false)
+        #expect(entry.tiedTo == "Ахметов Ерлан Серікұлы, \(Self.iin)")
+        #expect(try await post.searches().map(\.subject) == ["Ахметов Ерлан"])
+        // Letters to bodies and certificates describe an entry with these words.
+        #expect(try post.nodes.service.persons.about(found, in: .en).contains("the card has no IIN"))
+        try await post.nodes.close()
+    }
+
+    @Test func aCitizenFromAnotherRegionOfBirthIsOnlyPerhapsWanted() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Described(region: "KZ-75"))
+        let text = try #require(try await post.find(iin: Self.iin).wanted?.text)
+        #expect(text.hasPrefix("PERHAPS WANTED · Ахметов Ерлан, born 07.07.1985"), "\(text)")
+        #expect(text.contains("different: region of birth") && text.contains("detain"), "\(text)")
+        try await post.nodes.close()
+    }
+
+    @Test func theLastOfFourteenNamesakesIsWantedAndComesFirst() async throws {
+        let post = try await Checkpoint()
+        let namesakes = (1970...1983).map { Described(father: "Серікұлы", birth: "\($0)-03-1\($0 % 10)") }
+        for person in namesakes { try await post.add("CR-2", person) }
+        try await post.add("WN-1", namesakes[13])
+        let answer = try await post.find(birth: nil)
+        #expect(answer.subjects.first?.birth == "1983-03-13" && answer.isCut)
+        let text = try #require(answer.wanted?.text)
+        #expect(text.hasPrefix("PERHAPS WANTED · Ахметов Ерлан Серікұлы, born 13.03.1983"), "\(text)")
+        #expect(WantedAnswer(answer, about: answer.subjects[0]).state == .wanted)
+        // The officer opens the wrong one of the list.
+        #expect(WantedAnswer(answer, about: answer.subjects[1]).gaps == [.otherPerson])
+        // A namesake gives his own birth date, and is let go.
+        #expect(try await post.find(birth: "1971-03-11").wanted?.state == .noOpenSearch)
+        try await post.nodes.close()
+    }
+
+    @Test func wantedNamesakesWhomTheListCannotHoldAreCounted() async throws {
+        let post = try await Checkpoint()
+        for year in 1970..<1983 { try await post.add("WN-1", Described(birth: "\(year)-03-1\(year % 10)")) }
+        let answer = try await post.find(birth: nil)
+        let wanted = try #require(answer.wanted)
+        #expect(wanted.searches.count + Int(wanted.leftOut) == 13 && wanted.leftOut > 0)
+        #expect(wanted.text?.contains("wanted persons who fit and are not shown: \(wanted.leftOut)") == true)
+        try await post.nodes.close()
+    }
+
+    @Test func aManWhoHasHisDataBlockedIsStillWanted() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Self.citizen)
+        try await post.block(Self.iin)
+        let answer = try await post.find(iin: Self.iin)
+        let text = try #require(answer.wanted?.text)
+        #expect(text.hasPrefix("WANTED: DETAIN · the data are disputed and blocked by act 1-p"), "\(text)")
+        #expect(text.contains("call: Kostanay police") && answer.subjects.first?.accounts.count == 1, "\(text)")
+        let entry = try await post.entry(try #require(answer.wanted?.searches.first?.entry.number))
+        let listed = try await post.searches()
+        #expect(entry.search?.measure == "DETAIN" && entry.blocks.map(\.act) == ["1-p"])
+        #expect(listed.first?.search?.disputedBy.map(\.act) == ["1-p"])
+        for json in [answer.json, entry.json, .values(listed)] {
+            let all = String(decoding: json.bytes(), as: UTF8.self)
+            #expect(!["Ахметов", Self.iin, "1985", "263900031000017"].contains(where: all.contains), "\(all)")
+        }
+        try await post.nodes.close()
+    }
+
+    /// The man has two numbers. The search has the one, and he shows the other.
+    @Test(arguments: [iin, otherIIN])
+    func aBlockOfEitherNumberDoesNotHideTheSearchUnderTheOther(blocked: String) async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Described(iin: Self.otherIIN, father: "Серікұлы"))
+        try await post.block(blocked)
+        let wanted = try #require(try await post.find(iin: Self.iin).wanted)
+        #expect(wanted.state == .perhaps && wanted.searches.first?.entry.search?.measure == "DETAIN")
+        try await post.nodes.close()
+    }
+
+    @Test func theOwnerOfANumberThatAClerkCopiedOntoASearchIsOnlyPerhapsWanted() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Described(iin: Self.iin, surname: "Омаров", name: "Болат", father: "Мұратұлы"))
+        let text = try #require(try await post.find(iin: Self.iin).wanted?.text)
+        #expect(text.hasPrefix("PERHAPS WANTED · Омаров Болат Мұратұлы"), "\(text)")
+        try await post.nodes.close()
+    }
+
+    @Test func aMissingChildIsNotToBeDetained() async throws {
+        let post = try await Checkpoint()
+        try await post.add("MS-1", Described(birth: "2015-04-09"))
+        let answer = try await post.find(birth: "2015-04-09")
+        let wanted = try #require(answer.wanted)
+        #expect(wanted.text?.hasPrefix("MISSING CHILD: REPORT THE WHEREABOUTS") == true, "\(wanted)")
+        #expect(wanted.searches.first?.entry.search?.initiator?.isEmpty == false)
+        for language in Language.allCases {
+            let text = WantedWords(post.nodes.node.catalogue, language).line(wanted).text.lowercased()
+            #expect(!["wanted", "detain", "ұстау", "задержать"].contains(where: text.contains), "\(text)")
+        }
+        try await post.nodes.close()
+    }
+
+    /// His family has reported him as missing, and a bailiff looks for him, too.
+    @Test func aFugitiveIsNotLetGoAsAMissingPerson() async throws {
+        let post = try await Checkpoint()
+        try await post.add("MS-1", Self.citizen)
+        let debt: [String: JSONValue] = [
+            "wanted_ground": .string("ALIM"), "measure": .string("LOCATE"), "case_no": .string("263900031000098"),
+        ]
+        try await post.add("WN-1", Self.citizen, debt)
+        try await post.add("WN-1", Self.citizen)
+        let text = try #require(try await post.find(iin: Self.iin).wanted?.text)
+        #expect(text.hasPrefix("WANTED: DETAIN") && text.contains("further open searches below: 2"), "\(text)")
+        try await post.nodes.close()
+    }
+
+    @Test func aManWhoseCaseHasEndedIsNotDetainedBeforeACall() async throws {
+        let post = try await Checkpoint()
+        try await post.add("CR-2", Self.citizen, ["case_no": Checkpoint.caseNumber])
+        try await post.add("WN-1", Self.citizen)
+        let ending: [String: JSONValue] = [
+            "case_no": Checkpoint.caseNumber, "decision": .string("TERM-R"), "decision_date": .string("2026-04-07"),
+            "doc_date": .string("2026-04-07"), "per_person": .null,
+        ]
+        try await post.add("CR-3", nil, ending)
+        let text = try #require(try await post.find(iin: Self.iin).wanted?.text)
+        #expect(text.hasPrefix("WANTED, BUT ASK FIRST · the reason for this search is gone"), "\(text)")
+        #expect(text.contains("call: Kostanay police"), "\(text)")
+        try await post.nodes.close()
+    }
+
+    @Test func aManWhoWasCaughtIsNotStoppedAgain() async throws {
+        let post = try await Checkpoint()
+        let search = try await post.add("WN-1", Self.citizen)
+        try await post.add("WN-2", nil, ["start_ref": .string(search)])
+        let answer = try await post.find(iin: Self.iin)
+        #expect(answer.wanted?.text == "No open search" && answer.subjects.first?.accounts.count == 1)
+        try await post.nodes.close()
+    }
+}
+
+/// A person as one card describes them.
+private struct Described {
+    var iin: String?
+    var surname = "Ахметов"
+    var name = "Ерлан"
+    var father: String?
+    var birth = "1985-07-07"
+    var region = "KZ-39"
+
+    var json: JSONValue {
+        let texts: [(String, String?)] = [
+            ("iin", iin), ("no_iin_reason", iin == nil ? "UNKNOWN" : nil), ("identity_kind", "EST"),
+            ("surname", surname), ("name", name), ("patronymic", father), ("birth_date", birth), ("sex", "M"),
+            ("citizenship", "KZ"),
+        ]
+        let place = JSONValue.members(["country": .string("KZ"), "region": .string(region)])
+        let members = texts.compactMap { name, text in text.map { JSONValue.Member(name, .string($0)) } }
+        return .object(members + [.init("birth_place", place)])
+    }
+}
+
+/// Nodes at which a clerk registers cards and an officer checks persons.
+private final class Checkpoint {
+    static let caseNumber = JSONValue.string("263900031000017")
+
+    let nodes: JoinedNodes
+    private var count = 0
+    private let officer = Caller(officer: "officer:a")
+
+    init() async throws { nodes = try await JoinedNodes() }
+
+    /// Registers the example of a card kind with other values. Null removes a field. Returns `SENDER/DOCUMENT`.
+    @discardableResult
+    func add(_ kind: String, _ person: Described?, _ fields: [String: JSONValue] = [:]) async throws -> String {
+        count += 1
+        var fields = fields
+        fields["doc_id"] = .string("card-\(count)")
+        fields["person"] = person?.json
+        if kind == "WN-1" { fields["initiator"] = .string("Kostanay police") }
+        let example = try JSONReader.read(Array(try #require(nodes.node.catalogue.newest.kind(kind)).example.utf8))
+        guard case .object(let members) = example, case .string(let sender)? = example["sender_subject"] else {
+            throw BadPeerTests.Centre.Wrong()
+        }
+        let card = JSONValue.object(
+            members.filter { fields[$0.name] == nil } + fields.filter { $0.value != .null }.map { .init($0, $1) })
+        let outcome = try await nodes.node.submit(card.bytes(), kind: nil, caller: Caller(officer: "clerk"))
+        guard case .registered = outcome else {
+            Issue.record("refused: \(outcome)")
+            throw BadPeerTests.Centre.Wrong()
+        }
+        return "\(sender)/card-\(count)"
+    }
+
+    private func untilAccounted() async throws {
+        let (service, count) = (nodes.service, count)
+        try await nodes.centre.until("the centre has the cards") {
+            try await service.records(RecordFilter(limit: 99)).records.count == count
+        }
+        try await nodes.untilAccountsAreDerived()
+    }
+
+    func find(iin: String) async throws -> PersonFindAnswer {
+        try await find(PersonFindRequest(iin: iin, basis: "post 1", purpose: "check"))
+    }
+
+    func find(birth: String?) async throws -> PersonFindAnswer {
+        try await find(
+            PersonFindRequest(surname: "Ахметов", name: "Ерлан", birth: birth, basis: "post 1", purpose: "check"))
+    }
+
+    private func find(_ request: PersonFindRequest) async throws -> PersonFindAnswer {
+        try await untilAccounted()
+        let call = ServiceCall(.findPersons, body: request.bytes, caller: officer)
+        return try PersonFindAnswer(json: await nodes.service.ask(call))
+    }
+
+    func entry(_ number: String) async throws -> AccountAnswer {
+        try await nodes.service.persons.account(type: "3", number: number, caller: officer)
+    }
+
+    func searches() async throws -> [AccountAnswer] {
+        try await nodes.service.persons.accounts(AccountFilter(type: "3", limit: 9), caller: officer)
+    }
+
+    func block(_ iin: String) async throws {
+        try await untilAccounted()
+        let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "claim 1")
+        _ = try await nodes.service.personalData.matters.begin(
+            .block, PersonalChangeRequest(verb: "block", iin: iin, ground: "94-V/24/1/4", act: act), officer)
+    }
+}

@@ -1,0 +1,55 @@
+import Contract
+import Law
+import Pages
+import Testing
+
+/// Checks that pages about a person begin with the answer to "is he wanted?".
+struct WantedPageTests {
+    private static var search: SubjectAnswer.Account {
+        var search = SearchAnswer(since: "2025-10-20")
+        (search.measure, search.initiator, search.name) = ("DETAIN", "Police <b>", "Бөкенов Досым")
+        var entry = SubjectAnswer.Account(type: "3", number: "3/2026/00000052", state: "WANTED")
+        entry.search = search
+        entry.tie = CardTie(statesNumber: false, statesPaper: false, facts: ComparedFacts(same: ["surname", "name"]))
+        return entry
+    }
+
+    private static func page(_ answer: PersonFindAnswer, _ language: Language, _ login: String) async throws -> String {
+        let node = PreparedNode([.findPersons: answer.answeringFirst().json])
+        return try await NationSession(node: node, language: language, login: "\(login)-\(language)")
+            .send("persons", PersonPagesTests.asked(["iin": PersonPagesTests.iin])).html
+    }
+
+    @Test(arguments: Language.allCases)
+    func theAnswerStandsAboveEverythingElse(language: Language) async throws {
+        var person = PersonPagesTests.found
+        (person.accounts, person.isCertain) = (
+            [.init(type: "1", number: "1/2026/00000001", state: "SUSP"), Self.search], true
+        )
+        let html = try await Self.page(PersonFindAnswer(freshness: [], subjects: [person]), language, "first")
+        let head = Labels(en: "WANTED: DETAIN", kk: "ІЗДЕУДЕ: ҰСТАУ", ru: "В РОЗЫСКЕ: ЗАДЕРЖАТЬ")[language]
+        #expect(html.contains("answered\"><section class=\"wanted wanted\"") && html.contains(">\(head)</h2>"))
+        #expect(html.contains("Police &lt;b&gt;") && !html.contains("Police <b>"))
+        let rows = try ["3/2026/00000052", "1/2026/00000001"].map { number in
+            try #require(html.firstRange(of: "class=\"num\">\(number)")).lowerBound
+        }
+        #expect(rows[0] < rows[1])
+    }
+
+    @Test func somebodyWhoIsPerhapsTheSameIsNamedAndCanBeOpened() async throws {
+        var person = PersonPagesTests.found
+        person.accounts = []
+        person.perhaps = [.init(subject: "204", facts: ComparedFacts(same: ["surname"]), accounts: [Self.search])]
+        let html = try await Self.page(PersonFindAnswer(freshness: [], subjects: [person]), .en, "perhaps-wanted")
+        #expect(html.contains("PERHAPS WANTED</h2><ul><li>Бөкенов Досым</li><li>The card has no IIN"))
+        #expect(html.contains("/en/accounts/3/2026/00000052"))
+    }
+
+    @Test func anIncompleteAnswerDoesNotSayThatNobodyWasFound() async throws {
+        var answer = PersonFindAnswer(freshness: [], subjects: [])
+        #expect(try await Self.page(answer, .en, "nobody").contains("No open search</h2>"))
+        answer.unreadRecords = 2
+        let html = try await Self.page(answer, .en, "unread")
+        #expect(html.contains("NOT KNOWN WHETHER WANTED") && !html.contains("No person or organisation was found"))
+    }
+}
