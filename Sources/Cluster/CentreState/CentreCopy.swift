@@ -10,6 +10,13 @@ import Musl
 /// Copies the store for followers that need entries the log no longer has, and replaces a follower's store by such a
 /// copy.
 extension CentreStore {
+    /// Returns the leader's time in the last applied proposal, in milliseconds since 1970.
+    package func lastEntryMilliseconds() throws(StorageError) -> UInt64 {
+        try file.read { connection in
+            try connection.row("SELECT leader FROM applied") { UInt64(bitPattern: $0.integer(0)) } ?? 0
+        }
+    }
+
     /// Copies the index to a new file, which is sent with a copy of the store. A follower that had to index 200,000
     /// documents itself would lag for a minute. Call this before `copy`: the index then holds no document that the
     /// store lacks, and the follower adds the missing ones.

@@ -132,6 +132,9 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var persons: [Person] = []
     /// True if `misused` can lack cards, because only the newest ones about others were compared.
     @DefaultedMember package var areMisusedCut = false
+    /// Number of records that the centre cannot read in full. They can be about the person, too. Absent if there are
+    /// none.
+    @OptionalMember package var unreadRecords: UInt64? = nil
     package var records: [Record]
     /// True if only the texts of the first records were read. A query that names the others reads theirs.
     @DefaultedMember package var areTextsCut: Bool
@@ -151,6 +154,7 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
     package mutating func add(_ part: PersonalPlanAnswer) {
         persons += part.persons
         areMisusedCut = areMisusedCut || part.areMisusedCut
+        unreadRecords = part.unreadRecords ?? unreadRecords
         records += part.records
         areTextsCut = areTextsCut || part.areTextsCut
         searched += part.searched

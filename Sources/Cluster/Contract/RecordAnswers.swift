@@ -24,6 +24,9 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var sameNumber: [String] = []
     /// Day on which the centre accounted the record (UTC+5). Only the centre gives it.
     @OptionalMember package var accountedOn: String? = nil
+    /// Number of the record's documents with sealed data that this node cannot read, although no act has closed them.
+    /// `fields` lacks these data. Absent if the answer is complete.
+    @OptionalMember package var unreadDocuments: UInt64? = nil
 
     package init(
         number: String?, provisional: String, kind: String, territory: String, state: String, fields: JSONValue,

@@ -195,11 +195,15 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var damage: DamageAnswer?
     /// Last rehearsed restore; nil if there was none.
     @OptionalMember package var rehearsal: RehearsalAnswer?
+    /// Least number of records or entries with sealed data that this node cannot read, although no act has closed
+    /// them; nil if it knows none. A warning names the first ones.
+    @OptionalMember package var unreadRecords: UInt64?
 
     private enum CodingKeys: String, CodingKey {
         case name, role, territory, cluster, version, state, reason, uptimeSeconds, records, entries, lineBytesRaw,
             lineBytesSent, residentBytes, diskFreeBytes, certificateDays, refusedMessages, health, seating, level,
-            highestLevel, derivedPercent, warnings, cap = "line_cap", backup, lineFaults, damage, rehearsal
+            highestLevel, derivedPercent, warnings, cap = "line_cap", backup, lineFaults, damage, rehearsal,
+            unreadRecords
     }
 
     /// Creates the status of a node in operation. The node sets the other values afterwards.

@@ -65,10 +65,13 @@ package struct AsideEntries {
     let seat: TerritorySeat
 
     /// Returns the next entries that were set aside and not yet moved, by their stamps.
-    package func next(limit: Int) throws(StorageError) -> [AsideEntry] {
+    ///
+    /// - Parameter skipping: number of the first ones that are left out.
+    package func next(limit: Int, skipping: Int = 0) throws(StorageError) -> [AsideEntry] {
         try file.read { connection in
             return try connection.rows(
-                "\(AsideRows.columns) FROM aside WHERE moved IS NULL ORDER BY stamp, id LIMIT ?", Int64(limit)
+                "\(AsideRows.columns) FROM aside WHERE moved IS NULL ORDER BY stamp, id LIMIT ? OFFSET ?",
+                Int64(limit), Int64(skipping)
             ) { try AsideRows.read($0, connection) }
         }
     }

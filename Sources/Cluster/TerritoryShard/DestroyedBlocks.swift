@@ -35,6 +35,10 @@ package struct DestroyedBlocks {
             let later = rewritten(entries).map { Part(record: record, slot: $0.slot, scope: .entry($0.at)) }
             let closed = later.isEmpty ? parts : [record: (parts[record] ?? []) + later]
             for stored in entries {
+                // An entry that cannot be decoded would keep its keys, and the destruction would be confirmed.
+                guard (try? EntryCodec.decode(stored.bytes)) != nil else {
+                    throw .damaged(file: store.file.path, what: "entry \(stored.at.index) of a destroyed record")
+                }
                 let own = Self.keys(of: stored.bytes, as: stored.at, closed).closed
                 keys[stored.at.author.number, default: []].formUnion(own)
             }

@@ -2,50 +2,95 @@ package import Law
 package import Records
 package import Roles
 package import Storage
+import Synchronization
 package import Vault
 package import Wire
 
 /// Prepares entries that were set aside for the new log. Opens their blocks with the keys of the old log, rewrites
 /// their references, and seals them under the new author. Each call handles a limited number.
+///
+/// An entry with a damaged block is never sealed again without that block. The entry stays aside with the later
+/// documents of its record, and moves when its edition or key has arrived.
 package final class Moving: Sendable {
     /// Returns the content of every block of an entry. The arguments are the entry, its old address and its salt.
     package typealias Opening = @Sendable (Entry, LogAddress, UInt64) -> [(slot: UInt16, plain: BlockPlain)]
     /// Seals a block again for an entry of this node's own log. The last argument is nil if the block belongs to no
     /// document.
     package typealias Sealing = @Sendable (BlockPlain, UInt16, DocumentEntry?) throws(StorageError) -> SealedBlock
+    /// Returns the cause if one of these blocks, which did not open, is not destroyed (`ShardBlocks.damage`).
+    package typealias Judging =
+        @Sendable ([SealedBlock], DocumentEntry?, LogAddress) throws(StorageError) ->
+        UnreadCause?
+
+    /// Entries that stay aside. They are the first ones in the order of moving.
+    private struct Held {
+        var unread = UnreadData()
+        var records: [RecordID: UnreadCause] = [:]
+        /// Number of calls until the entries are tried again; nil while other entries wait.
+        var pause: Int?
+    }
 
     private let store: TerritoryStore
     private let blind: BlindIndexKey
     private let catalogue: @Sendable () -> Catalogue
     private let level: @Sendable () -> Level
+    private let damage: Judging
     private let open: Opening
     private let seal: Sealing
     private let numbers: MovedNumbers
+    private let held = Mutex(Held())
 
     /// Number of entries in one turn. Opening and sealing them takes tens of milliseconds.
     private static let entriesPerTurn = 256
 
     package init(
         store: TerritoryStore, blind: BlindIndexKey, catalogue: @escaping @Sendable () -> Catalogue,
-        level: @escaping @Sendable () -> Level, open: @escaping Opening, seal: @escaping Sealing
+        level: @escaping @Sendable () -> Level, damage: @escaping Judging = { _, _, _ in nil },
+        open: @escaping Opening, seal: @escaping Sealing
     ) {
         self.store = store
         self.blind = blind
         self.catalogue = catalogue
         self.level = level
+        self.damage = damage
         self.open = open
         self.seal = seal
         numbers = MovedNumbers(store: store)
     }
 
-    /// Returns the next entries, to be appended after `last`. Nil if none waits.
+    /// Entries that stay aside because they cannot be read.
+    package var unread: UnreadData { held.withLock { $0.unread } }
+
+    /// Returns the next entries, to be appended after `last`. Nil if none waits, and no entries if all waiting ones
+    /// cannot be read.
     package func next(after last: EntryIndex) throws(StorageError) -> TerritoryInput? {
-        let waiting = try store.aside.next(limit: Self.entriesPerTurn + 1)
-        guard !waiting.isEmpty else { return nil }
+        var state = held.withLock { $0 }
+        if let pause = state.pause, pause > 0 {
+            held.withLock { $0.pause = pause - 1 }
+            return .moved(first: last + 1, [])
+        }
+        if state.pause != nil { state = Held() }
+        var moved: [MovedEntry] = []
+        while moved.isEmpty, state.pause == nil {
+            let waiting = try store.aside.next(limit: Self.entriesPerTurn + 1, skipping: state.unread.count)
+            // Many entries are tried less often, because no turn runs meanwhile.
+            if waiting.isEmpty { state.pause = state.unread.count / Self.entriesPerTurn }
+            moved = try move(waiting.prefix(Self.entriesPerTurn), after: last, &state)
+            if moved.count == waiting.count { numbers.forget() }
+        }
+        held.withLock { [state] in $0 = state }
+        return moved.isEmpty && state.unread.count == 0 ? nil : .moved(first: last + 1, moved)
+    }
+
+    /// Prepares the first entries that can be read. It ends before an entry that must stay aside, unless that entry is
+    /// the first one. So the held entries keep their places in the order, even if the role appends nothing.
+    private func move(
+        _ waiting: ArraySlice<AsideEntry>, after last: EntryIndex, _ state: inout Held
+    ) throws(StorageError) -> [MovedEntry] {
         var group: [Origin: LogAddress] = [:]
         var index = last
         var moved: [MovedEntry] = []
-        for row in waiting.prefix(Self.entriesPerTurn) {
+        for row in waiting {
             let entry: Entry
             do throws(WireError) {
                 entry = try EntryCodec.decode(row.bytes)
@@ -57,14 +102,35 @@ package final class Moving: Sendable {
                 moved.append(MovedEntry(row: row.row, origin: root.origin, entry: entry, stands: current))
                 continue
             }
+            if let cause = try hindrance(to: entry, row, state) {
+                guard moved.isEmpty else { break }
+                state.unread.add("entry \(row.at.index) of author \(row.at.author.number)", cause)
+                if case .document(let document) = entry.body { state.records[document.record] = cause }
+                continue
+            }
             guard let renamed = try numbers(namedIn: entry, row, group) else { continue }
             moved.append(try move(entry, row, root, Rebase(places: places(namedIn: entry, row, group)), renamed))
             if case .control = entry.body { continue }
             index += 1
             group[root.origin] = LogAddress(author: store.seat.author, index: index)
         }
-        if moved.count == waiting.count { numbers.forget() }
-        return .moved(first: last + 1, moved)
+        return moved
+    }
+
+    /// Returns the reason why an entry must stay aside; nil if it can move.
+    private func hindrance(to entry: Entry, _ row: AsideEntry, _ state: Held) throws(StorageError) -> UnreadCause? {
+        var document: DocumentEntry?
+        var blocks: [SealedBlock] = []
+        switch entry.body {
+        case .control: return nil
+        case .access(let access): blocks = [access.block, access.terms].compactMap(\.self)
+        case .document(let own):
+            if let cause = state.records[own.record] { return cause }
+            (document, blocks) = (own, own.blocks)
+        }
+        let slots = Set(open(entry, row.at, row.salt).map(\.slot))
+        let unopened = blocks.filter { !slots.contains($0.slot) }
+        return unopened.isEmpty ? nil : try damage(unopened, document, row.at)
     }
 
     /// Returns the present numbers of the documents that a look names, by their old numbers. Nil if one of them moves

@@ -69,7 +69,7 @@ struct PeerVerifier: Sendable {
         let outcome = await verifier.validate(leaf: leaf, intermediates: CertificateStore())
         guard case .couldNotValidate(let failures) = outcome else { return nil }
         let reason = failures.map { "\($0.policyFailureReason)" }.joined(separator: "; ")
-        return reason.isEmpty ? "another authority signed the certificate" : reason
+        return reason.isEmpty ? TransportError.otherAuthority : reason
     }
 
     static func name(in certificate: Certificate) -> PeerName? {
@@ -78,6 +78,11 @@ struct PeerVerifier: Sendable {
         else { return nil }
         return PeerName(uri: uri)
     }
+}
+
+extension TransportError {
+    /// Reason in `badCertificate` if no trusted authority has signed the certificate.
+    package static let otherAuthority = "another authority signed the certificate"
 }
 
 /// A peer whose certificate was checked.

@@ -52,6 +52,9 @@ struct RecordShow: NodeCommand {
         if !record.restrictions.isEmpty {
             head.add(language.word("hidden"), RestrictionText.text(record.restrictions))
         }
+        if record.unreadDocuments != nil {
+            head.add(language.word("INCOMPLETE"), language.word("sealed data cannot be read: see esep node status"))
+        }
         var fields = language.table(.text("field"), .text("value"))
         for (path, value) in names.pairs(record.fields, of: record.kind) { fields.add(path, value) }
         var parts = [head.text, fields.text]

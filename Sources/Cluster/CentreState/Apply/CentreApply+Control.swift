@@ -2,6 +2,7 @@ import Consensus
 import Records
 import Roles
 import Storage
+import TerritoryShard
 
 /// Applies control entries.
 extension CentreApply {
@@ -18,6 +19,8 @@ extension CentreApply {
         switch control {
         case .started:
             try take(control, at: at)
+            // Keys come back only while a node is stopped.
+            try unread.retryAll()
         case .tokenIssued(let hash, let role, let territory, let expires, _):
             try RegistryRows(connection).insertToken(hash, role: role, territory: territory, expires: expires)
         case .seated(let hash, let name, let role, let territory, _, let seed):
@@ -35,7 +38,10 @@ extension CentreApply {
                 "INSERT OR REPLACE INTO member(number, name, address) VALUES(?, ?, ?)")
             try insert.run(Int64(clamping: number), name, address)
         case .decision(let decision):
-            return try decisions.decide(decision, at: at, index: index)
+            let before = (law.editions, law.nation.personal.destroyed.count)
+            let outcome = try decisions.decide(decision, at: at, index: index)
+            if before != (law.editions, law.nation.personal.destroyed.count) { try unread.retryAll() }
+            return outcome
         case .recovered(let recovery):
             try takeRecovery(recovery, at: at)
         case .bundleEpoch(let epoch):

@@ -22,6 +22,7 @@ extension CentreApply {
             anchor = entry.at.packed
             receipt = try open(try renamed(document, of: entry), of: entry, author: author, as: place.id)
             try PersonalWork(apply: self).closeReturned(document.entry.record, anchor: anchor)
+            if document.alone == nil || document.opened.count < document.entry.blocks.count { try unread.note(anchor) }
         }
         if let first = place.first {
             try placing.follow(document.entry, in: author.territory)
@@ -139,6 +140,7 @@ extension CentreApply {
         try PersonalWork(apply: self).closeRewritten(in: added, of: &record)
         added = added.closed(by: record.closure)
         try PersonalWork(apply: self).closeLate(added)
+        try unread.note(record.documents + [added], of: anchor)
         try sharing.sendToHolders(added, opens: opens, author: author, to: record)
         var counted = (day: record.day, territory: record.territory)
         if opens, record.documents.allSatisfy({ !$0.entry.act.opens || added.rank < $0.rank }) {

@@ -110,8 +110,9 @@ struct CentreIndexing {
         return found
     }
 
-    mutating func learn(_ document: IndexedDocument) {
-        let rows = document.rows
+    mutating func learn(_ document: IndexedDocument) { learn(document.rows) }
+
+    mutating func learn(_ rows: [NodeIndex.Document]) {
         for row in rows { knownByID[row.identity] = row.known }
         documents += rows
     }

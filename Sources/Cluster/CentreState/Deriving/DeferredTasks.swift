@@ -38,6 +38,8 @@ enum DeferredWork: String {
     case names
     /// Pack the downlink of the territory in `path`, from this span on.
     case packing
+    /// Read the record again, because the blocks in `path` did not open (`UnreadWork`).
+    case unread
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
@@ -103,6 +105,7 @@ struct DeferredTasks: CentreDuty {
                 if let other = Int64(key.path) { try apply.sharing.share(key.anchor, withHoldersOf: other) }
             case .names: try apply.placing.deriveAgain(key.anchor)
             case .packing: try apply.downlinkPacking.pack(former: key.anchor, of: key.path)
+            case .unread: try apply.unread.readAgain(key.anchor, key.path)
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

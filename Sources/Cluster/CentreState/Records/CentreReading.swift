@@ -14,7 +14,7 @@ struct CentreReading {
     /// Cards about persons, if the transaction remembers them.
     var linked: LinkedCards?
 
-    /// Stored record with all its entries. Blocks are decrypted if this node has their keys.
+    /// Stored record with all its entries. `CentreDocument.unread` has the blocks that did not open.
     struct Record {
         var anchor: Int64
         /// Id by which the index finds the record.
@@ -61,6 +61,9 @@ struct CentreReading {
             case .document(let document)? = newCards[anchor]?.body
         {
             record.prepared = document
+        }
+        if record.documents.contains(where: { $0.opened.count < $0.entry.blocks.count && !$0.unread.isEmpty }) {
+            store.unread.see(anchor)
         }
         return record
     }

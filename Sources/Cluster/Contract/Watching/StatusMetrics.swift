@@ -52,6 +52,9 @@ package enum StatusMetrics {
                 "esep_database_damaged", "1 if SQLite found damage in this node's databases before the last backup.",
                 node.damage != nil),
             gauge(
+                "esep_unread_records", "Records with sealed data that do not open, although no act has closed them.",
+                node.unreadRecords ?? 0),
+            gauge(
                 "esep_rehearsal_timestamp_seconds", "Time of the last rehearsed restore; 0 if there was none.",
                 Double((node.rehearsal.flatMap { try? Spelling.time($0.at) } ?? 0) / 1000)),
             gauge(

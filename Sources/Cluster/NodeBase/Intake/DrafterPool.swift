@@ -58,6 +58,9 @@ package enum AccessNote {
     /// Basis and purpose of a look whose reasons were destroyed with the data of a person.
     package static let destroyed = "***"
     package static let destroyedNotes = writes(basis: destroyed, purpose: destroyed, terms: "")
+    /// Basis and purpose of an entry whose block does not open, although no act has closed it.
+    package static let unread = "(cannot be read)"
+    package static let unreadNotes = writes(basis: unread, purpose: unread, terms: "")
 
     /// Returns the content for an action of the caller. A look without a reason says so in the journal.
     package static func writes(of action: String, by caller: Caller, terms: String) -> [Write] {

@@ -12,8 +12,14 @@ package struct ReadDocument: OpenedDocument {
     package var isSuspect: Bool
     package var entry: DocumentEntry
     package var opened: [OpenedBlock]
+    /// True if a block did not open, although no act has closed it.
+    package var isUnread: Bool
 
-    package init(at: LogAddress, stamp: Stamp, isSuspect: Bool, entry: DocumentEntry, opened: [OpenedBlock]) {
+    package init(
+        at: LogAddress, stamp: Stamp, isSuspect: Bool, entry: DocumentEntry, opened: [OpenedBlock],
+        isUnread: Bool = false
+    ) {
+        self.isUnread = isUnread
         self.at = at
         self.stamp = stamp
         self.isSuspect = isSuspect
@@ -164,6 +170,8 @@ package struct ReadRecord {
             findings: (findings + (merged.isCancelled ? [] : doubts(about: fields))).map { $0.answer(in: .en) },
             unregisteredSender: unregisteredSender, restrictions: restrictions)
         answer.accountedOn = accounted?.text
+        let unread = (documents + (step?.documents ?? [])).count(where: \.isUnread)
+        if unread > 0 { answer.unreadDocuments = UInt64(unread) }
         return answer
     }
 

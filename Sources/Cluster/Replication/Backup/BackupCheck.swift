@@ -5,7 +5,7 @@ import Storage
 import Vault
 
 /// Check of all backups in a folder. Without keys it compares every byte with the digests. With keys it also opens
-/// every piece, and lets SQLite check the database.
+/// every piece, lets SQLite check the database, and compares the keys with those that the data need.
 package struct BackupCheck {
     /// Result for one backup.
     package struct Verdict: Sendable {
@@ -18,7 +18,7 @@ package struct BackupCheck {
     }
 
     private let folder: BackupFolder
-    private let opening: (secret: Secret, sealing: PieceSealing)?
+    private let opening: (secret: Secret, keys: OpenedKeys)?
     private let scratch: String?
 
     /// - Parameters:
@@ -34,7 +34,7 @@ package struct BackupCheck {
             return
         }
         let secret = try BackupKey.readSecret(key)
-        opening = (secret, try OpenedKeys(keys, with: secret).sealing)
+        opening = (secret, try OpenedKeys(keys, with: secret))
     }
 
     /// Returns a verdict for each backup, ascending, and the names of those whose heads cannot be read.
@@ -62,8 +62,9 @@ package struct BackupCheck {
                 verdict.unchecked = head.isOfCheckedStore ? nil : "the database was not checked"
                 if let opening {
                     let begun = done
-                    let backup = try OpenedBackup(head, in: folder, with: opening.secret, opening.sealing)
+                    let backup = try OpenedBackup(head, in: folder, with: opening.secret, opening.keys.sealing)
                     verdict.unchecked = try read(backup) { progress(begun + $0, total) }
+                    verdict.fault = opening.keys.lack(for: backup.content).map { "\(opening.keys.file.path) \($0)." }
                 }
             } catch {
                 verdict.fault = error.sentence.text

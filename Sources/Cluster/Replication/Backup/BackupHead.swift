@@ -122,10 +122,21 @@ struct BackupContent: Codable, Sendable {
     /// Key of this backup's pieces, in hexadecimal.
     var key: String
     var configuration: NodeConfiguration
-    /// Authors whose key trees the node had.
+    /// Authors whose key trees the node had. Programs before the fifth release compare only these with the keys.
     var authors: [UInt32]
     /// Position and group in the Raft log; nil at a territory.
     var log: LogHead?
+    /// Keys that the data need; nil in a backup of a program before the fifth release.
+    var needs: Needs?
+    /// Time of the last entry if the node was behind its group; otherwise nil.
+    var behindSince: UInt64?
+
+    struct Needs: Codable, Hashable, Sendable {
+        /// Text of the `KeyMark`.
+        var mark: String
+        /// Number of replacements of the authority that the node had followed.
+        var replacements: UInt32
+    }
 
     /// `SnapshotHead` in the form of this file.
     struct LogHead: Codable, Hashable, Sendable {

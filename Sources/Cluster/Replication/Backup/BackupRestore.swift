@@ -55,36 +55,28 @@ package struct BackupRestore {
         }
         let backup = try OpenedBackup(head, in: folder, with: secret, keys.sealing)
         let last = content.backups.last
-        let missing = Set(backup.content.authors).subtracting(keys.authors).sorted()
         choice = Choice(
             head: head, place: "\(path)/\(try folder.name(of: head.number))",
             newest: last?.number == head.number ? nil : last,
             keysMadeAt: Moments.text(milliseconds: keys.file.head.moment),
-            lacks: Self.faults(of: keys, missing: missing, for: head))
-        try Self.checkKeys(keys, missing, of: backup.content.configuration) { [keys] in
+            lacks: Self.faults(of: keys, for: backup))
+        try Self.checkKeys(keys, for: backup.content) { [keys] in
             content.backups.last { head in
                 let data = try? OpenedBackup(head, in: folder, with: secret, keys.sealing)
-                return data.map { Set($0.content.authors).isSubset(of: keys.authors) } ?? false
+                return data.map { keys.open($0.content) } ?? false
             }
         }
         self.keys = keys
         self.backup = backup
     }
 
-    /// Throws if the node would not start with these keys. A territory needs those of its own seat, and the centre
-    /// those of all seats.
+    /// Throws if the keys do not open the data.
     ///
     /// - Parameter fitting: returns the newest data that the keys open.
     private static func checkKeys(
-        _ keys: OpenedKeys, _ missing: [UInt32], of configuration: NodeConfiguration, fitting: () -> BackupHead?
+        _ keys: OpenedKeys, for content: BackupContent, fitting: () -> BackupHead?
     ) throws(NodeError) {
-        let isCentre = configuration.role == .centre
-        guard isCentre ? !missing.isEmpty : missing.contains(configuration.author) else { return }
-        let authors = missing.map(String.init).joined(separator: ", ")
-        let lack =
-            isCentre
-            ? "lacks the keys of later seats (authors \(authors)), and a centre does not start without them"
-            : "is older than the node's present seat and lacks its keys"
+        guard let lack = keys.lack(for: content) else { return }
         throw NodeError(
             .refused, "\(keys.file.path) \(lack). Nothing was changed.",
             remedy: "Give a later backup of the keys"
@@ -99,9 +91,20 @@ package struct BackupRestore {
         head.owner.role == NodeConfiguration.Role.territory.rawValue && keys.file.head.moment < head.moment
     }
 
-    /// - Parameter missing: authors whose key trees are not in the backup of the keys.
-    private static func faults(of keys: OpenedKeys, missing: [UInt32], for head: BackupHead) -> [String] {
+    private static func faults(of keys: OpenedKeys, for backup: OpenedBackup) -> [String] {
+        let (head, content) = (backup.head, backup.content)
         var faults: [String] = []
+        if let since = content.behindSince {
+            faults.append(
+                "The node was behind its group: its data are those of \(Moments.text(milliseconds: since)). A backup "
+                    + "of another member can have later data.")
+        }
+        if content.configuration.role == .centre, content.needs.map({ $0.replacements < keys.replacements }) ?? false {
+            faults.append(
+                "The authority was replaced after these data were backed up. The restored centre decides nothing "
+                    + "until a territory has brought the replacement back. Prefer later data.")
+        }
+        let missing = keys.missingAuthors(of: content)
         if !missing.isEmpty {
             let authors = missing.map(String.init).joined(separator: ", ")
             faults.append(
@@ -317,6 +320,26 @@ package struct BackupRestore {
             let isAlone = (backup.content.log?.head?.membership.members.count ?? 0) < 2
             return error.remedy.text + (isAlone ? "" : "\n\(lost)\(data)")
         }
+    }
+}
+
+extension OpenedKeys {
+    /// Returns the reason why a node cannot be restored with these keys, as a clause; nil if it can.
+    func lack(for content: BackupContent) -> String? {
+        guard !open(content) else { return nil }
+        let missing = missingAuthors(of: content)
+        if content.needs.map({ $0.replacements > replacements }) ?? false {
+            return "is from before the replacement of the authority, and does not open the cards since then"
+        }
+        if content.configuration.role == .centre, !missing.isEmpty {
+            let authors = missing.map(String.init).joined(separator: ", ")
+            return "lacks the keys of later seats (authors \(authors)), and a centre does not start without them"
+        }
+        if missing.contains(content.configuration.author) {
+            return "is older than the node's present seat and lacks its keys"
+        }
+        // Earlier releases restored a territory without the keys of other seats, with a warning.
+        return content.needs == nil ? nil : "lacks keys that these data need"
     }
 }
 

@@ -46,6 +46,9 @@ package struct BackupWriter {
         var level: Level
         /// Head of the Raft log at the position; nil at a territory.
         var log: SnapshotHead?
+        var needs: BackupContent.Needs?
+        /// Time of the last entry in a store that is behind its group.
+        var behindSince: UInt64?
     }
 
     let folder: BackupFolder
@@ -108,7 +111,7 @@ package struct BackupWriter {
     private func head(_ number: UInt32, _ facts: Facts, key: Secret) throws(NodeError) -> BackupHead {
         let content = BackupContent(
             key: Hex.encode(key.bytes), configuration: facts.configuration, authors: facts.authors,
-            log: facts.log.map { BackupContent.LogHead($0) })
+            log: facts.log.map { BackupContent.LogHead($0) }, needs: facts.needs, behindSince: facts.behindSince)
         let envelope = try BackupHead.seal(content, of: facts.owner, number: number, to: publicKey)
         return BackupHead(
             number: number, owner: facts.owner, position: facts.position, moment: facts.moment,

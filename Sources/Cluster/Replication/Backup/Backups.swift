@@ -14,19 +14,7 @@ import Wire
 /// Maker of backups of a running node, one at a time. It reads the store itself beside the turns, so the node's disk
 /// needs no room for a copy. What turns store meanwhile waits in the write-ahead log.
 package final class Backups: Sendable {
-    /// Store as it was at a position. The centre also needs the head of its Raft log there.
-    struct Held: Sendable {
-        var file: HeldFile
-        /// Search index, held shortly before; nil if it is not complete.
-        var index: HeldFile?
-        var position: UInt64
-        var log: SnapshotHead?
-
-        func close() {
-            file.close()
-            index?.close()
-        }
-    }
+    typealias Held = BackupRun.Held
 
     /// Holds the store. Calls `goesOn` while it waits, which throws if the node stops.
     typealias Holding = @Sendable (_ goesOn: @escaping @Sendable () throws(StorageError) -> Void) async throws -> Held
@@ -100,7 +88,7 @@ package final class Backups: Sendable {
 
     /// Checks the request and begins the backup. Throws if nothing was begun.
     func begin(_ request: BackupRequest) throws(NodeError) -> BackupAnswer {
-        let order = try BackupOrder(request, files)
+        let order = try BackupRun(files, request)
         return try state.withLock { state throws(NodeError) in
             guard !state.isClosing else { throw NodeError(.stopping, "The node is stopping. No backup was begun.") }
             guard state.answer.state != .running else {
@@ -124,7 +112,7 @@ package final class Backups: Sendable {
         await work?.value
     }
 
-    private func run(_ order: BackupOrder) async {
+    private func run(_ order: BackupRun) async {
         let begun = ContinuousClock.now
         do {
             try await make(order)
@@ -139,8 +127,7 @@ package final class Backups: Sendable {
         } catch let cause {
             // A store can be so damaged that it cannot even be read.
             if case .damaged(_, let what)? = cause as? StorageError {
-                var last = LastBackup.load(files.directory)
-                try? note(LastBackup.Damage(file: "store.sqlite", finding: what), &last)
+                try? order.note(LastBackup.Damage(file: "store.sqlite", finding: what))
             }
             let error =
                 cause as? NodeError ?? (cause as? StorageError).map { NodeError($0) }
@@ -155,45 +142,28 @@ package final class Backups: Sendable {
         }
     }
 
-    private func make(_ order: BackupOrder) async throws {
-        let directory = files.directory
+    private func make(_ order: BackupRun) async throws {
         try note("reading the store", 0, 0)
         try checkSpace()
         let held = try await hold()
         defer { held.close() }
-        let moment = SystemClock.wallMilliseconds
         try await Self.withLowPriority { [self] in
-            var last = LastBackup.load(directory)
-            try checkContent(of: held.file, &last)
-            let authors = try files.keyring.plantedAuthors()
-            let facts = BackupWriter.Facts(
-                owner: order.owner, configuration: try NodeConfiguration.load(directory), authors: authors,
-                position: held.position, moment: moment, level: level.current,
-                log: held.log)
-            let writer = BackupWriter(folder: order.folder, sealing: order.sealing, publicKey: order.publicKey) {
-                step, done, total throws(NodeError) in
-                try self.note(step, done, total)
-                try self.checkSpace()
-            }
+            try order.judge(try findings(in: held.file))
             // If the machine with the backups does not answer, `write` waits, and the write-ahead log grows meanwhile.
             let watch = watchSpace { held.close() }
             defer { watch.cancel() }
-            let (head, path) = try writer.write(held.file, index: held.index, facts)
-            // A rehearsal on another machine leaves its result beside the backups.
-            RehearsalNote.take(from: order.folder, to: directory)
-            last.data = LastBackup.Data(
-                moment: moment, position: head.position, place: path, verified: SystemClock.wallMilliseconds)
-            if let keys = last.keys, Set(authors).isSubset(of: keys.authors) { last.keys?.opens = moment }
-            try last.save(directory)
-            state.withLock { state in
-                state.answer.backup = last.answer
-                (state.answer.bytes, state.answer.newBytes) = (head.bytes, head.newBytes)
+            var made = answer
+            defer {
+                state.withLock { [made] state in
+                    let progress = (state.answer.step, state.answer.done, state.answer.total)
+                    state.answer = made
+                    (state.answer.step, state.answer.done, state.answer.total) = progress
+                }
             }
-            try keepKeys(order, &last)
-            guard let keep = order.keep else { return }
-            let oldKeys = last.oldKeys(authors: try files.keyring.plantedAuthors())
-            let deleted = try order.folder.prune(keep: keep, oldKeys: oldKeys)
-            state.withLock { $0.answer.deleted = deleted }
+            try order.write(held, level: level.current, &made) { step, done, total throws(NodeError) in
+                try self.note(step, done, total)
+                try self.checkSpace()
+            }
         }
     }
 
@@ -215,61 +185,21 @@ package final class Backups: Sendable {
         }
     }
 
-    /// Notes whether SQLite finds damage in the store or the keyring, and throws if it does. A backup of damaged data
-    /// would replace the last sound one.
-    private func checkContent(of store: HeldFile, _ last: inout LastBackup) throws {
+    /// Returns what SQLite's own check finds in the store.
+    private func findings(in store: HeldFile) throws -> [String] {
         let check = DatabaseCheck(store)
         state.withLock { $0.check = check }
         defer { state.withLock { $0.check = nil } }
         try note("checking the store", 0, 0)
         let watch = watchSpace { check.interrupt() }
         defer { watch.cancel() }
-        let findings: [String]
         do {
-            findings = try check.run()
+            return try check.run()
         } catch {
             // The watch has perhaps ended the check.
             try checkSpace()
             throw error
         }
-        let damage =
-            try findings.first.map { ("store.sqlite", $0) }
-            ?? files.keyring.findings().first.map { ("keyring.sqlite", $0) }
-        try note(damage.map { LastBackup.Damage(file: $0.0, finding: $0.1) }, &last)
-        guard let damage = last.damage else { return }
-        throw NodeError(
-            .damaged, "SQLite finds damage in \(damage.file) of this node: \(damage.finding). No backup was deleted.",
-            remedy: "Stop the node, then run `esep node verify`: it says what to do.")
-    }
-
-    private func note(_ damage: LastBackup.Damage?, _ last: inout LastBackup) throws(NodeError) {
-        last.damage = damage
-        try last.save(files.directory)
-    }
-
-    /// Backs up the keys after the data, so that they open everything in it.
-    private func keepKeys(_ order: BackupOrder, _ last: inout LastBackup) throws {
-        let authors = try files.keyring.plantedAuthors()
-        let now = SystemClock.wallMilliseconds
-        guard let folder = order.keysFolder else {
-            let warning = last.keyWarning(authors: authors)
-            return state.withLock { state in
-                state.answer.warnings = [warning].compactMap(\.self)
-                note(last.keys, in: &state.answer)
-            }
-        }
-        let head = KeysFile.Head(
-            owner: order.owner, moment: now, authors: authors, publicKey: order.publicKey)
-        let path = try KeysFile.write(try KeysFile.files(files), head, to: folder)
-        last.keys = LastBackup.Keys(moment: now, place: path, authors: authors)
-        try last.save(files.directory)
-        state.withLock { note(last.keys, in: &$0.answer) }
-        if let keep = order.keep { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }
-    }
-
-    private func note(_ keys: LastBackup.Keys?, in answer: inout BackupAnswer) {
-        answer.keys = keys?.place
-        answer.keysMadeAt = keys.map { Moments.text(milliseconds: $0.moment) }
     }
 
     // MARK: Between two steps

@@ -6,6 +6,9 @@ import Roles
 import Storage
 
 extension CentreNode {
+    /// Age up to which the store of a member counts as current. Elections and backlogs take less time.
+    private nonisolated static let currentMilliseconds: UInt64 = 10 * 60_000
+
     /// Holds the store for a backup, and returns it with the head of the Raft log at its applied index. A restored log
     /// begins there.
     nonisolated func holdForBackup(
@@ -16,12 +19,18 @@ extension CentreNode {
         let isAlone = (published.membership?.members.count ?? 0) < 2
         if isAlone { give(.holdLog(true)) }
         defer { if isAlone { give(.holdLog(false)) } }
+        let before = published
+        let last = try store.lastEntryMilliseconds()
         let (file, applied) = try await Backups.inBackground { [self] in try store.hold(goesOn: goesOn) }
         guard let head = await head(at: applied) else {
             file.close()
             throw NodeError(
                 .busy, "The Raft log no longer reaches back to the state of the store.", remedy: "Repeat the command.")
         }
-        return Backups.Held(file: file, position: applied.number, log: head)
+        var held = Backups.Held(file: file, position: applied.number, log: head)
+        // A member without a leader cannot know what the others have committed since.
+        let isBehind = !isAlone && before.standing?.leader == nil || applied < before.committed
+        if isBehind, last + Self.currentMilliseconds < held.moment { held.behindSince = last }
+        return held
     }
 }

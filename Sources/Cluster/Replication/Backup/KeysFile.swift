@@ -14,7 +14,7 @@ package struct KeysFile: Sendable {
         var format = 1
         var owner: BackupOwner
         package var moment: UInt64
-        /// Authors whose key trees the file holds.
+        /// Authors whose key trees the file holds. Only backups of data without a `KeyMark` are compared with them.
         var authors: [UInt32]
         var publicKey: String
         var envelopeKey = ""
@@ -39,6 +39,13 @@ package struct KeysFile: Sendable {
     /// Place of the envelope in the file. It is read only when it is opened, because a folder can hold many files.
     private let envelopeStart: UInt64
     private static let headLimit: UInt64 = 1 << 20
+
+    static let certificateName = "tls/cert.pem"
+
+    /// Returns the number of earlier authorities in a node's chain of certificates (`Identity.replacements`).
+    static func replacements(in chain: [UInt8]) -> UInt32 {
+        UInt32(max(0, NodeCertificates.certificates(String(decoding: chain, as: UTF8.self)).count / 2 - 1))
+    }
 
     // MARK: Writing
 

@@ -12,13 +12,15 @@ package struct LastBackup: Codable, Hashable, Sendable {
         var position: UInt64
         var place: String
         var verified: UInt64
+        /// Time of the last entry if the node was behind its group; otherwise nil.
+        var behindSince: UInt64?
     }
 
     struct Keys: Codable, Hashable, Sendable {
         var moment: UInt64
         var place: String
-        /// Authors whose key trees are in it.
-        var authors: [UInt32]
+        /// Text of its `KeyMark`; nil if a program before the fifth release has made it.
+        var mark: String?
         /// Moment of the newest data that it opens; nil if that is the last data before it.
         var opens: UInt64?
     }
@@ -75,32 +77,43 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// - Parameter began: time at which the node got its keys. A new node is not warned at once.
     func warning(now: UInt64, began: UInt64) -> String? {
         let days = (now - min(now, data?.moment ?? began)) / Self.millisecondsOfDay
-        guard days >= Self.patienceDays else { return nil }
+        guard days >= Self.patienceDays else { return behindWarning }
         let what =
             data == nil
             ? "This node has existed for \(days) days without a backup" : "The last backup is \(days) days old"
         return "\(what). Make one: `esep backup create`."
     }
 
+    /// Warning if the last backup has older data than its day suggests.
+    var behindWarning: String? {
+        data?.behindSince.map { since in
+            "The last backup has the data of \(Moments.text(milliseconds: since)), because this node was behind its "
+                + "group. Older backups were kept. Repeat it when the node has caught up, or back up another member."
+        }
+    }
+
     /// Returns a warning if no backup of the keys opens everything; otherwise nil.
     ///
-    /// - Parameter authors: authors whose key trees the node has now.
-    func keyWarning(authors: [UInt32]) -> String? {
+    /// - Parameter present: mark of the keys that the node has now.
+    func keyWarning(_ present: KeyMark) -> String? {
         guard let keys else {
             return "The keys of this node were never backed up, and without them no backup can be opened. "
                 + Self.keysRemedy
         }
-        let later = Set(authors).subtracting(keys.authors).sorted()
-        guard !later.isEmpty else { return nil }
-        let names = later.prefix(10).map(String.init).joined(separator: ", ")
-        return "The last backup of the keys lacks those of later authors: \(names). " + Self.keysRemedy
+        guard let mark = keys.mark else {
+            return "The last backup of the keys is from an earlier release, and may lack later keys. " + Self.keysRemedy
+        }
+        guard mark != present.text else { return nil }
+        return "The last backup of the keys lacks later keys, from a new seat or a new authority. " + Self.keysRemedy
     }
 
     private static let keysRemedy = "Back them up: `esep backup create --keys-to`."
 
     /// Returns the moment of the newest data that the last backup of the keys opens; nil if it opens everything.
-    func oldKeys(authors: [UInt32]) -> UInt64? {
-        keys.flatMap { Set(authors).isSubset(of: $0.authors) ? nil : $0.opens ?? $0.moment }
+    func oldKeys(_ present: KeyMark) -> UInt64? {
+        guard let keys, keys.mark != present.text else { return nil }
+        // Earlier releases counted `opens` on after a replacement of the authority.
+        return keys.mark == nil ? keys.moment : keys.opens ?? keys.moment
     }
 }
 
@@ -121,10 +134,11 @@ extension NodeStatusAnswer {
             warnings.append(warning)
         }
         // A node without any backup gets the warning above, after some days.
-        if last.data != nil, let authors = try? files.keyring.plantedAuthors(),
-            let warning = last.keyWarning(authors: authors)
-        {
-            warnings.append(warning)
+        guard last.data != nil else { return }
+        do {
+            if let warning = last.keyWarning(try files.keyMark()) { warnings.append(warning) }
+        } catch {
+            warnings.append("The keys of this node cannot be compared with their backup: \(error)")
         }
     }
 }

@@ -66,10 +66,23 @@ struct OpenedKeys {
     let file: KeysFile
     let files: KeysFile.Files
     let sealing: PieceSealing
-    /// Authors whose key trees are here.
-    var authors: [UInt32] { file.head.authors }
+    /// Number of replacements of the authority that the node had followed.
+    let replacements: UInt32
+    /// Marks of all data that these keys open.
+    private let marks: Set<KeyMark>
 
-    /// Opens the keyring in a temporary folder to find the secret that names pieces.
+    /// Returns true if the keys open all data of a backup.
+    func open(_ content: BackupContent) -> Bool {
+        guard let needs = content.needs else { return missingAuthors(of: content).isEmpty }
+        return marks.contains(KeyMark(text: needs.mark))
+    }
+
+    /// Returns the authors of a backup whose key trees are not here, ascending.
+    func missingAuthors(of content: BackupContent) -> [UInt32] {
+        Set(content.authors).subtracting(file.head.authors).sorted()
+    }
+
+    /// Opens the keyring in a temporary folder to find its marks and the secret that names pieces.
     init(_ path: String, with secret: Secret) throws(NodeError) {
         let file = try KeysFile.newest(path)
         self.file = file
@@ -81,7 +94,9 @@ struct OpenedKeys {
         guard let operators = files.first(where: { $0.name == KeysFile.secretName })?.bytes else {
             throw .damagedBackup(path, "the operator's secret is missing")
         }
-        let held = try NodeError.translating { [files] () throws(StorageError) -> [UInt8]? in
+        let replacements = KeysFile.replacements(in: files.first { $0.name == KeysFile.certificateName }?.bytes ?? [])
+        self.replacements = replacements
+        let (held, marks) = try NodeError.translating { [files] () throws(StorageError) -> ([UInt8]?, Set<KeyMark>) in
             for (name, bytes) in files where name == "keyring.sqlite" || name == "epoch.slot" {
                 try SmallFile.replace(folder + "/" + name, with: bytes)
             }
@@ -90,8 +105,9 @@ struct OpenedKeys {
                 owner: FileOwner(cluster: Hex.decode(owner.cluster) ?? [], node: "\(owner.role) \(owner.place)"),
                 secret: operators, draw: SystemRandom.bytes)
             defer { try? keyring.close() }
-            return try keyring.secret(PieceSealing.secretName)
+            return (try keyring.secret(PieceSealing.secretName), try keyring.coveredMarks(replacements: replacements))
         }
+        self.marks = marks
         guard let named = held.flatMap({ Secret($0) }) else { throw .damagedBackup(path, "it lacks a key") }
         sealing = PieceSealing(named)
     }

@@ -135,6 +135,10 @@ package struct CentreLink: Sendable {
                 connection.close("the node reconnects with its new certificate")
                 return follow(copy) ? .follows(leader: nil) : .silent
             }
+            if case .uplink(.refused(let refusal))? = first {
+                connection.close("the centre refuses the certificate")
+                return fault(address, .rejected, "the centre refuses this node: \(refusal.reason)")
+            }
             guard case .centre(let map)? = first else {
                 connection.close("the first message was not the list of the centre's nodes")
                 return fault(address, .notOfCentre, "the node there did not send the list of the centre's nodes")

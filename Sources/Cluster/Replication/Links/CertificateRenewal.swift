@@ -7,6 +7,7 @@ import Roles
 import Storage
 import TerritoryShard
 package import Transport
+import Uplink
 import Vault
 import Wire
 
@@ -120,7 +121,9 @@ package struct CertificateRenewal {
             throw NotRenewed("the certificate of a node of the centre is renewed there: `esep cert renew`")
         }
         guard !awaitsKeys, try isSeated(held) else {
-            throw NotRenewed("\(held.name.name) has no seat in \(held.name.place) any more")
+            throw NotRenewed(
+                "\(held.name.name) has no seat in \(held.name.place) any more: join a new node, and run `esep node "
+                    + "adopt` there with this directory")
         }
         return try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
     }
@@ -171,7 +174,10 @@ package struct CertificateRenewal {
             seat.territory == held.name.place && seat.isInUse && seat.key == held.keyDigest
         }
         guard !awaitsKeys, let known, store.lawInForce.current.authority.mayRenew(held.keyDigest.hex) else {
-            throw NotRenewed("the authority was replaced, and this node gets no new certificate")
+            throw NotRenewed(
+                "the authority was replaced, and this node gets no new certificate. If it was restored, restore it "
+                    + "with a later backup of the keys. Otherwise join a new node, and run `esep node adopt` there "
+                    + "with this directory")
         }
         var copy = try certificates(after: held)
         let author = known.author.number
@@ -200,6 +206,11 @@ package struct CertificateRenewal {
         } catch {
             let last = Day(milliseconds: held.life.end * 1_000).text
             peers.refuse(from: held.name.name, "the last day of its certificate is \(last): \(error)")
+            if let reason = error as? NotRenewed, held.name.role == .territory {
+                let refusal = Refusal(code: .wrongName, reason: reason.description)
+                // The peer dials again if the reason does not reach it.
+                try? await connection.send(.uplink(.refused(refusal)), .control)
+            }
         }
         connection.close("the certificate has ended")
     }

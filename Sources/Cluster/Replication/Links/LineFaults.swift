@@ -13,6 +13,11 @@ struct LineFault: Hashable, Sendable {
 }
 
 extension LineFault {
+    private static let otherAuthorityRemedy = """
+        Check that the address is that of this cluster. If the node there was restored, its keys are older than \
+        `esep centre member rekey`: restore it with a later backup of the keys, or join a new node to it
+        """
+
     /// Reason for a failed dial.
     init(_ error: TransportError) {
         switch error {
@@ -25,7 +30,8 @@ extension LineFault {
                 }
             self.init(cause: cause, reason: "\(failure)")
         case .badCertificate(let why):
-            self.init(cause: .certificate, reason: "its certificate is refused: \(why)")
+            let way = why == TransportError.otherAuthority ? ". " + Self.otherAuthorityRemedy : ""
+            self.init(cause: .certificate, reason: "its certificate is refused: \(why)\(way)")
         // A tunnel without its other end, or a node that stops, accepts a connection and closes it.
         case .closed, .silent: self.init(cause: .noAnswer, reason: "there is no answer (\(error))")
         default:

@@ -230,11 +230,24 @@ package final class Peers: Sendable {
                 faults.note(address, LineFault(cause: .notOfCentre, reason: reason))
                 return await pause()
             }
+            if isOfLaterAuthority(connection) {
+                let reason =
+                    "it has a later authority and refuses this node's certificate. If this lasts, this node has missed "
+                    + "`esep centre member rekey`: join a new node, then `esep centre member replace`"
+                faults.note(address, node: peer.name, LineFault(cause: .rejected, reason: reason))
+            }
             await serve(connection, replica, name: peer.name)
         } catch {
             faults.note(address, node: state.withLock { $0.name(at: address) }, LineFault(error))
         }
         await pause()
+    }
+
+    /// True if an authority that followed this node's has signed the peer's certificate.
+    private func isOfLaterAuthority(_ connection: Transport.Connection) -> Bool {
+        guard let held = connection.certificate else { return false }
+        let own = certificate.identity
+        return (try? PeerCertificate(der: held.bytes, cluster: own.cluster, authorities: own.authorities)) == nil
     }
 
     /// Waits between two dials of one address.
@@ -306,7 +319,7 @@ package final class Peers: Sendable {
         handlers.clock(replica, connection.greeting.wallMilliseconds)
         if let ownState = state.withLock({ $0.ownState }) { connection.report(ownState()) }
         if isFirst {
-            if let address = address(of: replica) { faults.clear(address) }
+            if let address = address(of: replica), !isOfLaterAuthority(connection) { faults.clear(address) }
             logger.info("connected to another node of the centre", metadata: ["node": "\(name)"])
             handlers.up(replica)
         }

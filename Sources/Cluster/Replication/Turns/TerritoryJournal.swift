@@ -50,9 +50,12 @@ package struct TerritoryJournal: Sendable {
         guard scan.take(entry, in: node.seat.territory) else { return }
         var notes: [Write] = []
         if case .access(let access) = entry.body {
-            notes =
-                node.opener.open(access, at: address, salt: stored.nonceSalt ?? 0)
-                ?? (access.block == nil ? [] : AccessNote.destroyedNotes)
+            let salt = stored.nonceSalt ?? 0
+            notes = node.opener.open(access, at: address, salt: salt) ?? []
+            if let block = access.block, node.opener.unopened(in: access, at: address, salt: salt).contains(block) {
+                let damage = try NodeError.translated(node.blocks.damage(among: [block], of: nil, at: address))
+                notes += damage == nil ? AccessNote.destroyedNotes : AccessNote.unreadNotes
+            }
         }
         if let line = JournalLine(entry, at: address, author: node.seat.territory, notes: notes) { scan.add(line) }
     }

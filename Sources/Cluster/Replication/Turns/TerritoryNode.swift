@@ -49,7 +49,7 @@ package actor TerritoryNode: TurnTaking {
     private let reading = DispatchQueue(label: "esep.territory.reads", qos: .userInitiated)
     private let clock = SystemClock()
     private let logger: Logger
-    private let moving: Moving
+    package nonisolated let moving: Moving
     private let reseating: TerritoryReseating
     /// Ends the process. The argument is the reason, such as a failed sync or a damaged file.
     private let onFatal: @Sendable (String) -> Void
@@ -59,6 +59,11 @@ package actor TerritoryNode: TurnTaking {
     /// True if the last call of `takeTurn` ran a turn. Inputs that wait now came during it.
     private var isBusy = false
     private var idleness = Idleness()
+
+    /// Judge of the blocks that do not open.
+    package nonisolated var blocks: ShardBlocks {
+        ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)
+    }
 
     /// Largest number of inputs in one turn. The role's own limits keep the transaction near two megabytes.
     static let inputsPerTurn = 512

@@ -5,11 +5,12 @@ package import Vault
 /// Decryptor of blocks, implemented by the node, which has the keys and the compression. Methods are called from any
 /// thread, so an implementation must guard a cached path of a key tree.
 package protocol BlockDecryptor: Sendable {
-    /// Returns the blocks of a document entry, ascending by slot. Blocks without a key are left out.
+    /// Returns the blocks of a document entry, ascending by slot. Blocks that do not open are left out. The
+    /// caller must take them for damaged, unless an act has closed them.
     ///
     /// - Parameter salt: random part of the nonces that the author used when it wrote the entry.
     func open(_ entry: DocumentEntry, at address: LogAddress, salt: UInt64) -> [OpenedBlock]
-    /// Returns basis, purpose and search terms of an access entry. Nil if there are none or their key is missing.
+    /// Returns basis, purpose and search terms of an access entry. Nil if no block opens.
     func open(_ entry: AccessEntry, at address: LogAddress, salt: UInt64) -> [Write]?
     /// Returns the key of one block, for a territory that holds the record. Nil if the key is missing.
     func leafKey(author: AuthorNumber, leaf: UInt64) -> Secret?

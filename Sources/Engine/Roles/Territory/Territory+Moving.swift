@@ -8,14 +8,18 @@ extension Territory {
     /// True while entries that were set aside are moved. Documents wait, because a new one may repeat one of them. The
     /// move starts only after the restart with a new index. Before that, the node cannot open the blocks of former
     /// seats, and the index has old addresses.
-    var isMoving: Bool {
+    ///
+    /// Entries that cannot be read stay aside until their edition or key arrives. Documents do not wait for them.
+    var isMoving: Bool { canMove && !restoring.isMoveHeld }
+
+    private var canMove: Bool {
         state.aside > 0 && !state.awaitsDownlink && !state.mustRebuildIndex && restoring.trust == .confirmed && hasIndex
     }
 
     /// Requests the next entries, sealed for the places after the end of the log. Without space, `retryMoving` requests
     /// them later.
     mutating func continueMoving(_ work: inout TurnWork) {
-        guard isMoving, hasSpace else { return }
+        guard canMove, hasSpace else { return }
         appendStart(&work)
         restoring.moveAskedAt = work.moment.steadyMilliseconds
         work.turn.immediateEffects.append(.moveAside)
@@ -29,7 +33,15 @@ extension Territory {
         continueMoving(&work)
     }
 
+    /// - Parameter entries: empty if none of the waiting entries can be read. `retryMoving` then asks again.
     mutating func take(moved entries: [MovedEntry], first: EntryIndex, _ work: inout TurnWork) {
+        guard !entries.isEmpty else {
+            if !restoring.isMoveHeld {
+                work.turn.remarks.append("\(state.aside) entries cannot be read and stay aside: see `esep node status`")
+            }
+            restoring.isMoveHeld = true
+            return
+        }
         // If another entry took the place, the shell must seal the entries again for later places.
         guard hasSpace, first == state.last + 1 else { return continueMoving(&work) }
         for moved in entries {

@@ -211,4 +211,6 @@ struct Restoring: Sendable {
     var batchSize = BatchSize()
     var downlinkGoal: DownlinkPosition?
     var moveAskedAt: UInt64 = 0
+    /// True once only entries that cannot be read wait to be moved.
+    var isMoveHeld = false
 }

@@ -142,6 +142,11 @@ package final class Keyring: Sendable {
         try eraseDestroyed(isNew: destroys)
     }
 
+    /// Returns true if the key of a block was deleted on purpose. A key that never arrived is missing, not deleted.
+    package func isDeleted(author: UInt32, leaf: UInt64) throws(StorageError) -> Bool {
+        try file.read { try isPunctured(author: author, leaf: leaf, $0) }
+    }
+
     /// Rewrites the whole file, so that it contains no bytes of deleted keys.
     package func vacuum() throws(StorageError) {
         guard try file.vacuum() else { throw .notErased(file: file.path) }
@@ -258,7 +263,7 @@ package final class Keyring: Sendable {
         try delete.run(Int64(author), Int64(node.leaves.lowerBound))
     }
 
-    private func covering(author: UInt32, leaf: UInt64, _ connection: Connection) throws -> KeyNode? {
+    func covering(author: UInt32, leaf: UInt64, _ connection: Connection) throws -> KeyNode? {
         let select = try connection.statement(
             """
             SELECT author, first, depth, wrapped FROM nodes WHERE author = ? AND first <= ?

@@ -96,6 +96,7 @@ struct RecordSheet {
         if !record.sameNumber.isEmpty {
             lines.append((Self.sameNumber, record.sameNumber.joined(separator: ", ")))
         }
+        if let count = record.unreadDocuments { lines.append((Self.unread, String(count))) }
         for one in record.restrictions {
             let state = one.state == "destroyed" ? Self.destroyed : Self.blocked
             lines.append((state, words.restriction(act: one.act, date: one.date)))
@@ -205,6 +206,10 @@ extension RecordSheet {
         ru: "Отправитель, не зарегистрированный в центре")
     private static let formerNumbers = Labels(
         en: "Numbers on earlier papers", kk: "Бұрынғы қағаздардағы нөмірлер", ru: "Номера на прежних бумагах")
+    private static let unread = Labels(
+        en: "INCOMPLETE. Documents whose personal data or texts cannot be read. Tell the operator.",
+        kk: "ТОЛЫҚ ЕМЕС. Дербес деректері не мәтіндері оқылмайтын құжаттар. Операторға хабарлаңыз.",
+        ru: "НЕПОЛНО. Документы, персональные данные или тексты которых не читаются. Сообщите оператору.")
     private static let sameNumber = Labels(
         en: "Other records that were given this number. Compare the card with the paper.",
         kk: "Осы нөмір берілген басқа жазбалар. Карточканы қағазбен салыстырыңыз.",

@@ -42,7 +42,10 @@ package struct CentreExpiries {
     /// Warnings about cards that are valid until a day. Later, the centre refuses what they allow.
     func endingCards(on today: Day) -> [ExpiryWarning] {
         let days = today.adding(days: -ExpiryWarning.days)...today.adding(days: ExpiryWarning.days)
-        let cards = (try? store.proceedings.ending(in: days, by: law.current.catalogue.edition(on: today))) ?? []
+        guard let cards = try? store.proceedings.ending(in: days, by: law.current.catalogue.edition(on: today)) else {
+            let sentence = "The cards with a last day cannot be read: stop the node, and run `esep node verify`."
+            return [ExpiryWarning(kind: .card, sentence: sentence)]
+        }
         return cards.map { card in
             let number = ConfirmedNumber(card.number).text
             return ExpiryWarning(

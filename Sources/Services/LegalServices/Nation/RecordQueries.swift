@@ -49,7 +49,7 @@ package struct RecordQueries {
         _ number: String, _ caller: Caller
     ) async throws(NodeError) -> (record: ReadRecord, stored: StoredRecord) {
         let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(number) }
-        guard let stored, try await isVisible(stored, to: caller), let record = read(stored) else {
+        guard let stored, try await isVisible(stored, to: caller), let record = try readable(stored) else {
             if stored == nil { try refuseLostDocument(number) }
             throw NodeError(
                 .notFound, "The centre has no record \(number).",
@@ -60,6 +60,15 @@ package struct RecordQueries {
                 field: "number", words: .noRecord(number))
         }
         return (record, stored)
+    }
+
+    /// Throws if no edition has the kind of the record, because the record exists all the same.
+    private func readable(_ stored: StoredRecord) throws(NodeError) -> ReadRecord? {
+        if let record = read(stored) { return record }
+        guard !stored.documents.isEmpty else { return nil }
+        throw NodeError(
+            .damaged, "Record \(ConfirmedNumber(stored.confirmed).text) cannot be read.",
+            remedy: "Run `esep node verify`.")
     }
 
     /// Returns the card that a field of another one names, by `SENDER/DOCUMENT` or by a number that people read.
@@ -138,7 +147,7 @@ package struct RecordQueries {
         let documents = stored.documents.map { document in
             ReadDocument(
                 at: document.at, stamp: document.stamp, isSuspect: document.isSuspect, entry: document.entry,
-                opened: document.opened.filter { !$0.isOfDestroyedPerson })
+                opened: document.opened.filter { !$0.isOfDestroyedPerson }, isUnread: !document.unread.isEmpty)
         }
         var names = stored.authors.mapValues { AuthorName(place: $0.territory, seat: $0.seat) }
         names[.centre] = .centre

@@ -59,6 +59,8 @@ struct AnswerSheet {
     var hasTerms = false
     /// True if there are older records or looks that do not fit.
     var isCut = false
+    /// Sentences that limit the whole answer.
+    var notices: [String] = []
 
     init(language: Language, person: String, now: UInt64) {
         (self.language, self.person, self.now) = (language, person, now)
@@ -90,7 +92,7 @@ struct AnswerSheet {
             (Words.rights, [word(Words.claim), word(Words.appeal(until: last))]),
         ]
         let sections = parts.enumerated().map { place, part in ["\(place + 1). " + word(part.0)] + part.1 }
-        return OfficialPaper(title: word(Words.title), lines: head, sections: sections, official: official)
+        return OfficialPaper(title: word(Words.title), lines: head + notices, sections: sections, official: official)
             .text(in: language)
     }
 

@@ -49,6 +49,7 @@ package struct Disclosure {
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)
         sheet.number = String(position)
+        sheet.notices = try UnreadNotice.lines(persons.store, in: language)
         if let official = law.current.officers.officer(named: caller.officer) {
             (sheet.office, sheet.official) = (official.body, official.nameWithPost)
         }
@@ -166,8 +167,8 @@ package struct Disclosure {
 
     /// Returns what the person may learn of a look; nil if nothing. No typed reason is told.
     private func words(for line: JournalLine, in language: Language) -> String? {
-        // A look whose reasons were destroyed can belong to an investigation, too.
-        guard line.isLook, line.basis != AccessNote.destroyed else { return nil }
+        // A look whose reasons were destroyed or cannot be read can belong to an investigation, too.
+        guard line.isLook, ![AccessNote.destroyed, AccessNote.unread].contains(line.basis) else { return nil }
         let officer = law.current.officers.officer(named: line.officer)
         let office = officer.map(\.body) ?? ""
         let body = office.isEmpty ? AnswerSheet.Words.system[language] : office

@@ -52,6 +52,8 @@ struct PersonalPlans {
                     texts: found.byRecord[line.anchor] ?? [])
             }, areTextsCut: found.isCut, searched: UInt64(search.count),
             next: search.next.map { ConfirmedNumber($0).text })
+        let unread = try NodeError.translated(store.unread.count())
+        if unread > 0 { answer.unreadRecords = UInt64(unread) }
         // The later parts of a search of all texts name no persons.
         guard !own.isEmpty else { return answer }
         let parted = try NodeError.translated(store.subjects.partedCards())

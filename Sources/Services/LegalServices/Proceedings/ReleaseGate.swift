@@ -165,7 +165,13 @@ package struct ReleaseGate {
         case .figures(let question, let cut, let place):
             return try await figures(question, cut: cut, place: place)
         case .accounts(let query, let person, let types):
-            return try await accounts(query, of: person, types: types, language, caller)
+            var answer = try await accounts(query, of: person, types: types, language, caller)
+            let unread = try UnreadNotice.lines(persons.store, in: language)
+            answer.text = (unread + [answer.text]).joined(separator: "\n")
+            if !unread.isEmpty, case .object(let members) = answer.content {
+                answer.content = .object(members + [.init("incomplete", .bool(true))])
+            }
+            return answer
         }
     }
 

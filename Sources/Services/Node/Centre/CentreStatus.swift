@@ -6,6 +6,7 @@ import NodeBase
 import Replication
 import Roles
 import Storage
+import TerritoryShard
 import Transport
 import Wire
 
@@ -51,6 +52,22 @@ struct CentreStatus {
         return health
     }
 
+    /// Returns warnings if the keys of this node do not fit its data.
+    private func keyWarnings() throws(NodeError) -> [String] {
+        let fit = try NodeError.translated(
+            AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
+        return [fit.olderKeys, lead.isOpen ? fit.olderData : nil].compactMap(\.self)
+    }
+
+    /// Warnings about data and keys of this node, for `esep cluster check`.
+    var dataWarnings: [String] {
+        do throws(NodeError) {
+            return try keyWarnings() + [NodeError.translated(store.unread.list()).centreWarning].compactMap(\.self)
+        } catch {
+            return [error.description]
+        }
+    }
+
     func nodeStatus(of identity: NodeIdentity) async throws(NodeError) -> NodeStatusAnswer {
         let counts = try NodeError.translating { () throws(StorageError) in try store.counts() }
         var status = try await quickStatus(of: identity)
@@ -68,7 +85,8 @@ struct CentreStatus {
         status.lineFaults = peers.lineFaults
         if let warning = outside.warning { status.warnings.append(warning) }
         if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
-        status.warnings += signIns.warnings
+        status.warnings += signIns.warnings + (try keyWarnings())
+        status.add(atCentre: try NodeError.translated(store.unread.list()))
         status.level = UInt64(store.levelInForce.current.number)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
         if node.published.isWaitingForSpace { status.readOnly("The disk is full.") }

@@ -326,19 +326,7 @@ package struct LocalNodeFactory: Sendable {
             throw NodeError(
                 .wrongRole, "A territory has no accounts.", remedy: "Run this at a node of the centre.")
         case .territory:
-            let seat = TerritorySeat(
-                cluster: files.configuration.clusterBytes, territory: files.configuration.place,
-                author: AuthorNumber(files.configuration.author), seat: files.configuration.seat)
-            do throws(StorageError) {
-                let store = try TerritoryStore(path: files.directory.store, seat: seat, isReadOnly: true)
-                let entries = try store.verifyLog() + store.verifyFormerLogs()
-                checks.append(
-                    VerifyReport.Check(
-                        name: "log", passed: true, finding: "\(entries) entries read, all digests correct"))
-                try store.close()
-            } catch {
-                checks.append(VerifyReport.Check(name: "log", passed: false, finding: "\(error)"))
-            }
+            checks += TerritoryVerification(files: files, catalogue: try Self.catalogue()).run()
         case .centre:
             checks += CentreVerification(files: files, catalogue: try Self.catalogue())
                 .run(accountsOnly: accountsOnly, progress: progress)

@@ -45,6 +45,10 @@ extension TerritoryService {
                 Nothing to do: new documents are registered. Earlier records open when the node has received \
                 everything from the centre.
                 """
+        } else if state.aside > 0, state.aside <= node.moving.unread.count {
+            view = SeatingAnswer(
+                state: "moving", sentence: "\(state.aside) entries of earlier logs cannot be read, and stay aside.")
+            view.next = "New documents are registered. `esep node status` says what the entries need."
         } else if state.aside > 0 {
             view = SeatingAnswer(
                 state: "moving", sentence: "\(state.aside) entries of earlier logs are being moved into this log.")

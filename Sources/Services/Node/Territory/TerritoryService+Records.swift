@@ -6,6 +6,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import Synchronization
 import TerritoryShard
 import Wire
 
@@ -99,7 +100,7 @@ extension TerritoryService {
 
     func read(opening: LogAddress) throws(NodeError) -> ReadRecord? {
         let stored = try NodeError.translated(node.store.record(opening: opening))
-        let documents = stored.compactMap(document)
+        let documents = try stored.map { one throws(NodeError) in try judged(one) }.compactMap(\.self)
         let own = AuthorName(place: node.seat.territory, seat: node.seat.seat)
         // Receipts bring the numbers of own records, so only records of other authors need this read.
         let held: TerritoryStore.KnownTransfer? =
@@ -119,6 +120,21 @@ extension TerritoryService {
         return ReadRecord(
             documents: documents, confirmed: stored.first?.confirmed ?? held?.confirmed, findings: findings,
             names: names, law: law.current)
+    }
+
+    /// Returns a document of a record, with the mark of damage. Throws if the entry cannot be decoded.
+    private func judged(_ stored: StoredEntry) throws(NodeError) -> ReadDocument? {
+        guard var read = document(stored) else {
+            guard (try? EntryCodec.decode(stored.bytes)) == nil else { return nil }
+            // Without this entry, the record would show values that it has replaced.
+            throw NodeError(StorageError.damaged(file: "store.sqlite", what: "entry \(stored.at.index)"))
+        }
+        let unopened = read.entry.unopened(besides: read.opened)
+        guard !unopened.isEmpty else { return read }
+        read.isUnread =
+            try NodeError.translated(node.blocks.damage(among: unopened, of: read.entry, at: read.at)) != nil
+        if read.isUnread { seenUnread.withLock { if $0.count < 100 { _ = $0.insert(stored.at) } } }
+        return read
     }
 
     func document(_ stored: StoredEntry) -> ReadDocument? {

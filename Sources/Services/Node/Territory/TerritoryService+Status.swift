@@ -3,9 +3,11 @@ import Contract
 import Foundation
 import Law
 import NodeBase
+import Records
 import Replication
 import Roles
 import Storage
+import Synchronization
 import TerritoryShard
 import Transport
 import Uplink
@@ -38,6 +40,7 @@ extension TerritoryService {
         status.level = UInt64(levelInForce.group.number)
         status.seating = try await seating()
         status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
+        status.add(inShard: try unread(last: standing.state.last), aside: node.moving.unread)
         status.health = health(standing)
         status.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         status.lineFaults = lineFaults
@@ -46,6 +49,14 @@ extension TerritoryService {
             if [.starting, .indexing].contains(stop) { status.state = "starting" }
         }
         return status
+    }
+
+    /// Returns the entries that do not open, among those that reads have met and the last ones of the log. A wrong key
+    /// or a lost edition concerns the last entries first.
+    private func unread(last: EntryIndex) throws(NodeError) -> UnreadData {
+        let newest = (0..<min(last, 16)).map { LogAddress(author: node.seat.author, index: last - $0) }
+        let addresses = seenUnread.withLock { $0 }.union(newest).sorted()
+        return try NodeError.translated(node.blocks.census(of: addresses)).unread
     }
 
     /// Returns the state of the line. Only the centre knows which cards are owed.

@@ -32,6 +32,8 @@ final class TerritoryService: SignalledNode, DocumentService {
     let started = ContinuousClock.now
     /// Time at which the last part of a receipt arrived.
     let lastReceipt = Mutex<ContinuousClock.Instant?>(nil)
+    /// Addresses of some entries that a read could not open in full. The status tries them again.
+    let seenUnread = Mutex<Set<LogAddress>>([])
     let lastContact: LastContact
     let refusedCards: RefusedCards
     private let salt: UInt64
@@ -102,7 +104,10 @@ final class TerritoryService: SignalledNode, DocumentService {
                 BlockSealer(author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries))
             let moving = Moving(
                 store: store, blind: files.blind, catalogue: { law.catalogue }, level: { levelInForce.current }
-            ) { entry, at, salt in
+            ) { [keyring = files.keyring] unopened, document, at throws(StorageError) in
+                try ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)
+                    .damage(among: unopened, of: document, at: at)
+            } open: { entry, at, salt in
                 opener.plains(of: entry, at: at, salt: salt)
             } seal: { plain, slot, document throws(StorageError) in
                 try sealer.withLock { sealer throws(StorageError) in

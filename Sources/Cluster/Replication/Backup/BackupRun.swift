@@ -1,0 +1,129 @@
+package import Consensus
+package import Contract
+import Foundation
+import Law
+package import NodeBase
+package import Storage
+package import Wire
+
+/// Steps of one backup on the caller's thread: check the databases, write the data, then the keys, and delete old ones.
+package struct BackupRun: Sendable {
+    /// Store as it was at a position. The centre also needs the head of its Raft log there.
+    package struct Held: Sendable {
+        var file: HeldFile
+        /// Search index, held shortly before; nil if it is not complete.
+        var index: HeldFile?
+        var position: UInt64
+        var log: SnapshotHead?
+        var moment = SystemClock.wallMilliseconds
+        /// Time of the last entry in the store of a member that is behind its group; nil for a store that is current.
+        var behindSince: UInt64?
+
+        package init(file: HeldFile, index: HeldFile? = nil, position: UInt64, log: SnapshotHead?) {
+            self.file = file
+            self.index = index
+            self.position = position
+            self.log = log
+        }
+
+        package func close() {
+            file.close()
+            index?.close()
+        }
+    }
+
+    private let files: OpenedFiles
+    private let order: BackupOrder
+
+    /// Throws if the request is refused. Nothing is begun.
+    package init(_ files: OpenedFiles, _ request: BackupRequest) throws(NodeError) {
+        self.files = files
+        order = try BackupOrder(request, files)
+    }
+
+    /// Makes the whole backup.
+    package func make(_ held: Held, level: Level) throws -> BackupAnswer {
+        try judge(try DatabaseCheck(held.file).run())
+        var answer = BackupAnswer(state: .done)
+        try write(held, level: level, &answer) { _, _, _ in }
+        return answer
+    }
+
+    /// Notes whether SQLite has found damage in the store or finds it in the keyring, and throws if so. A backup of
+    /// damaged data would replace the last sound one.
+    func judge(_ findings: [String]) throws {
+        let found =
+            try findings.first.map { ("store.sqlite", $0) }
+            ?? files.keyring.findings().first.map { ("keyring.sqlite", $0) }
+        try note(found.map { LastBackup.Damage(file: $0.0, finding: $0.1) })
+        guard let (file, finding) = found else { return }
+        throw NodeError(
+            .damaged, "SQLite finds damage in \(file) of this node: \(finding). No backup was deleted.",
+            remedy: "Stop the node, then run `esep node verify`: it says what to do.")
+    }
+
+    func note(_ damage: LastBackup.Damage?) throws(NodeError) {
+        var last = LastBackup.load(files.directory)
+        last.damage = damage
+        try last.save(files.directory)
+    }
+
+    /// - Parameters:
+    ///   - answer: gets the result of each finished step, also if a later step throws.
+    ///   - goesOn: as for `BackupWriter`.
+    func write(
+        _ held: Held, level: Level, _ answer: inout BackupAnswer,
+        goesOn: @escaping (String, UInt64, UInt64) throws(NodeError) -> Void
+    ) throws {
+        let directory = files.directory
+        var last = LastBackup.load(directory)
+        // The store is held already, so the keys of this moment open all of it.
+        let replacements = try files.replacements()
+        let mark = try files.keyring.mark(replacements: replacements)
+        try files.keyring.noteMark(mark)
+        let facts = BackupWriter.Facts(
+            owner: order.owner, configuration: try NodeConfiguration.load(directory),
+            authors: try files.keyring.plantedAuthors(), position: held.position, moment: held.moment, level: level,
+            log: held.log, needs: .init(mark: mark.text, replacements: replacements), behindSince: held.behindSince)
+        let writer = BackupWriter(
+            folder: order.folder, sealing: order.sealing, publicKey: order.publicKey, goesOn: goesOn)
+        let (head, path) = try writer.write(held.file, index: held.index, facts)
+        // A rehearsal on another machine leaves its result beside the backups.
+        RehearsalNote.take(from: order.folder, to: directory)
+        last.data = LastBackup.Data(
+            moment: held.moment, position: head.position, place: path, verified: SystemClock.wallMilliseconds,
+            behindSince: held.behindSince)
+        if last.keys?.mark == mark.text { last.keys?.opens = held.moment }
+        try last.save(directory)
+        answer.backup = last.answer
+        (answer.bytes, answer.newBytes) = (head.bytes, head.newBytes)
+        if let folder = order.keysFolder { try writeKeys(to: folder, &last) }
+        answer.keys = last.keys?.place
+        answer.keysMadeAt = last.keys.map { Moments.text(milliseconds: $0.moment) }
+        let present = try files.keyMark()
+        answer.warnings = [last.keyWarning(present), last.behindWarning].compactMap(\.self)
+        // Old data must not displace the backups that were made while the node was current.
+        guard let keep = order.keep, held.behindSince == nil else { return }
+        if let folder = order.keysFolder { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }
+        answer.deleted = try order.folder.prune(keep: keep, oldKeys: last.oldKeys(present))
+    }
+
+    /// Backs up the keys after the data, so that they open everything in it.
+    private func writeKeys(to folder: String, _ last: inout LastBackup) throws {
+        let (mark, now) = (try files.keyMark(), SystemClock.wallMilliseconds)
+        let head = KeysFile.Head(
+            owner: order.owner, moment: now, authors: try files.keyring.plantedAuthors(), publicKey: order.publicKey)
+        let path = try KeysFile.write(try KeysFile.files(files), head, to: folder)
+        last.keys = LastBackup.Keys(moment: now, place: path, mark: mark.text)
+        try last.save(files.directory)
+    }
+}
+
+extension OpenedFiles {
+    /// Returns the present mark of the node's keys.
+    package func keyMark() throws -> KeyMark { try keyring.mark(replacements: try replacements()) }
+
+    fileprivate func replacements() throws -> UInt32 {
+        KeysFile.replacements(in: try directory.read(directory.certificate))
+    }
+}

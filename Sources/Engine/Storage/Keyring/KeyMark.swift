@@ -1,0 +1,56 @@
+import Vault
+
+/// Fingerprint of the keys that a node cannot get again: its key trees and the keys of the authorities. Every new seat
+/// and every replacement of the authority changes the mark. A destruction does not.
+package struct KeyMark: Hashable, Sendable {
+    static let byteCount = 16
+
+    /// The fingerprint in hexadecimal. It reveals no key.
+    package let text: String
+
+    package init(text: String) { self.text = text }
+}
+
+extension Keyring {
+    /// Beginning of the names of the secrets that hold the keys of authorities.
+    package static let authorityName = "authority"
+    /// Name of the secret with the marks of all backups of data.
+    private static let marksName = "marks of backups"
+    /// Number of remembered marks. A centre gets a new mark with each seat.
+    private static let marksMost = 10_000
+
+    /// Returns the present mark.
+    ///
+    /// - Parameter replacements: number of authorities before the one that signed the node's certificate.
+    package func mark(replacements: UInt32) throws(StorageError) -> KeyMark {
+        var digest = RunningDigest()
+        let authorities = try names(withPrefix: Self.authorityName)
+        digest.add(Array("esep key mark \(replacements) \(authorities)".utf8))
+        // No block uses the last leaf of a tree, and every replacement changes its key.
+        let leaf = KeyTree.leafCount - 1
+        for author in try plantedAuthors() {
+            let node = try file.read { try covering(author: author, leaf: leaf, $0) }
+            var tree = node.flatMap { KeyTree(nodes: [$0]) }
+            digest.add(Array(" \(author) ".utf8) + (tree?.leafKey(leaf)?.bytes ?? []))
+        }
+        return KeyMark(text: String(digest.digest.hex.prefix(2 * KeyMark.byteCount)))
+    }
+
+    /// Remembers the mark of a backup of data. All later backups of this keyring then open that data.
+    package func noteMark(_ mark: KeyMark) throws(StorageError) {
+        let marks = try notedMarks()
+        guard !marks.contains(mark) else { return }
+        let text = (marks + [mark]).suffix(Self.marksMost).map(\.text).joined(separator: " ")
+        try store(Array(text.utf8), name: Self.marksName)
+    }
+
+    /// Returns the marks of all data that these keys open: the present mark and the remembered ones.
+    package func coveredMarks(replacements: UInt32) throws(StorageError) -> Set<KeyMark> {
+        Set(try notedMarks() + [mark(replacements: replacements)])
+    }
+
+    private func notedMarks() throws(StorageError) -> [KeyMark] {
+        let text = String(decoding: try secret(Self.marksName) ?? [], as: UTF8.self)
+        return text.split(separator: " ").map { KeyMark(text: String($0)) }
+    }
+}

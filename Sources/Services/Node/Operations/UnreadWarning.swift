@@ -1,0 +1,36 @@
+import Contract
+import TerritoryShard
+
+extension UnreadData {
+    /// Warning of a node of the centre; nil if it can read everything.
+    var centreWarning: String? {
+        guard count > 0 else { return nil }
+        return "Answers about persons are incomplete: \(count) records cannot be read, and no act has closed them "
+            + "(\(list)). " + Self.remedy
+    }
+
+    fileprivate static let remedy = "Bring back the edition or the keys: see “Data that cannot be read” in the manual."
+}
+
+extension NodeStatusAnswer {
+    mutating func add(atCentre unread: UnreadData) {
+        guard let warning = unread.centreWarning else { return }
+        unreadRecords = UInt64(unread.count)
+        warnings.append(warning)
+    }
+
+    /// - Parameter aside: entries that cannot be moved into the log.
+    mutating func add(inShard unread: UnreadData, aside: UnreadData) {
+        if unread.count > 0 {
+            warnings.append(
+                "Records are incomplete here: \(unread.count) entries cannot be read, and no act has closed them "
+                    + "(\(unread.list)). " + UnreadData.remedy)
+        }
+        if aside.count > 0 {
+            warnings.append(
+                "\(aside.count) entries of earlier logs cannot be read, so they stay aside and the centre lacks them "
+                    + "(\(aside.list)). " + UnreadData.remedy)
+        }
+        if unread.count + aside.count > 0 { unreadRecords = UInt64(unread.count + aside.count) }
+    }
+}
