@@ -34,6 +34,7 @@ final class CentreFixture {
     /// Number of proposals before `rewindToLevelThree`; nil without it.
     var rewoundAfter: Int?
     private let blindByte: UInt8
+    private let opening: any BlockDecryptor
     var storePath: String { folder.appendingPathComponent("store.sqlite").path }
     var logPath: String { folder.appendingPathComponent("raft").path }
     var indexPath: String { folder.appendingPathComponent("index.sqlite").path }
@@ -41,12 +42,13 @@ final class CentreFixture {
     /// - Parameters:
     ///   - blind: key of this node's index.
     ///   - level: level to which the first leader raises the group; nil for a store without entries, as for `replay`.
-    init(blind: UInt8 = 3, at level: Level? = .newest) throws {
+    init(blind: UInt8 = 3, at level: Level? = .newest, opening: any BlockDecryptor = MirrorOpening()) throws {
         blindByte = blind
+        self.opening = opening
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("esep-centre-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         catalogue = try Catalogue.embedded()
-        (store, log, index) = try Self.open(folder, catalogue, blind)
+        (store, log, index) = try Self.open(folder, catalogue, blind, opening)
         preparer = try store.preparer()
         guard let level else { return }
         try own(.control(.started(nonceSalt: 1, software: "test")))
@@ -63,7 +65,8 @@ final class CentreFixture {
     static let owner = FileOwner(cluster: cluster, node: "centre")
 
     private static func open(
-        _ folder: URL, _ catalogue: Catalogue, _ byte: UInt8, limits: IndexLimits = IndexLimits()
+        _ folder: URL, _ catalogue: Catalogue, _ byte: UInt8, _ opening: any BlockDecryptor,
+        limits: IndexLimits = IndexLimits()
     ) throws -> (CentreStore, RaftStore, NodeIndex) {
         let path = folder.appendingPathComponent("index.sqlite").path
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
@@ -71,7 +74,7 @@ final class CentreFixture {
         let store = try CentreStore(
             path: folder.appendingPathComponent("store.sqlite").path, owner: owner, centre: "centre-1",
             catalogue: catalogue, authorities: [TestAuthority.key.publicKey], blind: blind,
-            opening: MirrorOpening(), index: index)
+            opening: opening, index: index)
         let log = try RaftStore(
             path: folder.appendingPathComponent("raft").path, owner: owner, founding: .founding(voters: [1]),
             beside: store)
@@ -87,7 +90,7 @@ final class CentreFixture {
         try index.close()
         try meanwhile()
         if withoutIndex { try NodeIndex.remove(path: indexPath) }
-        (store, log, index) = try Self.open(folder, catalogue, blindByte, limits: limits)
+        (store, log, index) = try Self.open(folder, catalogue, blindByte, opening, limits: limits)
         preparer = try store.preparer()
     }
 

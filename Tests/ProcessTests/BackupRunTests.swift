@@ -298,7 +298,7 @@ extension ProcessTests {
             // The first backup stays, although only two are kept otherwise.
             for _ in 1...3 { _ = try centre.done(house.backupWords(centre, withKeys: false)) }
             let status = try centre.run(["node", "status"]).output
-            #expect(status.contains("The last backup of the keys lacks those of later authors"), "\(status)")
+            #expect(status.contains("The last backup of the keys lacks later keys"), "\(status)")
 
             let (restored, words) = try house.isLost(centre)
             let refused = try restored.run(words)

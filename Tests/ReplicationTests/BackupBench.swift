@@ -42,20 +42,25 @@ struct BackupBench {
     static func random(_ count: Int) -> [UInt8] { (0..<count).map { _ in UInt8.random(in: 0...255) } }
 
     /// Makes a backup of a file as the node does.
+    ///
+    /// - Parameter isMarked: false for a backup as releases before the fifth made it.
     @discardableResult
     func backUp(
         _ store: String, index: String? = nil, position: UInt64, moment: UInt64 = 1_800_000_000_000,
-        to key: BackupKey? = nil,
+        to key: BackupKey? = nil, isMarked: Bool = true, behindSince: UInt64? = nil,
         goesOn: @escaping (String, UInt64, UInt64) throws(NodeError) -> Void = { _, _, _ in }
     ) throws -> BackupHead {
         try folder.claim(for: owner)
         let writer = BackupWriter(
             folder: folder, sealing: sealing, publicKey: (key ?? self.key).publicKey, goesOn: goesOn)
+        let mark = try keyring.mark(replacements: 0)
+        if isMarked { try keyring.noteMark(mark) }
         return try writer.write(
             store, index: index,
             BackupWriter.Facts(
                 owner: owner, configuration: configuration, authors: try keyring.plantedAuthors(), position: position,
-                moment: moment, level: .newest, log: nil)
+                moment: moment, level: .newest, log: nil,
+                needs: isMarked ? .init(mark: mark.text, replacements: 0) : nil, behindSince: behindSince)
         ).head
     }
 
@@ -85,6 +90,14 @@ struct BackupBench {
     func plant(author: UInt32) throws {
         if let seed = Secret(Self.random(32)) { try keyring.plant(author: author, seed: seed) }
     }
+
+    /// Replaces the keys of later blocks, as a new authority does.
+    func rekey() throws {
+        guard let seed = Secret(Self.random(32)) else { return }
+        _ = try keyring.replace(by: [(4, KeyNode(replacing: 4, number: 1, from: seed))])
+    }
+
+    func destroy(leaf: UInt64) throws { try keyring.puncture(author: 4, leaves: [leaf]) }
 
     /// Opens the newest backup that fits.
     func restore(_ limit: BackupRestore.Limit? = nil) throws -> BackupRestore {

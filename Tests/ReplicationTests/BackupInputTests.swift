@@ -145,9 +145,30 @@ import Testing
         #expect(refusal { _ = try bench.restore() }.contains("not what was written"))
     }
 
-    @Test func keysThatCameAfterTheirBackupAreMissed() throws {
-        try bench.plant(author: 8)
+    @Test(arguments: [true, false])
+    func dataAreRefusedWithKeysFromBeforeANewKey(isReplaced: Bool) throws {
+        try bench.destroy(leaf: 7)
+        try bench.backUp(store, position: 25)
+        #expect(try bench.restore().choice.lacks == [], "a destruction makes no new key")
+        if isReplaced { try bench.rekey() } else { try bench.plant(author: 8) }
         try bench.backUp(store, position: 30)
+        let refused = refusal { _ = try bench.restore() }
+        #expect(refused.contains("lacks keys that these data need") && refused.contains("--to "), "\(refused)")
+        let lacking = try bench.faults(withKeys: true).map { $0?.contains("lacks keys") == true }
+        #expect(lacking.suffix(2) == [false, true])
+        try bench.backUpKeys(moment: 1_800_000_200_000)
+        #expect(try bench.restore().choice.lacks == [])
+        #expect(try bench.restore(.position(25)).choice.lacks == [], "later keys open earlier data")
+    }
+
+    @Test func aRestoreSaysThatTheNodeWasBehindItsGroup() throws {
+        try bench.backUp(store, position: 30, behindSince: 1_790_000_000_000)
+        #expect(try bench.restore().choice.lacks.first?.contains("its data are those of 2026-09-21") == true)
+    }
+
+    @Test func aBackupOfAnEarlierReleaseIsComparedByItsAuthors() throws {
+        try bench.plant(author: 8)
+        try bench.backUp(store, position: 30, isMarked: false)
         let lacks = try bench.restore().choice.lacks
         #expect(lacks.count == 1 && lacks[0].contains("authors 8"))
         try bench.backUpKeys(moment: 1_800_000_200_000)

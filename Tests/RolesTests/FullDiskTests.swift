@@ -44,6 +44,16 @@ struct FullDiskTests {
         #expect(moved.moved.count == 1 && moved.appended.count == 1)
     }
 
+    @Test func entriesThatCannotBeReadDoNotStopNewDocumentsAndAreTriedAgain() throws {
+        var (bench, _) = try moving()
+        _ = bench.run(.started(nonceSalt: 1, software: "test"))
+        #expect(bench.run(.submit(Ticket(1), [Bench.draft("b")])).appended.isEmpty)
+        #expect(!requestsMove(bench.run(.moved(first: 2, []))))
+        #expect(bench.run(.submit(Ticket(2), [Bench.draft("b")])).appended.count == 1)
+        bench.moment.steadyMilliseconds += TerritoryLimits.moveAgainMilliseconds
+        #expect(requestsMove(bench.run(.tick)))
+    }
+
     /// The mark for a new index cannot be cleared on a full disk.
     @Test func aNodeThatStartsAfterARestoreWithoutSpaceStartsAgainOnceThereIsSpace() {
         var state = Territory.genesis(of: Bench.seat)

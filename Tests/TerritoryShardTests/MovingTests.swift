@@ -3,6 +3,7 @@ import Records
 import Roles
 import Storage
 import StoreFixtures
+import Synchronization
 import TerritoryShard
 import Testing
 import Uplink
@@ -80,6 +81,33 @@ import Wire
 
     func move(_ entries: [MovedEntry], _ bench: inout StoreBench) throws {
         _ = try bench.run([.moved(first: bench.role.state.last + 1, entries)])
+    }
+
+    @Test func anEntryThatDoesNotOpenStaysAsideWithItsCorrectionUntilItOpens() throws {
+        var first = try StoreBench(scratch)
+        var sealed = Fixture.draft(1)
+        sealed.blocks = [Self.block("person")]
+        let correction = Self.correction(2, of: 1, replacing: Self.at(4, 2))
+        _ = try first.submit([Fixture.draft(0), sealed, correction, Fixture.draft(3)])
+        try first.store.close()
+        var bench = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])
+        try setAside(after: Self.at(4, 1), last: 4, in: bench.store)
+        let opens = Mutex(false)
+        let catalogue = try Catalogue.embedded()
+        let moving = Moving(
+            store: bench.store, blind: BlindIndexKey(try #require(Secret([UInt8](repeating: 5, count: 32)))),
+            catalogue: { catalogue }, level: { .newest }, damage: { _, _, _ in .missingKey },
+            open: { _, at, _ in opens.withLock { $0 } && at.index == 2 ? [(0, BlockPlain(writes: []))] : [] },
+            seal: { _, _, _ in Self.block("sealed again") })
+        func moveNext() throws -> [EntryIndex]? {
+            guard case .moved(_, let entries)? = try moving.next(after: bench.role.state.last) else { return nil }
+            try move(entries, &bench)
+            return entries.map(\.origin.at.index)
+        }
+        #expect(try moveNext() == [4] && moveNext() == [] && moveNext() == [])
+        #expect(moving.unread.examples == [2, 3].map { "entry \($0) of author 4: its key is missing" })
+        opens.withLock { $0 = true }
+        #expect(try moveNext() == [2, 3] && moveNext() == nil && moving.unread.count == 0)
     }
 
     @Test func anEntryMovedTwiceKeepsItsFirstAddress() throws {

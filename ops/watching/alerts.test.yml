@@ -106,6 +106,20 @@ tests:
               summary: The last rehearsed restore of a found a fault.
               manual: Backups and restoring
 
+  - name: records that cannot be read are reported at once
+    interval: 1m
+    input_series:
+      - {series: 'esep_unread_records{instance="a"}', values: 0x5 40x5}
+    alert_rule_test:
+      - {alertname: EsepUnreadRecords, eval_time: 4m, exp_alerts: []}
+      - alertname: EsepUnreadRecords
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: a cannot read personal data that no act has closed. Answers are incomplete.
+              manual: Data that cannot be read
+
   - name: a token that ends soon is reported once for all nodes of the centre
     interval: 1m
     input_series:

@@ -201,6 +201,13 @@ groups:
           summary: "SQLite finds damage in the databases of {{ $labels.instance }}. No backup is made."
           manual: Backups and restoring
 
+      - alert: EsepUnreadRecords
+        expr: esep_unread_records > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read personal data that no act has closed. Answers are incomplete."
+          manual: Data that cannot be read
+
       - alert: EsepRehearsalFailed
         expr: esep_rehearsal_failed == 1
         labels: {severity: warning}

@@ -21,6 +21,8 @@ package struct CentreJournal {
         package var opened: [Write]
         /// True if basis and purpose were destroyed with the data of a person.
         package var isDestroyed = false
+        /// True if the block with basis and purpose does not open, although no act has closed it.
+        package var isUnread = false
         /// Act behind a decision, a change of a body, or a transfer of a record. Nil for other entries.
         package var act: Decision.Act?
         /// Entry of the Raft log that a recovery has left out, with the reason. Nil for other entries.
@@ -353,7 +355,10 @@ package struct CentreJournal {
             row.action = access.action
             row.subjects = access.subjects
             row.position = access.position
-            row.opened = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
+            let salt = try reading.salt(of: at)
+            row.opened = store.opening.open(access, at: at, salt: salt) ?? []
+            access.terms = nil
+            row.isUnread = !store.opening.unopened(in: access, at: at, salt: salt).isEmpty
         case .control, .document:
             switch entry.body {
             case .control(.decision(let decision)): row.act = decision.act

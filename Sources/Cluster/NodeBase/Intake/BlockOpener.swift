@@ -63,7 +63,7 @@ package final class BlockOpener: BlockDecryptor {
     }
 
     /// Decrypts all blocks of an entry, with signature and digest, so that they can be sealed again under another
-    /// author. Omits blocks whose key was destroyed.
+    /// author. Omits blocks that do not open.
     package func plains(of entry: Entry, at address: LogAddress, salt: UInt64) -> [(slot: UInt16, plain: BlockPlain)] {
         let blocks: [SealedBlock]
         let bound: RecordID
@@ -91,15 +91,31 @@ package final class BlockOpener: BlockDecryptor {
         return opened.isEmpty ? nil : opened.flatMap(\.writes)
     }
 
+    /// Returns the blocks of an entry that no key of this node decrypts. The answer does not depend on editions.
+    package func undecrypted(in entry: Entry, by author: AuthorNumber, salt: UInt64) -> [SealedBlock] {
+        switch entry.body {
+        case .document(let document):
+            document.blocks.filter { decrypt($0, author: author, record: document.bound, salt: salt) == nil }
+        case .access(let access):
+            [access.block, access.terms].compactMap(\.self).filter {
+                decrypt($0, author: author, record: .none, salt: salt) == nil
+            }
+        case .control: []
+        }
+    }
+
+    private func decrypt(_ block: SealedBlock, author: AuthorNumber, record: RecordID, salt: UInt64) -> [UInt8]? {
+        guard let key = leafKey(author: author, leaf: block.leaf) else { return nil }
+        let place = SealingPlace(
+            recordHigh: record.high, recordLow: record.low, author: author.number, slot: block.slot)
+        return try? Sealing.open(block.sealed, key: key, leaf: block.leaf, salt: salt, at: place)
+    }
+
     private func open(
         _ block: SealedBlock, author: AuthorNumber, record: RecordID, salt: UInt64, dictionary: LZ4Dictionary
     ) -> BlockPlain? {
         if let only, only != author.number { return nil }
-        guard let key = leafKey(author: author, leaf: block.leaf) else { return nil }
-        let place = SealingPlace(
-            recordHigh: record.high, recordLow: record.low, author: author.number, slot: block.slot)
-        guard
-            let packed = try? Sealing.open(block.sealed, key: key, leaf: block.leaf, salt: salt, at: place),
+        guard let packed = decrypt(block, author: author, record: record, salt: salt),
             let raw = try? LZ4Block.expand(
                 packed, rawLength: Int(block.rawLength), limit: Limits.blockBytes, dictionary: dictionary)
         else { return nil }

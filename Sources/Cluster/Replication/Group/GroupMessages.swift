@@ -93,7 +93,8 @@ package final class GroupMessages: Sendable {
     /// Returns true if this node would apply entries after this index without the keys that the other nodes had for
     /// them.
     private func lacksKeys(before index: LogIndex) -> Bool {
-        let missing = (try? keys.missingBefore()) ?? 0
+        // A node that cannot read its keyring must not derive rows that can differ.
+        guard let missing = try? keys.missingBefore() else { return true }
         return index < missing && node.published.applied < missing
     }
 

@@ -258,7 +258,7 @@ package final class Keyring: Sendable {
             try wrap(node.key.bytes, name: Keyring.name(author: author, node)))
     }
 
-    private func delete(_ node: KeyNode, author: UInt32, _ connection: Connection) throws {
+    func delete(_ node: KeyNode, author: UInt32, _ connection: Connection) throws {
         let delete = try connection.statement("DELETE FROM nodes WHERE author = ? AND first = ?")
         try delete.run(Int64(author), Int64(node.leaves.lowerBound))
     }

@@ -20,8 +20,8 @@ extension Keyring {
         }
     }
 
-    /// Takes deleted keys from the keyring of another copy of the directory. The next round through all destroyed data
-    /// deletes them again, once the entries are moved.
+    /// Takes keys that are deleted or wrong here from the keyring of another copy of the directory. The next round
+    /// through all destroyed data deletes the former again, once the entries are moved.
     package func regain(_ blocks: [Block], from other: Keyring) throws(StorageError) {
         var trees = Dictionary(uniqueKeysWithValues: try other.trees().map { ($0.author, $0.tree) })
         let keys = blocks.compactMap { block in
@@ -31,6 +31,11 @@ extension Keyring {
             let forget = try connection.statement("DELETE FROM punctured WHERE author = ? AND leaf = ?")
             for (author, leaf, key) in keys {
                 try forget.run(Int64(author), Int64(leaf))
+                if let wrong = try covering(author: author, leaf: leaf, connection) {
+                    var tree = KeyTree(nodes: [wrong])
+                    try delete(wrong, author: author, connection)
+                    for sibling in tree?.puncture(leaf)?.added ?? [] { try insert(sibling, author: author, connection) }
+                }
                 try insert(KeyNode(depth: UInt8(KeyTree.depth), place: leaf, key: key), author: author, connection)
             }
         }

@@ -116,7 +116,7 @@ extension CentreJournal.Part {
 
 extension JournalLine {
     fileprivate init(_ row: CentreJournal.Row) {
-        let notes = row.isDestroyed ? AccessNote.destroyedNotes : row.opened
+        let notes = row.isDestroyed ? AccessNote.destroyedNotes : row.isUnread ? AccessNote.unreadNotes : row.opened
         self.init(
             author: row.author?.territory ?? "author \(row.at.author.number)", index: row.at.index,
             atMilliseconds: row.stamp.milliseconds, officer: row.officer, action: row.action,

@@ -1,10 +1,13 @@
 import Contract
 import Foundation
+import Law
 package import NodeBase
+import Records
 import Roles
 import Storage
 import TerritoryShard
 import Uplink
+import Vault
 import Wire
 
 extension LocalNodeFactory {
@@ -46,7 +49,8 @@ extension LocalNodeFactory {
                 _ = try NodeError.translated(files.keyring.merge(keys))
             }
         }
-        let (report, lost) = try NodeError.translating { () throws(StorageError) in
+        let dictionaries = BlockDictionaries(try Self.catalogue())
+        let (report, lost, doubted) = try NodeError.translating { () throws(StorageError) in
             let lock = try DirectoryLock(directory: directory.root.path, isReadOnly: true)
             defer { withExtendedLifetime(lock) {} }
             let store = try TerritoryStore(path: files.directory.store, seat: own.territorySeat, formers: own.logs)
@@ -56,18 +60,49 @@ extension LocalNodeFactory {
             let adoption = try store.adopt(foreign, isTrial: isTrial)
             let last = foreign.recovered.last
             let lost = try store.aside.blocksWithoutKey(in: files.keyring)
+            let doubted = try Self.undecrypted(in: store, by: files.keyring, dictionaries)
             try foreign.close()
             try store.close()
-            return (AdoptReport(author: other.author, last: last, entries: adoption.count), lost)
+            return (AdoptReport(author: other.author, last: last, entries: adoption.count), lost, doubted)
         }
-        if !lost.isEmpty, !isTrial { try Self.regain(lost, files.keyring, from: copy) }
+        if !lost.isEmpty || !doubted.isEmpty, !isTrial {
+            try Self.regain(lost, doubted, files.keyring, from: copy, dictionaries)
+        }
         return report
+    }
+
+    /// Entry that waits to be moved, with the blocks that this node's keys do not decrypt.
+    private typealias Doubted = (entry: Entry, author: AuthorNumber, salt: UInt64, blocks: [SealedBlock])
+
+    /// Returns the waiting entries for which this node has wrong keys. A centre that was restored from before a
+    /// replacement of the authority hands out the keys of that time.
+    private static func undecrypted(
+        in store: TerritoryStore, by keyring: Keyring, _ dictionaries: BlockDictionaries
+    ) throws(StorageError) -> [Doubted] {
+        let opener = BlockOpener(dictionaries: dictionaries, trees: try keyring.trees())
+        var doubted: [Doubted] = []
+        var skipped = 0
+        while true {
+            let rows = try store.aside.next(limit: 1_000, skipping: skipped)
+            guard !rows.isEmpty else { return doubted }
+            skipped += rows.count
+            for row in rows {
+                // The move names an entry that cannot be decoded.
+                guard let entry = try? EntryCodec.decode(row.bytes) else { continue }
+                let author = row.at.author
+                let wrong = opener.undecrypted(in: entry, by: author, salt: row.salt).filter {
+                    opener.leafKey(author: author, leaf: $0.leaf) != nil
+                }
+                if !wrong.isEmpty { doubted.append((entry, author, row.salt, wrong)) }
+            }
+        }
     }
 
     /// Takes the keys of adopted blocks from the other directory. A restored machine can have used the key number of a
     /// destroyed block for another person's document, which would otherwise be moved without that person's data.
     private static func regain(
-        _ blocks: [Keyring.Block], _ keyring: Keyring, from copy: String
+        _ blocks: [Keyring.Block], _ doubted: [Doubted], _ keyring: Keyring, from copy: String,
+        _ dictionaries: BlockDictionaries
     ) throws(NodeError) {
         let keys: Keyring
         do throws(NodeError) {
@@ -79,7 +114,12 @@ extension LocalNodeFactory {
         }
         try NodeError.translating { () throws(StorageError) in
             defer { try? keys.close() }
-            try keyring.regain(blocks, from: keys)
+            let other = BlockOpener(dictionaries: dictionaries, trees: try keys.trees())
+            let proven = doubted.flatMap { entry, author, salt, wrong in
+                let failed = other.undecrypted(in: entry, by: author, salt: salt)
+                return wrong.filter { !failed.contains($0) }.map { (author: author.number, leaf: $0.leaf) }
+            }
+            try keyring.regain(blocks + proven, from: keys)
         }
     }
 }

@@ -1,0 +1,84 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension ProcessTests {
+    /// Data from after a replacement of the authority, with keys from before it.
+    @Suite(.serialized) struct OlderKeys {
+        @Test func keysFromBeforeANewAuthorityAreNamedEverywhere() throws {
+            let house = try BackupHouse()
+            let (centre, seat, folder) = (house.cluster.centre, house.seat, house.cluster.folder)
+            try house.registers(5, seed: 1)
+            try seat.waitForEmptyBacklog()
+            _ = try house.backUp(centre)
+            for node in [centre, seat] { try Self.copyKeys(of: node, to: folder.path("old-" + node.name)) }
+            try untilTrue("the authority is replaced") { try centre.run(["centre", "member", "rekey"]).status == 0 }
+            try untilTrue("the territory has a new certificate", tries: 600) {
+                try centre.run(["journal", "show", "--action", "certificate.renewed"]).output.contains(seat.name)
+            }
+            try house.registers(5, seed: 2)
+            try seat.waitForEmptyBacklog()
+            for _ in 1...3 { _ = try centre.done(house.backupWords(centre, withKeys: false)) }
+            #expect(try centre.run(["node", "status"]).output.contains("The last backup of the keys lacks later keys"))
+            let opening = [
+                house.backups(of: centre), "--key", folder.path("backup.key"), "--keys", house.keys(of: centre),
+            ]
+            let refused = try Program.run(["backup", "rehearse"] + opening)
+            #expect(refused.status == 1 && refused.errors.contains("before the replacement"), "\(refused)")
+            #expect(try Program.run(["backup", "verify"] + opening).status == 1)
+            // `--keep 2` has left the first backup, too.
+            let time = try #require(refused.errors.firstMatch(of: /--to ([0-9T:.-]+)/)).output.1
+            let rehearsed = try Program.run(["backup", "rehearse", "--to", String(time)] + opening)
+            #expect(rehearsed.status == 0 && rehearsed.output.contains("about persons"), "\(rehearsed)")
+
+            let number = try #require(try centre.records(territory: "KZ-75").last?["number"].text)
+            try Self.copyKeys(of: centre, to: folder.path("new"))
+            try Self.putKeys(folder.path("old-" + centre.name), at: centre)
+            let failed = try centre.run(["node", "verify", "--json"]).json.list.filter { $0["passed"].flag == false }
+            #expect(Set(["authority", "blocks"]).isSubset(of: failed.compactMap { $0["check"].text }), "\(failed)")
+            try centre.start()
+            #expect(try centre.nodeStatus()["unread_records"].integer ?? 0 > 0)
+            try untilTrue("the check names both faults") {
+                let check = try centre.run(["cluster", "check"])
+                return ["keys of this node are older", "are incomplete"].allSatisfy(
+                    (check.output + check.errors).contains)
+            }
+            #expect(try centre.run(["record", "show", number]).output.contains("INCOMPLETE"))
+            try untilTrue("the territory names the way out") {
+                try seat.run(["node", "status"]).output.contains("restore it with a later backup of the keys")
+            }
+
+            try Self.putKeys(folder.path("new"), at: centre)
+            try centre.start()
+            #expect(try !centre.nodeStatus()["unread_records"].exists)
+            try Self.putKeys(folder.path("old-" + seat.name), at: seat)
+            #expect(try seat.run(["node", "verify"]).output.contains("its key is wrong, or a byte has changed"))
+            try seat.start()
+            try untilTrue("the territory says why it is refused, and what it cannot read") {
+                let status = try seat.run(["node", "status"]).output
+                return status.contains("gets no new certificate") && status.contains("Records are incomplete here")
+            }
+        }
+
+        private static let keyFiles = ["keyring.sqlite", "tls/cert.pem", "tls/authority.pem"]
+
+        private static func copyKeys(of node: Seat, to folder: String) throws {
+            node.stop()
+            try FileManager.default.createDirectory(atPath: folder + "/tls", withIntermediateDirectories: true)
+            for name in keyFiles + ["keyring.sqlite-wal"] {
+                let path = node.directory + "/" + name
+                let bytes = FileManager.default.fileExists(atPath: path) ? try TestFile.bytes(path) : []
+                try TestFile.write(bytes, to: folder + "/" + name)
+            }
+            try node.start()
+        }
+
+        /// Stops the node, and replaces its keys and certificates.
+        private static func putKeys(_ folder: String, at node: Seat) throws {
+            node.stop()
+            for name in keyFiles + ["keyring.sqlite-wal"] {
+                try TestFile.write(try TestFile.bytes(folder + "/" + name), to: node.directory + "/" + name)
+            }
+        }
+    }
+}
