@@ -27,6 +27,8 @@ package final class CentreStore: Sendable {
     let blind: BlindIndexKey
     let opening: any BlockDecryptor
     let recent = Mutex(RecentRecords())
+    /// Anchors of some records that this process could not open in full (`UnreadRecords`).
+    let seenUnread = Mutex<Set<Int64>>([])
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
     let likeness = LikenessMemory()
@@ -223,6 +225,7 @@ package final class CentreStore: Sendable {
     package var subjects: CentreSubjects { CentreSubjects(store: self) }
     package var texts: CentreTexts { CentreTexts(store: self) }
     package var tokens: CentreTokens { CentreTokens(file: file) }
+    package var unread: UnreadRecords { UnreadRecords(store: self) }
 
     /// Returns counts of what waits for a decision.
     ///

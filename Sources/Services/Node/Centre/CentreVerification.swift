@@ -4,7 +4,10 @@ import Consensus
 import Contract
 import Law
 import NodeBase
+import Records
+import Replication
 import Storage
+import TerritoryShard
 import Transport
 import Vault
 
@@ -44,6 +47,7 @@ struct CentreVerification {
             if !accountsOnly { checks += try group(store, log) }
             if !accountsOnly { checks.append(check("archive", try store.check.archive(), of: "entries")) }
             if !accountsOnly { checks += try heads(store) }
+            if !accountsOnly { checks += try sealedData(store) }
             let accounts = try store.check.accounts { seen in
                 progress(seen.done, seen.total)
                 return true
@@ -104,6 +108,13 @@ struct CentreVerification {
             guard let entry = LeftOutEntry(error) else { throw NodeError(error) }
             return entry
         }
+    /// Opens every block, and compares the keys with the authority in the log.
+    private func sealedData(_ store: CentreStore) throws(StorageError) -> [VerifyReport.Check] {
+        let census = try store.unread.census { try files.keyring.isDeleted(author: $0.number, leaf: $1) }
+        guard let identity = try? NodeCertificates.identity(files),
+            let fault = try AuthorityFit(store.lawInForce.current.authority, identity, files.keyring).olderKeys
+        else { return [VerifyReport.Check(census)] }
+        return [VerifyReport.Check(name: "authority", passed: false, finding: fault), VerifyReport.Check(census)]
     }
 
     /// Checks the Raft log and the membership, and that the number in `node.json` is the number in the certificate.
