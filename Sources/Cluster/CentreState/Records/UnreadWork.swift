@@ -1,5 +1,5 @@
 import Law
-import Records
+package import Records
 import Storage
 import Synchronization
 import TerritoryShard
