@@ -108,6 +108,8 @@ struct CentreVerification {
             guard let entry = LeftOutEntry(error) else { throw NodeError(error) }
             return entry
         }
+    }
+
     /// Opens every block, and compares the keys with the authority in the log.
     private func sealedData(_ store: CentreStore) throws(StorageError) -> [VerifyReport.Check] {
         let census = try store.unread.census { try files.keyring.isDeleted(author: $0.number, leaf: $1) }

@@ -285,7 +285,7 @@ package struct LocalNodeFactory: Sendable {
         or XFS for nodes
         """
 
-    private static func catalogue() throws(NodeError) -> Catalogue {
+    static func catalogue() throws(NodeError) -> Catalogue {
         do throws(CatalogueDefect) {
             return try Catalogue.embedded()
         } catch {
