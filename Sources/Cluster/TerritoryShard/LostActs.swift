@@ -40,6 +40,8 @@ enum LostActs {
         try replace(by: received.filter { $0.index > last.index }, after: open, .lost, connection)
     }
 
+    static func kept(_ connection: Connection) throws -> [Row] { try rows(in: 0..<end, connection) }
+
     /// Returns the decisions of a directory that another node adopts, the lost ones first.
     static func adoptable(_ connection: Connection) throws -> [Row] { try rows(in: 0..<Int64.max, connection) }
 

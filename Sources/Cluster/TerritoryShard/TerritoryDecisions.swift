@@ -80,6 +80,11 @@ extension TerritoryStore {
         return refusals
     }
 
+    /// Returns the decisions that this node keeps for a centre that has lost them. Changes nothing.
+    package func keptDecisions() throws(StorageError) -> [Decision] {
+        try file.read { try LostActs.kept($0).map(\.decision) }
+    }
+
     /// Returns the decisions that the centre has lost and not decided again.
     private func lostDecisions(beside nation: NationLaw) throws(StorageError) -> [Decision] {
         guard recovered.hasLostDecisions else { return [] }

@@ -80,6 +80,15 @@ struct PersonalPlan: NodeCommand {
             basis: basis, purpose: purpose)
         let answer = try await connection.withClient { try await read(request, $0) }
         guard !json else { return Console.say(answer.json) }
+        if let unread = answer.unreadRecords {
+            Console.say(
+                """
+                INCOMPLETE: the centre cannot read \(unread) records, which can be about the person, too. \
+                `esep node status` there names them.
+
+                """)
+            guard !answer.records.isEmpty else { return Console.say("The other records hold no such data.") }
+        }
         guard !answer.records.isEmpty else { return Console.say("The centre holds no such data.") }
         if !answer.persons.isEmpty {
             let isNumber = data.subject == nil && data.records.isEmpty && matter == nil

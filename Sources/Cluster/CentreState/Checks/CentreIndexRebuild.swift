@@ -251,7 +251,7 @@ struct CentreIndexRebuild {
             guard let core = Token(select.bytes(1)) else {
                 throw StorageError.damaged(file: connection.file, what: "subject \(select.integer(0))")
             }
-            let said = select.isNull(3) ? nil : try? StatedIdentity(bytes: select.bytes(3), hash: store.blind.short)
+            let said = select.isNull(3) ? nil : try StatedIdentity(bytes: select.bytes(3), hash: store.blind.short)
             let stated = StatedSubject(core: core, said: said, store.blind, isFound: select.isNull(2))
             terms += stated.keys.map { NodeIndex.Term(token: $0, value: UInt64(select.integer(0))) }
         }

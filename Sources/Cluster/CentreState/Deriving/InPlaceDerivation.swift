@@ -123,7 +123,10 @@ struct InPlaceDerivation: CentreDuty {
         guard let stored = try reading.record(anchor) else { return try events.stage([], of: anchor, claimed: []) }
         // The last step of a proceeding gives values to the opening card.
         if law.openings.contains(stored.kind) { try apply.proceedings.deriveState(of: stored) }
-        guard let record = try reading.describe(stored, apply.preparer) else { return }
+        // Rows by the former rules are better than rows without the person.
+        guard try !apply.unread.note(stored.documents, of: anchor),
+            let record = try reading.describe(stored, apply.preparer)
+        else { return }
         store.recent.withLock { $0.drop(anchor) }
         let (former, subjects) = try findSubjects(of: record, anchor)
         let hasOtherFacts = try FactRows(apply: apply).correct(record, stored, subjects: subjects)

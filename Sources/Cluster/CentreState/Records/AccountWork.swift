@@ -60,6 +60,7 @@ struct AccountWork: CentreDuty {
         let reading = apply.reading
         guard let stored = try reading.record(anchor), let record = try reading.describe(stored, apply.preparer)
         else { return nil }
+        try apply.unread.note(stored.documents, of: anchor)
         var formerScopes = record.claims.map(\.scope)
         if isRaised {
             // Below level 4, numbers were compared as they were written.

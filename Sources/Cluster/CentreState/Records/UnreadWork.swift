@@ -23,13 +23,16 @@ struct UnreadWork: CentreDuty {
     }
 
     /// - Parameter documents: all documents from which the record's rows were derived.
-    func note(_ documents: [CentreDocument], of anchor: Int64) throws {
+    /// - Returns: true if the record cannot be read in full.
+    @discardableResult
+    func note(_ documents: [CentreDocument], of anchor: Int64) throws -> Bool {
         let blocks = documents.flatMap { document in document.unread.map { Self.name($0.slot, in: document) } }
         let isKnown = documents.haveKind(in: law.catalogue)
-        guard !blocks.isEmpty || !isKnown else { return }
+        guard !blocks.isEmpty || !isKnown else { return false }
         store.unread.see(anchor)
         // A record of an unknown kind has no derived rows at all.
         try park(anchor, isKnown ? blocks.joined(separator: " ") : "")
+        return true
     }
 
     private func park(_ anchor: Int64, _ path: String) throws {
@@ -76,8 +79,8 @@ struct UnreadWork: CentreDuty {
             apply.indexing.learn(try reading.indexed(document.entry, at: document.at).documents)
         }
         for term in try reading.terms(of: anchor) { apply.indexing.learn(term.token, leadsTo: term.value) }
-        // The index has counted the entries already. This mark tells a start after a kill that terms are missing.
-        apply.indexing.upTo[.derived] = EntryIndex(try apply.counters.next(CentreCounters.derived))
+        // The index has counted the entries already, so a start after a kill must learn of these terms.
+        try apply.noteDerived([anchor], isLast: false)
     }
 
     private func derive(_ record: DescribedRecord, _ stored: CentreReading.Record, previous: DescribedRecord?) throws {

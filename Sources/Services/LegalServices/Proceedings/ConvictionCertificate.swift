@@ -61,7 +61,7 @@ package struct ConvictionCertificate {
         ].filter { !$0.1.isEmpty }.map { "\($0.0[language]): \($0.1)" }
         let text = OfficialPaper(
             title: Self.title[language], lines: head,
-            sections: [convictions + [Self.scope[language]]],
+            sections: [try UnreadNotice.lines(persons.store, in: language) + convictions + [Self.scope[language]]],
             official: official?.nameWithPost ?? ""
         ).text(in: language)
         let digest = Digest.of(Array(text.utf8)).hex

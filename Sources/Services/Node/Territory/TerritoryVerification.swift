@@ -46,6 +46,7 @@ struct TerritoryVerification {
         nation.prepare(for: decisions)
         // The blocks that need a refused decision are named.
         for decision in decisions { try? nation.take(decision, proven: true, isVerified: true) }
+        nation.keep(lost: try store.keptDecisions())
         return nation
     }
 }
