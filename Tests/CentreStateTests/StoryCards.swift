@@ -153,7 +153,7 @@ final class StoryCentre {
     func pairs() throws -> [String] { try fixture.store.subjects.conflicts(limit: 99).map(\.code) }
 
     /// Returns the number of pairs with an open search, as the desk shows it.
-    func pairsOnDesk() throws -> Int { try fixture.store.waiting(upTo: 99, except: []).searchPairs().number }
+    func pairsOnDesk() throws -> Int? { try fixture.store.waiting(upTo: 99, except: []).searchPairs()?.number }
 
     func decide(_ one: String, _ other: String, areSame: Bool) throws {
         let pair = SubjectBonds.Bond(try fixture.subject(of: one), try fixture.subject(of: other))

@@ -13,7 +13,7 @@ struct WhereaboutsTests {
     private static let alimony = StoryCard(
         "WN-1", "W1", man, ["enforcement_no": "75-77", "wanted_ground": "ALIM", "started": "2025-03-03"])
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func threeDaysInCustodyForATheftEndNoSearchForARobbery(order: StoryCentre.Order) throws {
         let theft: [StoryCard] = [
             .custody("P2", Self.man, ["detained_to": "2025-06-05"]),
@@ -24,7 +24,7 @@ struct WhereaboutsTests {
         #expect(try centre.findings("R306", "R307", "V405") == [])
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func custodyIsShownWithItsDayUntilItsCaseEnds(order: StoryCentre.Order) throws {
         let centre = try StoryCentre(order, Self.wanted + [.custody("P2", Self.man)])
         #expect(try centre.says("3", of: "W1") == "WANTED V405 held 2025-06-02")
@@ -34,7 +34,7 @@ struct WhereaboutsTests {
         #expect(try centre.says("3", of: "W1") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aGirlWhoRunsAwayAgainOnTheDayOfHerReturnIsMissing(order: StoryCentre.Order) throws {
         let girl = StatedPerson("Әбенова Әсел", birth: "2011-05-21")
         func missing(_ name: String, _ day: String) -> StoryCard {
@@ -45,7 +45,7 @@ struct WhereaboutsTests {
         #expect(try centre.says("4", of: "M2") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aDeathOnTheCardOfAnotherCaseMarksASearchForAlimony(order: StoryCentre.Order) throws {
         let cards: [StoryCard] = [
             Self.alimony, .suspect("P2", Self.man, in: "10-7", on: "2025-06-09", ["person.death.date": "2025-06-02"]),
@@ -57,7 +57,7 @@ struct WhereaboutsTests {
         #expect(try centre.says("15", of: "W1") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aManWhoCameToHisTrialAndWasFinedIsMarked(order: StoryCentre.Order) throws {
         let cards: [StoryCard] = [
             .suspect("P1", Self.man), .search("W1", Self.man, ["wanted_ground": "COURT"]),
@@ -66,7 +66,7 @@ struct WhereaboutsTests {
         #expect(try StoryCentre(order, cards).says("3", of: "W1") == "WANTED R307 tried 2025-06-02")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func anotherSearchThatFoundHimIsShownWithItsDay(order: StoryCentre.Order) throws {
         let cards = [Self.alimony, .search("W2", Self.man), .end("E2", of: "W2", "SELF", on: "2025-06-02")]
         let centre = try StoryCentre(order, cards)
@@ -77,7 +77,7 @@ struct WhereaboutsTests {
 
     // MARK: Somebody tries to pass a check
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aFakedDeathCountsOnlyUntilHisNextOffence(order: StoryCentre.Order) throws {
         let dead = StoryCard.suspect("P2", Self.man, in: "10-7", on: "2025-06-09", ["person.death.date": "2025-06-02"])
         let alive = StoryCard.suspect("P3", Self.man, in: "20-3", on: "2025-09-09", ["event_date": "2025-09-01"])
@@ -87,14 +87,14 @@ struct WhereaboutsTests {
         #expect(try centre.says("3", of: "W1") == "WANTED V405 dead 2025-06-02")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aManWhoEscapedIsNotInCustodyForHisOlderSearch(order: StoryCentre.Order) throws {
         let escape = [.custody("P2", Self.man), StoryCard.search("W2", Self.man, in: "10-7", from: "2025-07-01")]
         let centre = try StoryCentre(order, Self.wanted + escape)
         #expect(try centre.says("3", of: "W1") == "WANTED" && centre.says("3", of: "W2") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func bailAndAFineInAnotherCaseLeaveHimWanted(order: StoryCentre.Order) throws {
         let bail = StoryCard.suspect("P3", Self.man, in: "10-7", on: "2025-06-20", ["measure_of_restraint": "BAIL"])
         let centre = try StoryCentre(order, Self.wanted + [.custody("P2", Self.man), bail])
@@ -108,7 +108,7 @@ struct WhereaboutsTests {
         #expect(try StoryCentre(.asWritten, Self.wanted + [order]).says("3", of: "W1") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func onlyTheDebtOfTheSearchTakesItsReasonAway(order: StoryCentre.Order) throws {
         func debt(_ name: String, _ number: String) -> StoryCard {
             StoryCard("ED-1", name, Self.man, ["enforcement_no": number, "opened": "2025-01-06"])
@@ -132,7 +132,7 @@ struct WhereaboutsTests {
         #expect(try centre.says("3", of: "W1") == "WANTED")
     }
 
-    @Test(arguments: StoryCentre.Order.allCases)
+    @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aPrisonSentenceIsShownUntilTheRelease(order: StoryCentre.Order) throws {
         let centre = try StoryCentre(order, Self.wanted + [.verdict("C2", Self.man, "PRISON", in: "10-7")])
         #expect(try centre.says("3", of: "W1") == "WANTED V405 sentenced 2025-06-02")

@@ -121,9 +121,12 @@ package struct WaitingCounts {
         }
     }
 
-    /// Counts the pairs of persons with an open search about which an official must decide.
-    package func searchPairs() throws(StorageError) -> Count {
-        count(try store.subjects.waitingPairs(limit: limit, comparing: CentreSubjects.comparedSearches.desk).sought)
+    /// Counts the pairs of persons with an open search about which an official must decide. Returns nil while the
+    /// persons are derived.
+    package func searchPairs() throws(StorageError) -> Count? {
+        guard try store.file.read({ try PersonRules.areInForce($0) }) else { return nil }
+        let pairs = try store.subjects.waitingPairs(limit: limit, comparing: CentreSubjects.comparedSearches.desk)
+        return count(pairs.sought)
     }
 
     private func count(_ pairs: [CentreSubjects.Conflict]) -> Count {

@@ -74,7 +74,7 @@ package struct CentreRemarks {
             }
         }
         if try isUnclear(account.scope) { return true }
-        guard account.scope.isOfRecord, account.state == CentreSubjects.searchState else { return false }
+        guard account.scope.isOfRecord, account.isOpenSearch else { return false }
         let cases = try connection.rows(
             "SELECT type, scope FROM account WHERE subject = ? AND subject > 0 AND is_ended = 0", Int64(person.number)
         ) { AccountScope(type: $0.text(0), key: $0.text(1)) }.filter { try !$0.isOfRecord && isUnclear($0) }

@@ -19,8 +19,6 @@ final class SearchPairMemory: Sendable {
 
 /// Lists the pairs of persons that have no stored question, and still need an official.
 extension CentreSubjects {
-    /// State of an open search on all accounts of searches.
-    static let searchState = "WANTED"
     /// Rule whose words explain a pair that is only perhaps the same.
     private static let perhapsCode = "R323"
 
@@ -29,7 +27,7 @@ extension CentreSubjects {
 
     /// Returns the first open search of each sought person.
     func searches(_ connection: Connection) throws -> [SubjectNumber: (record: Serial, day: Day)] {
-        let types = store.catalogue.allAccountTypes.filter { $0.states.contains { $0.code == Self.searchState } }
+        let types = store.catalogue.allAccountTypes.filter { $0.states.contains { $0.code == StoredAccount.wanted } }
         var found: [SubjectNumber: (record: Serial, day: Day)] = [:]
         for type in Set(types.map(\.code)).sorted() {
             let select = try connection.statement(
@@ -37,7 +35,7 @@ extension CentreSubjects {
                 SELECT subject, year, serial, opened FROM account
                 WHERE type = ? AND state = ? AND is_ended = 0 AND +subject > 0
                 """)
-            select.bind(type, Self.searchState)
+            select.bind(type, StoredAccount.wanted)
             while try select.next() {
                 let (person, day) = (SubjectNumber(UInt64(select.integer(0))), Day(Int32(select.integer(3))))
                 guard found[person].map({ day < $0.day }) ?? true else { continue }
