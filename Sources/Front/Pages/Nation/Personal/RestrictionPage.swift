@@ -57,9 +57,20 @@ struct RestrictionPage: LookPage {
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let plan = try PersonalPlanAnswer(json: kept.answer)
         let visit = form.visit
-        guard !plan.records.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
-        return RestrictionForm(plan: plan, kept: kept, form: form).html
+        let warning: HTML = "<p class=\"remark warn\">\(visit(Self.unread))</p>"
+        let found: HTML =
+            plan.records.isEmpty
+            ? "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>"
+            : RestrictionForm(plan: plan, kept: kept, form: form).html
+        return "\(warning, if: plan.unreadRecords != nil)\(found)"
     }
+
+    private static let unread = Labels(
+        en: "INCOMPLETE. The centre cannot read some records, which can be about the person, too. Tell the operator.",
+        kk: "ТОЛЫҚ ЕМЕС. Орталық кейбір жазбаларды оқи алмайды, олар да осы адам туралы болуы мүмкін. "
+            + "Операторға хабарлаңыз.",
+        ru: "НЕПОЛНО. Центр не может прочитать часть записей, которые тоже могут относиться к этому лицу. "
+            + "Сообщите оператору.")
 
     /// Blocks the ticked records, or bars their destruction.
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
