@@ -140,7 +140,8 @@ struct WantedStoryTests {
         #expect(wanted.text?.hasPrefix("MISSING CHILD: REPORT THE WHEREABOUTS") == true, "\(wanted)")
         #expect(wanted.searches.first?.entry.search?.initiator?.isEmpty == false)
         for language in Language.allCases {
-            let text = WantedWords(post.nodes.node.catalogue, language).line(wanted).text.lowercased()
+            let text = WantedWords(post.nodes.node.catalogue, language, on: SystemClock.today).line(wanted).text
+                .lowercased()
             #expect(!["wanted", "detain", "ұстау", "задержать"].contains(where: text.contains), "\(text)")
         }
         try await post.nodes.close()
@@ -171,7 +172,7 @@ struct WantedStoryTests {
         try await post.add("CR-3", nil, ending)
         let text = try #require(try await post.find(iin: Self.iin).wanted?.text)
         #expect(text.hasPrefix("WANTED, BUT ASK FIRST · the reason for this search is gone"), "\(text)")
-        #expect(text.contains("call: Kostanay police"), "\(text)")
+        #expect(text.contains("07.04.2026") && text.contains("call: Kostanay police"), "\(text)")
         try await post.nodes.close()
     }
 

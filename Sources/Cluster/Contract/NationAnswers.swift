@@ -84,6 +84,8 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var ended: String? = nil
         /// Codes of rules that say what stands against an open entry, such as a search whose reason is gone.
         @OptionalMember package var remarks: [String]
+        /// The same remarks, each with the fact and the day on which it rests.
+        @OptionalMember package var grounds: [RemarkAnswer] = []
         /// Substance of the entry.
         @OptionalMember package var substance: SubstanceAnswer? = nil
         /// Facts by which the cards of an open entry belong to the person of the question.
@@ -189,7 +191,8 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
 }
 
 /// Facts about persons that were compared: `number`, `paper`, `surname`, `name`, `patronymic`, `birth`, `sex`,
-/// `citizenship`, `birth_country`, `birth_region`, `death` and `own_words`. Facts that one side does not state are missing.
+/// `citizenship`, `birth_country`, `birth_region`, `birth_place`, `birth_year`, `initials`, `fingerprints`, `death` and
+/// `own_words`. Facts that one side does not state are missing.
 package struct ComparedFacts: PlainAnswer, DescribedValue {
     package static let schema = Schema("ComparedFacts", Self.self)
 
@@ -245,6 +248,8 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var ended: String? = nil
     /// Codes of rules that say what stands against an open entry, such as a search whose reason is gone.
     @OptionalMember package var remarks: [String]
+    /// The same remarks, each with the fact and the day on which it rests.
+    @OptionalMember package var grounds: [RemarkAnswer] = []
     /// Substance of the entry.
     @OptionalMember package var substance: SubstanceAnswer? = nil
     /// Acts that block the person of the entry. The answer then has nothing else but an open search. The last element

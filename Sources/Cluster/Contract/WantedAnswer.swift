@@ -148,7 +148,7 @@ extension WantedAnswer {
         guard account.isOpenSearch else { return nil }
         var entry = SubjectAnswer.Account(
             type: account.type, number: account.number, state: account.state, remarks: account.remarks)
-        (entry.search, entry.tie) = (account.search, account.tie)
+        (entry.search, entry.tie, entry.grounds) = (account.search, account.tie, account.grounds)
         self.init(state: entry.isDoubted ? .askFirst : .wanted, searches: [])
         searches = [Search(state: state, subject: "", entry: entry)]
     }

@@ -12,8 +12,10 @@ package struct WantedWords {
 
     private let catalogue: Catalogue
     private let language: Language
+    private let today: Day
 
-    package init(_ catalogue: Catalogue, _ language: Language) {
+    package init(_ catalogue: Catalogue, _ language: Language, on today: Day) {
+        self.today = today
         self.catalogue = catalogue
         self.language = language
     }
@@ -70,6 +72,14 @@ package struct WantedWords {
         let word = (!isMissing ? Self.wanted : search?.isMinor == true ? Self.missingChild : Self.missing)[language]
         if found.state == .askFirst { return word + Self.askFirst[language] }
         return search.map { "\(word): \(measure($0).uppercased())" } ?? word
+    }
+
+    /// Returns the remarks on an account entry with fact and day. A centre of an earlier release sends only codes.
+    package func remarks(_ codes: [String], _ grounds: [RemarkAnswer]) -> [String] {
+        codes.map { code in
+            let edition = catalogue.find(on: today) { $0.rule(code) == nil ? nil : $0 }
+            return (grounds.first { $0.code == code } ?? RemarkAnswer(code: code)).text(by: edition, in: language)
+        }
     }
 
     /// Returns the facts of a search that its entry's substance lacks, each with its name.
@@ -132,16 +142,13 @@ package struct WantedWords {
     }
 
     private func doubts(about entry: SubjectAnswer.Account) -> [String?] {
-        entry.remarks.map { code in newest { $0.rule(code)?.message }?[language] ?? code }
-            + (entry.search?.isConflict == true ? [Self.conflict[language]] : [])
+        let conflict = entry.search?.isConflict == true ? [Self.conflict[language]] : []
+        let all: [String] = remarks(entry.remarks, entry.grounds) + conflict
+        return all
     }
 
     private func name(of code: String, in list: String) -> String {
-        newest { $0.codeList(list)?.code(code)?.labels }?[language] ?? code
-    }
-
-    private func newest(_ find: (Edition) -> Labels?) -> Labels? {
-        catalogue.editions.reversed().lazy.compactMap(find).first
+        catalogue.find(on: today) { $0.codeList(list)?.code(code)?.labels }?[language] ?? code
     }
 
     private func day(_ text: String) -> String { text.split(separator: "-").reversed().joined(separator: ".") }

@@ -140,7 +140,7 @@ struct AccountShow: NodeCommand {
 
     /// Returns the entry with its history. An open search begins with the line that `esep person find` begins with.
     static func text(_ account: AccountAnswer, _ names: Names) -> String {
-        let words = WantedWords(names.catalogue, names.language)
+        let words = names.wanted
         let first = WantedAnswer(account).map { wanted in
             Table.wrapped(DisplayText.printable(words.line(wanted).text), width: Table.screenWidth ?? .max) + "\n"
         }

@@ -18,6 +18,9 @@ struct Names {
         self.init(try await EditionFolder.editions(connection), words.language)
     }
 
+    /// Words about searches and remarks.
+    var wanted: WantedWords { WantedWords(catalogue, language, on: today) }
+
     /// Returns code and name, such as `CR-1 Criminal offence registered`.
     func kind(_ code: String) -> String {
         named(code, newest { $0.kind(code)?.labels })
@@ -52,13 +55,14 @@ struct Names {
     /// it returns the acts.
     func state(of account: AccountAnswer) -> String {
         guard account.blocks.isEmpty else { return RestrictionText.text(account.blocks) }
-        let state = state(account.state, of: account.type, account.until, account.ended, account.remarks)
+        let state = state(
+            account.state, of: account.type, account.until, account.ended, account.remarks, account.grounds)
         return account.isConflict ? state + "; " + language.word("a card disagrees: compare the documents") : state
     }
 
     /// Returns name and code of the state of a person's entry, as `state(of:)` does for an entry alone.
     func state(of account: SubjectAnswer.Account) -> String {
-        state(account.state, of: account.type, account.until, account.ended, account.remarks)
+        state(account.state, of: account.type, account.until, account.ended, account.remarks, account.grounds)
     }
 
     /// Returns name and code of a state with the day on which the entry ended, or its last day, and with what stands
@@ -66,10 +70,11 @@ struct Names {
     ///
     /// - Parameter remarks: codes of rules.
     private func state(
-        _ code: String, of type: String, _ until: String?, _ ended: String?, _ remarks: [String]
+        _ code: String, of type: String, _ until: String?, _ ended: String?, _ remarks: [String],
+        _ grounds: [RemarkAnswer]
     ) -> String {
         let day = ended.map { ", \($0)" } ?? until.map { " … \($0)" } ?? ""
-        let words = remarks.map { rule($0)?.message[language] ?? $0 }
+        let words = wanted.remarks(remarks, grounds)
         return ([state(code, of: type) + day] + words).joined(separator: "; ")
     }
 

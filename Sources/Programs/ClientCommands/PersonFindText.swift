@@ -23,7 +23,7 @@ private struct PersonFindText {
     let mayDecide: Bool
 
     private var language: Language { names.language }
-    private var words: WantedWords { WantedWords(names.catalogue, language) }
+    private var words: WantedWords { names.wanted }
 
     var text: String {
         let wanted = WantedAnswer(answer)

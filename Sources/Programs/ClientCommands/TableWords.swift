@@ -41,7 +41,7 @@ extension Language {
         "term": ("мерзімі", "срок"), "until": ("соңғы күні", "последний день"), "finding": ("ескертпе", "замечание"),
         "kind": ("түрі", "вид"),
         "message": ("хабар", "сообщение"), "name": ("атауы", "название"),
-        "name of the account": ("есептің атауы", "название учёта"), "number": ("нөмірі", "номер"),
+        "number": ("нөмірі", "номер"),
         "numbers before": ("бұрынғы нөмірлері", "прежние номера"),
         "INCOMPLETE": ("ТОЛЫҚ ЕМЕС", "НЕПОЛНО"),
         "sealed data cannot be read: see esep node status": (

@@ -141,7 +141,7 @@ enum AccountView {
         // An entry that new rules have removed has no state.
         let beside =
             entry.state.isEmpty
-            ? "" : LookWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks)
+            ? "" : LookWords(visit).beside(until: entry.until, ended: entry.ended, entry.remarks, entry.grounds)
         let former = entry.formerState.map { $0.isEmpty ? "–" : LookWords(visit).state($0, of: entry.type) }
         let before: HTML = former.map { "<span class=\"hint\">\($0) →</span> " } ?? ""
         let mark: HTML = " class=\"wanted\""

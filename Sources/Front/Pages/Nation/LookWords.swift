@@ -61,10 +61,11 @@ struct LookWords {
     /// Returns the day on which an account entry ended, or its last day, and what stands against it.
     ///
     /// - Parameter remarks: codes of rules.
-    func beside(until: String?, ended: String?, _ remarks: [String]) -> HTML {
+    func beside(until: String?, ended: String?, _ remarks: [String], _ grounds: [RemarkAnswer]) -> HTML {
         let text = ended.map(day) ?? until.map { "\(visit(Self.until)) \(day($0))" }
         let last: HTML = text.map { " <span class=\"hint\">\($0)</span>" } ?? ""
-        return remarks.reduce(last) { "\($0)<span class=\"remark warn block\">\(rule($1))</span>" }
+        let texts = WantedWords(visit.catalogue, visit.language, on: visit.today).remarks(remarks, grounds)
+        return texts.reduce(last) { "\($0)<span class=\"remark warn block\">\($1.capitalizedFirst)</span>" }
     }
 
     private static let until = Labels(en: "until", kk: "соңғы күні", ru: "до")
@@ -125,7 +126,7 @@ struct LookWords {
 
     /// Returns the territories whose newest data the answer may lack.
     func freshness(_ territories: [FreshnessAnswer]) -> HTML {
-        let late = territories.filter { ($0.ageSeconds ?? .max) > Self.freshSeconds }
+        let late = territories.filter(\.isSilent)
             .sorted { ($0.ageSeconds ?? .max) > ($1.ageSeconds ?? .max) }
         let count = "\(territories.count - late.count) / \(territories.count)"
         let fresh: HTML = "<p>\(visit(Self.fresh)): \(count).</p>"
@@ -156,7 +157,6 @@ struct LookWords {
         kk: "Орталық арнайы есепке алуды жаңа қағидалар бойынша қайта құрып жатыр. Аяқталғанша кейбір жазбалар болмауы "
             + "мүмкін.",
         ru: "Центр заново формирует специальные учёты по новым правилам. До окончания некоторых записей может не быть.")
-    private static let freshSeconds: UInt64 = 3600
 
     static let wrongDay = Labels(
         en: "Write the day as 31.05.1985.", kk: "Күнді 31.05.1985 түрінде жазыңыз.",

@@ -70,7 +70,7 @@ struct SubjectView {
             let states: [HTML] = other.accounts.map { account in
                 let state = words.state(account.state, of: account.type)
                 let text: HTML = "\(shortName(of: account)): \(state)"
-                let beside = words.beside(until: account.until, ended: account.ended, account.remarks)
+                let beside = words.beside(until: account.until, ended: account.ended, account.remarks, account.grounds)
                 let details = words.about(account.substance) + WantedView(visit).card(account.search, nil)
                 return """
                     <div>\(words.isEnded(account.state, of: account.type) ? text : "<b>\(text)</b>") \
@@ -116,11 +116,12 @@ struct SubjectView {
             .sorted { $0.isOpenSearch && !$1.isOpenSearch }
         let rows: [HTML] = (open + ended).enumerated().map { place, account in
             let name = words.state(account.state, of: account.type)
+            let beside = words.beside(until: account.until, ended: account.ended, account.remarks, account.grounds)
             let mark: HTML = " class=\"wanted\""
             let state: HTML = place < open.count ? "<b\(mark, if: account.isOpenSearch)>\(name)</b>" : "\(name)"
             return """
                 <tr><th scope="row">\(shortName(of: account))</th>\
-                <td>\(state)\(words.beside(until: account.until, ended: account.ended, account.remarks))\
+                <td>\(state)\(beside)\
                 \(words.about(account.substance))\(WantedView(visit).card(account.search, account.tie))</td>\
                 <td class="num">\(account.number)</td><td>\(button(account))</td></tr>
                 """

@@ -8,7 +8,7 @@ struct WantedView {
 
     init(_ visit: Visit) {
         self.visit = visit
-        words = WantedWords(visit.catalogue, visit.language)
+        words = WantedWords(visit.catalogue, visit.language, on: visit.today)
     }
 
     /// Returns the first line, and a line for each further search.

@@ -36,7 +36,7 @@ package struct PersonOperations {
             (caller.basis, caller.purpose) = (request.basis, request.purpose)
             let found = try await findPersons(try PersonQuery(request), showsSearches: true, caller: caller)
             var answer = found.answeringFirst()
-            let line = answer.wanted.map { WantedWords(law.catalogue, .en).line($0) }
+            let line = answer.wanted.map { WantedWords(law.catalogue, .en, on: SystemClock.today).line($0) }
             answer.wanted?.text = line?.text
             return .value(answer)
         }
@@ -162,7 +162,8 @@ package struct PersonOperations {
         _ account: StoredAccount, of asked: AskedIdentity, blocks: [RestrictionAnswer], showsSearch: Bool, on day: Day
     ) throws(NodeError) -> SubjectAnswer.Account {
         var answer = view(account, on: day)
-        answer.remarks = try remarks(of: account, on: day)
+        answer.grounds = try grounds(of: account, on: day)
+        answer.remarks = answer.grounds.map(\.code)
         guard let entry = try entry(of: account) else { return answer }
         if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }
         guard !account.isEnded(on: day) else { return answer }
@@ -385,9 +386,9 @@ package struct PersonOperations {
         return entries.first { $0.number == account.number }
     }
 
-    /// Returns the codes of the findings that stand beside an account entry.
-    private func remarks(of account: StoredAccount, on day: Day) throws(NodeError) -> [String] {
-        try NodeError.translating { () throws(StorageError) in try store.accounts.remarks(of: account, on: day) }
+    /// Returns the remarks that stand beside an account entry.
+    private func grounds(of account: StoredAccount, on day: Day) throws(NodeError) -> [RemarkAnswer] {
+        try NodeError.translated(store.remarks.grounds(of: account, on: day)).map { RemarkAnswer($0) }
     }
 
     private func view(
@@ -405,7 +406,8 @@ package struct PersonOperations {
             history: (entry?.history ?? []).map(AccountAnswer.Change.init), isConflict: account.isConflict)
         answer.until = account.until?.text
         answer.ended = account.ended?.text
-        answer.remarks = try remarks(of: account, on: day)
+        answer.grounds = try grounds(of: account, on: day)
+        answer.remarks = answer.grounds.map(\.code)
         guard let entry else { return answer }
         if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }
         answer.search = try searchCards.search(entry, stated: cards?.first, blocks: blocks)

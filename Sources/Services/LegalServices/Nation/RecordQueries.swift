@@ -54,8 +54,8 @@ package struct RecordQueries {
             throw NodeError(
                 .notFound, "The centre has no record \(number).",
                 remedy: """
-                    Check the confirmed or provisional number. If the record is new, it may not have arrived yet: see \
-                    `esep cluster status`.
+                    Check the confirmed or provisional number. If the record is new, it may not have arrived yet: ask \
+                    again later.
                     """,
                 field: "number", words: .noRecord(number))
         }

@@ -246,9 +246,8 @@ package struct ReleaseGate {
             let type = accountTypes.first { $0.code == account.type }
             let state = type?.states.first { $0.code == account.state }?.labels[language] ?? account.state
             let last = account.until.flatMap { Day(text: $0) }.map { [" – \($0.words)"] } ?? []
-            let remarks = account.remarks.map {
-                ". " + (law.catalogue.edition(on: today).rule($0)?.message[language] ?? $0)
-            }
+            let remarks = WantedWords(law.catalogue, language, on: today)
+                .remarks(account.remarks, account.grounds).map { ". " + $0 }
             let beside = (last + remarks).joined()
             let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
             let about = try persons.about(account, in: language)
