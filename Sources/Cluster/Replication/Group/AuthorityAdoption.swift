@@ -1,7 +1,7 @@
 import Consensus
 package import Logging
 package import NodeBase
-import Records
+package import Records
 import Synchronization
 package import TerritoryShard
 import Transport
@@ -53,9 +53,20 @@ package final class AuthorityAdoption: Sendable {
             node.published.isMember(peer) && (peers.lastState(of: peer)?.applied ?? 0) < index
         }
         let waited = ContinuousClock.now - begun
-        guard waited > Self.longestWait || !isAwaited && waited > Self.courtesy,
-            let bytes = try keys.secret(AuthorityKeys.name(of: change.key))
-        else { return }
+        guard waited > Self.longestWait || !isAwaited && waited > Self.courtesy, try keys.follow(change, own) else {
+            return
+        }
+        logger.notice("the authority was replaced: restarting with a certificate of the new one")
+        restart.reopenWithKeys()
+    }
+}
+
+extension CentreKeys {
+    /// Stores the keys of later blocks, and a certificate of a new authority for this node. The node must then restart.
+    ///
+    /// - Returns: false if this node lacks the authority's key. Nothing was changed then.
+    package func follow(_ change: AuthorityChange, _ own: OwnCertificate) throws -> Bool {
+        guard let bytes = try secret(AuthorityKeys.name(of: change.key)) else { return false }
         let next = try AuthorityKeys(bytes: bytes)
         let held = own.identity
         let authority = try Authority(
@@ -64,9 +75,8 @@ package final class AuthorityAdoption: Sendable {
         let chain = [renewed] + next.certificates + held.certificates.dropFirst()
         _ = try held.following(chain)
         // The keys first: with a new certificate, this node gets entries that are sealed with them.
-        try keys.replaceTrees(by: next)
+        try replaceTrees(by: next)
         try own.follow(chain)
-        logger.notice("the authority was replaced: restarting with a certificate of the new one")
-        restart.reopenWithKeys()
+        return true
     }
 }

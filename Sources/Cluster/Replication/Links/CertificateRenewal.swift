@@ -128,12 +128,6 @@ package struct CertificateRenewal {
         return try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
     }
 
-    private struct NotRenewed: Error, CustomStringConvertible {
-        let description: String
-
-        init(_ description: String) { self.description = description }
-    }
-
     /// Returns true if the holder of this certificate has a seat that is still in use.
     private func isSeated(_ node: PeerCertificate) throws(StorageError) -> Bool {
         try store.seats().contains { seat in
@@ -142,50 +136,19 @@ package struct CertificateRenewal {
         }
     }
 
-    /// Name of the certificates in `successor(of:)` and `carried(to:)`, which are in PEM form.
+    /// Name of the certificates that a territory gets with a `KeyringCopy`, in PEM form.
     package static let chainName = "certificates"
 
     /// Returns what the receipt of a bundle brings to a territory's node, because it may have no line: the next
     /// certificate if its own is due, or what it needs after the authority was replaced. Nil if it needs nothing.
     func carried(to held: PeerCertificate) throws -> KeyringCopy? {
-        guard authority.hasSigned(held) else { return try successor(of: held) }
+        guard authority.hasSigned(held) else { return try following.successor(of: held) }
         guard held.life.isDue(at: SystemClock.wallSeconds), !awaitsKeys, try isSeated(held) else { return nil }
-        return try certificates(after: held)
+        return try following.certificates(after: held)
     }
 
-    /// Signs the next certificate of a node. Returns it with those of the present authority.
-    private func certificates(after held: PeerCertificate) throws -> KeyringCopy {
-        let next = try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
-        let chain = [next] + own.identity.certificates.dropFirst()
-        return KeyringCopy(secrets: [.init(name: Self.chainName, bytes: NodeCertificates.text(of: chain))])
-    }
-
-    /// Returns the certificates, and the keys of later blocks, with which a territory's node goes on after the
-    /// authority was replaced. Throws the reason if it gets none.
-    ///
-    /// A thief of the earlier authority's key can sign for every name. So only the key counts that the log has of the
-    /// node, and the peer has proved that it has this key.
-    func successor(of held: PeerCertificate) throws -> KeyringCopy {
-        guard held.name.role == .territory else {
-            throw NotRenewed(
-                "it missed the replacement of the authority: join a new node, then `esep centre member replace`")
-        }
-        let known = try store.seats().first { seat in
-            seat.territory == held.name.place && seat.isInUse && seat.key == held.keyDigest
-        }
-        guard !awaitsKeys, let known, store.lawInForce.current.authority.mayRenew(held.keyDigest.hex) else {
-            throw NotRenewed(
-                "the authority was replaced, and this node gets no new certificate. If it was restored, restore it "
-                    + "with a later backup of the keys. Otherwise join a new node, and run `esep node adopt` there "
-                    + "with this directory")
-        }
-        var copy = try certificates(after: held)
-        let author = known.author.number
-        let later = try AuthorityKeys(of: authority.certificate) { try keys.secret($0) }
-        if let node = later?.node(of: author) {
-            copy.nodes = [.init(author: author, depth: node.depth, place: node.place, key: node.key)]
-        }
-        return copy
+    private var following: NextCertificates {
+        NextCertificates(own: own, authority: authority, keys: keys, awaitsKeys: awaitsKeys)
     }
 
     /// Sends the next certificate to a peer whose certificate has ended, or is of an earlier authority. The peer then
@@ -196,7 +159,7 @@ package struct CertificateRenewal {
             if authority.hasSigned(held) {
                 answer = .certificate(try next(after: held, connection.greeting))
             } else {
-                answer = .peer(.keys(number: 0, try successor(of: held)))
+                answer = .peer(.keys(number: 0, try following.successor(of: held)))
             }
             logger.notice("a certificate that had ended is renewed", metadata: ["node": "\(held.name.name)"])
             try await connection.send(answer, .control)

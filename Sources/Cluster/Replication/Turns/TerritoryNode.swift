@@ -9,7 +9,7 @@ package import Storage
 package import Synchronization
 package import TerritoryShard
 package import Uplink
-package import Vault
+import Vault
 
 /// Node of a territory: carries out what `Roles.Territory` decides, with a real disk, a real connection and real time.
 ///
@@ -29,7 +29,7 @@ package actor TerritoryNode: TurnTaking {
     package nonisolated let law: LawInForce
     /// Gets the entries of each committed turn after the index has them, and the state that the turn has reached.
     private let onCommit: @Sendable ([[AppendedEntry]], TerritoryState) -> Void
-    private let blind: BlindIndexKey
+    private let storing: TerritoryStoring
     package nonisolated let lines = OpenConnections()
     package nonisolated let watch = TurnWatch()
     /// Reason why no document is registered, as of the last turn. Probes read it without waiting for a turn.
@@ -69,21 +69,20 @@ package actor TerritoryNode: TurnTaking {
     static let inputsPerTurn = 512
 
     package init(
-        role: Territory, store: TerritoryStore, index: NodeIndex, keyring: Keyring, opener: BlockOpener,
-        law: LawInForce, blind: BlindIndexKey, moving: Moving, reseating: TerritoryReseating, directory: String,
+        role: Territory, storing: TerritoryStoring, moving: Moving, reseating: TerritoryReseating, directory: String,
         logger: Logger, onCommit: @escaping @Sendable ([[AppendedEntry]], TerritoryState) -> Void,
         onFatal: @escaping @Sendable (String) -> Void
     ) {
-        self.blind = blind
+        self.storing = storing
         self.moving = moving
         self.reseating = reseating
         self.role = role
         seat = role.seat
-        self.store = store
-        self.index = index
-        self.keyring = keyring
-        self.opener = opener
-        self.law = law
+        store = storing.store
+        index = storing.index
+        keyring = storing.keyring
+        opener = storing.opener
+        law = storing.law
         self.directory = directory
         self.logger = logger
         self.onCommit = onCommit
@@ -162,33 +161,12 @@ package actor TerritoryNode: TurnTaking {
         let begun = ContinuousClock.now
         var committed = Duration.zero
         do {
-            let documents = try index.known(role.reads(for: inputs))
-            let rows = TerritoryRows(
-                documents: documents,
-                local: try role.formerReads(for: inputs).map { wanted throws(StorageError) in
-                    try store.entries(from: wanted.first, count: wanted.count)
-                } ?? [],
-                setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [])
-            let turn = role.step(inputs, rows: rows, at: clock.moment)
-            try keepKeys(of: turn)
-            if !turn.storesNothing {
-                idleness = Idleness()
-                let decisions = try newDecisions(of: turn)
-                let decided = ContinuousClock.now
-                try store.commit(turn)
-                committed = .now - decided
-                // The decisions come first: an entry of the same turn can need a new edition for its search terms.
-                let marks = putInForce(decisions)
-                let logs = [turn.appended, foreign(of: turn), turn.former]
-                for entries in logs {
-                    // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
-                    // complete, the node appends no documents.
-                    if index.lacks == 0 { try index.insert(entries) }
-                }
-                if !turn.taken.isEmpty { try index.cover(downlink: role.state.downlink) }
-                onCommit(logs, role.state)
+            let turn = role.step(inputs, rows: try storing.rows(for: inputs, role), at: clock.moment)
+            if let commit = try storing.commit(turn, downlink: role.state.downlink) {
+                (idleness, committed) = (Idleness(), commit.duration)
+                onCommit(commit.logs, role.state)
                 // The turn is committed, so a full disk must not undo it here.
-                carryOut { () throws(StorageError) in try store.mark(marks) }
+                carryOut { () throws(StorageError) in try store.mark(commit.marks) }
             }
             deferred = turn.deferred
             for remark in turn.remarks { logger.notice("\(remark)") }
@@ -199,57 +177,6 @@ package actor TerritoryNode: TurnTaking {
             return fail(error, inputs: inputs, before: before)
         }
         if store.needsCheckpoint { runCheckpoint { () throws(StorageError) in try store.startCheckpoint() } }
-    }
-
-    /// Returns other authors' entries that arrived in this turn, in order, with their search terms.
-    private func foreign(of turn: TerritoryTurn) -> [AppendedEntry] {
-        turn.taken.compactMap { item in
-            guard case .entry(let entry, let salt, _) = item else { return nil }
-            return TerritoryIndexing.withTerms(
-                entry, salt: salt, opener: opener, blind: blind, catalogue: law.catalogue)
-        }
-    }
-
-    /// Returns the received decisions that this node does not know. A downlink that starts again also brings known
-    /// ones, which must not replace later ones.
-    private func newDecisions(of turn: TerritoryTurn) throws(StorageError) -> [(at: LogAddress, decision: Decision)] {
-        var decisions: [(at: LogAddress, decision: Decision)] = []
-        for case .decision(let at, _, let decision) in turn.taken {
-            if try !store.holdsDecision(at) { decisions.append((at, decision)) }
-        }
-        return decisions
-    }
-
-    /// Applies the centre's decisions to the law in force here.
-    ///
-    /// - Returns: marks for the store: which decisions have no effect, and why. If a mark is not stored, the next start
-    ///   checks the decision again.
-    private func putInForce(
-        _ decisions: [(at: LogAddress, decision: Decision)]
-    ) -> [(at: LogAddress, refused: String?)] {
-        var marks: [(at: LogAddress, refused: String?)] = []
-        for (at, decision) in decisions {
-            let refusal = law.refusal(of: decision)
-            marks.append((at, refusal.map { "\($0)" }))
-            if let refusal {
-                logger.error("decision \(at.index) of the centre has no effect here: \(refusal)")
-            } else {
-                logger.notice("in force: \(decision.matter.action), act \(decision.act.number)")
-            }
-        }
-        if !marks.isEmpty { opener.learn(law.catalogue) }
-        return marks
-    }
-
-    /// Stores granted keys. This must happen before the turn stores the entries that the keys open.
-    private func keepKeys(of turn: TerritoryTurn) throws(StorageError) {
-        for case .entry(_, _, let keys) in turn.taken where !keys.isEmpty {
-            try keyring.grant(keys.map { ($0.author.number, $0.leaf, $0.key) })
-            for key in keys { opener.grant(author: key.author.number, leaf: key.leaf, key: key.key) }
-        }
-        for case .bundleEpoch(let epoch) in turn.taken {
-            try BundleKeys(keyring: keyring).learn(epoch.number, key: epoch.key)
-        }
     }
 
     /// Runs a checkpoint of the write-ahead log. A failure undoes no turn. On a full disk the write-ahead log keeps its
@@ -385,15 +312,6 @@ extension Ticket {
     /// First ticket of access entries. Tickets of submissions start at 1.
     static let firstAccess: UInt64 = 1 << 63
     var isAccess: Bool { number >= Self.firstAccess }
-}
-
-extension TerritoryTurn {
-    /// Entries of a former log that the centre returned in this turn, in order.
-    fileprivate var former: [AppendedEntry] {
-        taken.compactMap { item in
-            if case .former(let entry, _) = item { entry } else { nil }
-        }
-    }
 }
 
 extension TerritoryInput {

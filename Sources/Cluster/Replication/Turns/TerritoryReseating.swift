@@ -3,10 +3,10 @@ package import Logging
 package import NodeBase
 package import Storage
 package import Synchronization
-import TerritoryShard
+package import TerritoryShard
 import Transport
-import Uplink
-import Vault
+package import Uplink
+package import Vault
 package import Wire
 
 /// Change of a territory's node to a new seat. The node stores the key tree of the new author, then the new identity,
@@ -32,7 +32,7 @@ package final class TerritoryReseating: Sendable {
     /// Returns the seed for the next author after this one. The seed is drawn once, so that a repeated request is the
     /// same request. A copy of the directory draws another seed: with the same seed, both copies would get the same
     /// seat.
-    func seed(for store: TerritoryStore) throws(StorageError) -> Secret {
+    package func seed(for store: TerritoryStore) throws(StorageError) -> Secret {
         let copy = try DirectoryMark(directory: files.directory).nameOfCopy(of: store)
         return try files.keyring.lastingSecret(Self.seedMark + "\(author)" + (copy.map { " at \($0)" } ?? ""))
     }
@@ -48,7 +48,7 @@ package final class TerritoryReseating: Sendable {
         }
     }
 
-    func reseat(_ answer: Reseated, _ store: TerritoryStore) throws(StorageError) {
+    package func reseat(_ answer: Reseated, _ store: TerritoryStore) throws(StorageError) {
         guard !wantsRestart else { return }
         if try !files.keyring.authors().contains(answer.author) {
             try files.keyring.plant(author: answer.author, seed: try seed(for: store))
@@ -70,7 +70,7 @@ package final class TerritoryReseating: Sendable {
 
     /// Takes over a renewed certificate, or the certificates of a new authority and the keys of later blocks.
     ///
-    /// - Parameter copy: answer of `CertificateRenewal.successor(of:)` or `carried(to:)`.
+    /// - Parameter copy: answer of `NextCertificates.successor(of:)` or `CertificateRenewal.carried(to:)`.
     /// - Returns: true if the node must restart to use the keys.
     package func follow(_ copy: KeyringCopy, _ certificate: OwnCertificate) throws -> Bool {
         let text = copy.secrets.first { $0.name == CertificateRenewal.chainName }?.bytes ?? []

@@ -1,27 +1,27 @@
-import CentreState
-import Consensus
+package import CentreState
+package import Consensus
 import Contract
 import Foundation
-import Law
-import Logging
-import NodeBase
+package import Law
+package import Logging
+package import NodeBase
 import Records
-import Replication
+package import Replication
 import Roles
-import Storage
-import Transport
-import Vault
+package import Storage
+package import Transport
+package import Vault
 import Wire
 
 /// Objects that a node of the centre makes from its files before it runs.
-struct CentreParts {
-    let store: CentreStore
-    let log: RaftStore
+package struct CentreParts {
+    package let store: CentreStore
+    package let log: RaftStore
     let drafters: DrafterPool
-    let leaves: LeafCounter
-    let keys: CentreKeys
+    package let leaves: LeafCounter
+    package let keys: CentreKeys
 
-    init(
+    package init(
         _ files: OpenedFiles, _ catalogue: Catalogue, authorities: [SenderKey], replica: ReplicaID, salt: UInt64,
         _ logger: Logger
     ) throws(StorageError) {
@@ -86,7 +86,7 @@ struct CentreParts {
 extension Authority {
     /// Returns the authority whose key is in the keyring. A node without the group's keys gets a new one, which signs
     /// nothing.
-    static func held(
+    package static func held(
         by files: OpenedFiles, _ certificate: Transport.Identity
     ) throws(NodeError) -> Authority {
         do {

@@ -46,9 +46,6 @@ final class TerritoryService: SignalledNode, DocumentService {
         self.files = files
         self.logger = logger
         let configuration = files.configuration
-        let seat = TerritorySeat(
-            cluster: configuration.clusterBytes, territory: configuration.place,
-            author: AuthorNumber(configuration.author), seat: configuration.seat)
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
         lastContact = LastContact(files.directory)
@@ -66,72 +63,19 @@ final class TerritoryService: SignalledNode, DocumentService {
                 cluster: configuration.clusterBytes,
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity), highest: files.highest))
         self.law = law
-        let (node, drafters, indexing) = try NodeError.translating { () throws(StorageError) in
-            let trees = try files.keyring.trees()
-            guard let tree = trees.first(where: { $0.author == configuration.author })?.tree else {
-                throw StorageError.damaged(file: files.directory.keyring, what: "the node's own key tree is missing")
-            }
-            let store = try TerritoryStore(
-                path: files.directory.store, seat: seat, formers: configuration.logs, level: levelInForce)
-            let refusals = try store.restore(
-                law, index: files.directory.index, verified: files.verifiedDecisions)
-            for (at, refusal) in refusals {
-                logger.error("decision \(at.index) of the centre has no effect here: \(refusal)")
-            }
-            let dictionaries = BlockDictionaries(law.catalogue)
-            let index = try TerritoryIndexing.open(path: files.directory.index, owner: files.owner, for: store)
-            index.reportDeletion(to: logger)
-            let opener = BlockOpener(
-                dictionaries: dictionaries, trees: trees,
-                only: store.recovered.awaitsDownlink ? seat.author.number : nil)
-            let indexing = TerritoryIndexing(
-                store: store, index: index, opener: opener, blind: files.blind, catalogue: law.catalogue)
-            try indexing.begin()
-            // Last step before the node is made. From here on, this directory counts as the one where the author
-            // writes.
-            let isInPlace = try DirectoryMark(directory: files.directory).renew(in: store)
-            let leaves = try LeafCounter(keyring: files.keyring)
-            // The keyring can come from a backup. One key for two blocks would destroy both persons' data at once.
-            if let last = try store.lastLeaf() { leaves.advance(to: last + LeafCounter.reservation) }
-            let drafters = DrafterPool(law: law) { [blind = files.blind] law in
-                Drafter(
-                    law: law,
-                    sealer: BlockSealer(
-                        author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries),
-                    blind: blind, territory: seat.territory, level: levelInForce)
-            }
-            let sealer = Mutex(
-                BlockSealer(author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries))
-            let moving = Moving(
-                store: store, blind: files.blind, catalogue: { law.catalogue }, level: { levelInForce.current }
-            ) { [keyring = files.keyring] unopened, document, at throws(StorageError) in
-                try ShardBlocks(in: store, opener: opener, keyring: keyring, law: law.current)
-                    .damage(among: unopened, of: document, at: at)
-            } open: { entry, at, salt in
-                opener.plains(of: entry, at: at, salt: salt)
-            } seal: { plain, slot, document throws(StorageError) in
-                try sealer.withLock { sealer throws(StorageError) in
-                    try sealer.reseal(plain, slot: slot, of: document)
-                }
-            }
-            let node = TerritoryNode(
-                role: Territory(
-                    seat: seat, state: store.recovered, told: store.toldIndex,
-                    trust: isInPlace ? .unconfirmed : .copied, hasIndex: index.lacks == 0),
-                store: store, index: index, keyring: files.keyring, opener: opener, law: law, blind: files.blind,
-                moving: moving,
-                reseating: reseating,
-                directory: files.directory.root.path, logger: logger,
-                onCommit: { logs, state in
-                    for entries in logs { openProceedings.note(entries, law.catalogue) }
-                    openProceedings.reach(.init(last: state.last, downlink: state.downlink))
-                },
-                onFatal: { stopping.fail($0) })
-            return (node, drafters, indexing)
-        }
+        let parts = try NodeError.translated(
+            TerritoryParts(files, law: law, level: levelInForce, salt: salt, logger))
+        let node = TerritoryNode(
+            role: parts.role, storing: parts.storing, moving: parts.moving, reseating: reseating,
+            directory: files.directory.root.path, logger: logger,
+            onCommit: { logs, state in
+                for entries in logs { openProceedings.note(entries, law.catalogue) }
+                openProceedings.reach(.init(last: state.last, downlink: state.downlink))
+            },
+            onFatal: { stopping.fail($0) })
         self.node = node
-        self.drafters = drafters
-        self.indexing = indexing
+        drafters = parts.drafters
+        indexing = parts.indexing
         forms = UnsentFormRows(files, logger)
         backups = Backups(files, of: node, level: levelInForce, logger: logger)
         signIns = SignIns(territory: node, drafters: drafters, level: levelInForce, logger)

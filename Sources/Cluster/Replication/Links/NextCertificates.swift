@@ -1,0 +1,68 @@
+import CentreState
+package import NodeBase
+import Records
+import Roles
+import Storage
+import TerritoryShard
+package import Transport
+import Vault
+package import Wire
+
+/// Maker of the certificates and keys with which a territory's node follows the centre's authority.
+package struct NextCertificates {
+    private let own: OwnCertificate
+    private let authority: Authority
+    private let keys: CentreKeys
+    private let awaitsKeys: Bool
+
+    /// - Parameter awaitsKeys: true if this node has no key of the authority yet.
+    package init(own: OwnCertificate, authority: Authority, keys: CentreKeys, awaitsKeys: Bool) {
+        self.own = own
+        self.authority = authority
+        self.keys = keys
+        self.awaitsKeys = awaitsKeys
+    }
+
+    /// Signs the next certificate of a node. Returns it with those of the present authority.
+    func certificates(after held: PeerCertificate) throws -> KeyringCopy {
+        let next = try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
+        let chain = [next] + own.identity.certificates.dropFirst()
+        return KeyringCopy(secrets: [.init(name: CertificateRenewal.chainName, bytes: NodeCertificates.text(of: chain))]
+        )
+    }
+
+    /// Returns the certificates, and the keys of later blocks, with which a territory's node goes on after the
+    /// authority was replaced. Throws the reason if it gets none.
+    ///
+    /// A thief of the earlier authority's key can sign for every name. So only the key counts that the log has of the
+    /// node, and the peer has proved that it has this key.
+    package func successor(of held: PeerCertificate) throws -> KeyringCopy {
+        guard held.name.role == .territory else {
+            throw NotRenewed(
+                "it missed the replacement of the authority: join a new node, then `esep centre member replace`")
+        }
+        let known = try keys.store.seats().first { seat in
+            seat.territory == held.name.place && seat.isInUse && seat.key == held.keyDigest
+        }
+        guard !awaitsKeys, let known, keys.store.lawInForce.current.authority.mayRenew(held.keyDigest.hex) else {
+            throw NotRenewed(
+                "the authority was replaced, and this node gets no new certificate. If it was restored, restore it "
+                    + "with a later backup of the keys. Otherwise join a new node, and run `esep node adopt` there "
+                    + "with this directory")
+        }
+        var copy = try certificates(after: held)
+        let author = known.author.number
+        let later = try AuthorityKeys(of: authority.certificate) { try keys.secret($0) }
+        if let node = later?.node(of: author) {
+            copy.nodes = [.init(author: author, depth: node.depth, place: node.place, key: node.key)]
+        }
+        return copy
+    }
+}
+
+/// Reason why a node gets no new certificate.
+struct NotRenewed: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+}

@@ -1,0 +1,134 @@
+import Law
+package import Logging
+package import NodeBase
+package import Records
+package import Roles
+package import Storage
+package import TerritoryShard
+import Uplink
+package import Vault
+
+/// Reads what a turn of a territory needs, and stores what the turn has decided: in keyring, shard, law and index.
+package struct TerritoryStoring: Sendable {
+    let store: TerritoryStore
+    let index: NodeIndex
+    let keyring: Keyring
+    let opener: BlockOpener
+    let law: LawInForce
+    private let blind: BlindIndexKey
+    private let logger: Logger
+
+    package struct Commit {
+        /// Entries of the turn: the node's own, those of other authors, and those of former logs.
+        var logs: [[AppendedEntry]]
+        /// Marks that the caller must store with `TerritoryStore.mark`.
+        package var marks: [(at: LogAddress, refused: String?)]
+        /// Time of the shard's transaction.
+        var duration: Duration
+    }
+
+    package init(
+        store: TerritoryStore, index: NodeIndex, keyring: Keyring, opener: BlockOpener, law: LawInForce,
+        blind: BlindIndexKey, logger: Logger
+    ) {
+        self.store = store
+        self.index = index
+        self.keyring = keyring
+        self.opener = opener
+        self.law = law
+        self.blind = blind
+        self.logger = logger
+    }
+
+    package func rows(for inputs: [TerritoryInput], _ role: Territory) throws(StorageError) -> TerritoryRows {
+        let documents = try index.known(role.reads(for: inputs))
+        return TerritoryRows(
+            documents: documents,
+            local: try role.formerReads(for: inputs).map { wanted throws(StorageError) in
+                try store.entries(from: wanted.first, count: wanted.count)
+            } ?? [],
+            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [])
+    }
+
+    /// Returns nil if the turn stores nothing.
+    ///
+    /// - Parameter downlink: position of the downlink after the turn.
+    package func commit(_ turn: TerritoryTurn, downlink: DownlinkPosition) throws(StorageError) -> Commit? {
+        try keepKeys(of: turn)
+        if turn.storesNothing { return nil }
+        let decisions = try newDecisions(of: turn)
+        let decided = ContinuousClock.now
+        try store.commit(turn)
+        let duration = ContinuousClock.now - decided
+        // The decisions come first: an entry of the same turn can need a new edition for its search terms.
+        let marks = putInForce(decisions)
+        let logs = [turn.appended, foreign(of: turn), turn.former]
+        for entries in logs {
+            // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
+            // complete, the node appends no documents.
+            if index.lacks == 0 { try index.insert(entries) }
+        }
+        if !turn.taken.isEmpty { try index.cover(downlink: downlink) }
+        return Commit(logs: logs, marks: marks, duration: duration)
+    }
+
+    /// Returns other authors' entries that arrived in this turn, in order, with their search terms.
+    private func foreign(of turn: TerritoryTurn) -> [AppendedEntry] {
+        turn.taken.compactMap { item in
+            guard case .entry(let entry, let salt, _) = item else { return nil }
+            return TerritoryIndexing.withTerms(
+                entry, salt: salt, opener: opener, blind: blind, catalogue: law.catalogue)
+        }
+    }
+
+    /// Returns the received decisions that this node does not know. A downlink that starts again also brings known
+    /// ones, which must not replace later ones.
+    private func newDecisions(of turn: TerritoryTurn) throws(StorageError) -> [(at: LogAddress, decision: Decision)] {
+        var decisions: [(at: LogAddress, decision: Decision)] = []
+        for case .decision(let at, _, let decision) in turn.taken {
+            if try !store.holdsDecision(at) { decisions.append((at, decision)) }
+        }
+        return decisions
+    }
+
+    /// Applies the centre's decisions to the law in force here.
+    ///
+    /// - Returns: marks for the store: which decisions have no effect, and why. If a mark is not stored, the next start
+    ///   checks the decision again.
+    private func putInForce(
+        _ decisions: [(at: LogAddress, decision: Decision)]
+    ) -> [(at: LogAddress, refused: String?)] {
+        var marks: [(at: LogAddress, refused: String?)] = []
+        for (at, decision) in decisions {
+            let refusal = law.refusal(of: decision)
+            marks.append((at, refusal.map { "\($0)" }))
+            if let refusal {
+                logger.error("decision \(at.index) of the centre has no effect here: \(refusal)")
+            } else {
+                logger.notice("in force: \(decision.matter.action), act \(decision.act.number)")
+            }
+        }
+        if !marks.isEmpty { opener.learn(law.catalogue) }
+        return marks
+    }
+
+    /// Stores granted keys. This must happen before the turn stores the entries that the keys open.
+    private func keepKeys(of turn: TerritoryTurn) throws(StorageError) {
+        for case .entry(_, _, let keys) in turn.taken where !keys.isEmpty {
+            try keyring.grant(keys.map { ($0.author.number, $0.leaf, $0.key) })
+            for key in keys { opener.grant(author: key.author.number, leaf: key.leaf, key: key.key) }
+        }
+        for case .bundleEpoch(let epoch) in turn.taken {
+            try BundleKeys(keyring: keyring).learn(epoch.number, key: epoch.key)
+        }
+    }
+}
+
+extension TerritoryTurn {
+    /// Entries of a former log that the centre returned in this turn, in order.
+    fileprivate var former: [AppendedEntry] {
+        taken.compactMap { item in
+            if case .former(let entry, _) = item { entry } else { nil }
+        }
+    }
+}
