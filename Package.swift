@@ -139,7 +139,7 @@ let package = Package(
             path: "Tests/Support/StoreFixtures"),
         .target(name: "Simulation", dependencies: ["Consensus"], path: "Tests/Support/Simulation"),
         .target(
-            name: "SystemSimulation", dependencies: stores + ["Generator", "Simulation"],
+            name: "SystemSimulation", dependencies: cluster + ["Node", "Generator", "Simulation", logging],
             path: "Tests/Support/SystemSimulation", exclude: ["README.md"]),
         .executableTarget(
             name: "simulate", dependencies: ["Simulation", "SystemSimulation", "TestSupport"],

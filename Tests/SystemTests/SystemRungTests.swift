@@ -19,7 +19,7 @@ struct SystemRungTests {
         ]
         for (seeds, name, seed) in parts where seeds > 0 {
             let total = await Campaign(base: 0, seeds: seeds, jobs: 2).run {
-                SystemWorld.report(seed($0))
+                SystemRung.report(seed($0))
             }
             for failure in total.failures {
                 Issue.record("seed \(failure.seed): \(failure.violation.map { "\($0)" } ?? "")")
@@ -34,24 +34,24 @@ struct SystemRungTests {
         let drawn = DrawnSeeds(first: 12)
         let mixed = (0..<48 as Range<UInt64>).lazy.map { drawn[$0] }
             .filter { (SystemWorld.withAllEvents..<SystemWorld.withPersonalActs).contains($0) }
-        #expect(mixed.contains { SystemWorld.report($0).counts.last == 1 })
+        #expect(mixed.contains { SystemRung.report($0).counts.last == 1 })
     }
 
     @Test func drawnSeedsAreOfEachRangeAndNeverRepeat() {
         let drawn = DrawnSeeds(first: 999_999_999)
-        let seeds = (0..<36 as Range<UInt64>).map { drawn[$0] }
-        #expect(Set(seeds).count == 36)
+        let seeds = (0..<42 as Range<UInt64>).map { drawn[$0] }
+        #expect(Set(seeds).count == 42)
         let ranges: [UInt64] = [
             1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs, SystemWorld.withCases, SystemWorld.withLastActs,
-            SystemWorld.withHostileTexts, .max,
+            SystemWorld.withHostileTexts, SystemRung.withRestores, .max,
         ]
         let counts = zip(ranges, ranges.dropFirst()).map { range in seeds.count { $0 >= range.0 && $0 < range.1 } }
-        #expect(counts == [6, 18, 3, 3, 3, 3])
+        #expect(counts == [6, 21, 3, 3, 3, 3, 3])
     }
 
     @Test func seedsThatOnceFailedStillPass() throws {
         for (seed, reason) in try SeedTable.rows("system.txt") {
-            if let violation = SystemWorld(seed: try #require(UInt64(seed))).run() {
+            if let violation = SystemRung.report(try #require(UInt64(seed))).violation {
                 Issue.record("seed \(seed) (\(reason)): \(violation)")
             }
         }
@@ -73,7 +73,7 @@ struct SystemRungTests {
         let seeds = Dictionary(uniqueKeysWithValues: try SeedTable.rows("planted-system.txt"))
         let unfound = Set(try SeedTable.rows(SeedTable.unfound).map(\.0))
         let proof = PlantedProof(bugs: SystemWorld.bugs, seeds: seeds, unfound: unfound) {
-            SystemWorld(seed: $0, planted: $1).run() != nil
+            SystemRung.report($0, planted: $1).violation != nil
         }
         let outcome = await proof.run(jobs: 2)
         #expect(outcome.faults == [])

@@ -32,7 +32,7 @@ struct Planted {
     private static func fails(_ rung: Options.Rung, _ seed: UInt64, _ bug: String?) -> Bool {
         switch rung {
         case .consensus: ConsensusWorld(seed: seed, planted: bug).run() != nil
-        case .system: SystemWorld(seed: seed, planted: bug).run() != nil
+        case .system: SystemRung.report(seed, planted: bug).violation != nil
         }
     }
 

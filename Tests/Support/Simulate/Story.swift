@@ -12,14 +12,14 @@ struct Story: Sendable {
     static func counted(_ rung: Options.Rung) -> [String] {
         switch rung {
         case .consensus: ConsensusWorld.counted
-        case .system: SystemWorld.counted
+        case .system: SystemRung.counted
         }
     }
 
     func report() -> SeedReport {
         switch rung {
         case .consensus: ConsensusWorld.report(seed, reduction)
-        case .system: SystemWorld.report(seed, reduction)
+        case .system: SystemRung.report(seed, reduction)
         }
     }
 
@@ -27,7 +27,7 @@ struct Story: Sendable {
         let reduction =
             switch rung {
             case .consensus: ConsensusWorld.shrink(seed)
-            case .system: SystemWorld.shrink(seed)
+            case .system: SystemRung.shrink(seed)
             }
         return reduction.map { Story(rung: rung, seed: seed, reduction: $0) }
     }
@@ -41,10 +41,7 @@ struct Story: Sendable {
             let world = ConsensusWorld(seed: seed, reduction: reduction)
             world.writeLine = { lines.append($0) }
             violation = world.run()
-        case .system:
-            let world = SystemWorld(seed: seed, reduction: reduction)
-            world.writeLine = { lines.append($0) }
-            violation = world.run()
+        case .system: violation = SystemRung.report(seed, reduction) { lines.append($0) }.violation
         }
         if lines.count > linesMax { Simulate.say("\(indent)… \(lines.count - linesMax) lines before") }
         for line in lines.suffix(linesMax) { Simulate.say(indent + line) }

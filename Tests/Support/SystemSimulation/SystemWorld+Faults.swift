@@ -1,7 +1,7 @@
 import Consensus
 import Records
 import Roles
-package import Simulation
+import Simulation
 import Uplink
 
 /// Injects the faults of the system rung, and ends them.
@@ -296,20 +296,8 @@ extension SystemWorld {
 }
 
 extension SystemWorld {
-    package static var counted: [String] {
-        ["documents acknowledged", "faults", "turns", "runs with programs of two levels in one group"]
-    }
-
-    package static func report(_ seed: UInt64, _ reduction: Reduction = .none) -> SeedReport {
-        let world = SystemWorld(seed: seed, reduction: reduction)
-        let violation = world.run()
-        return SeedReport(
-            seed: seed, violation: violation, virtualSeconds: world.virtualSeconds,
-            counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.hadTwoLevels ? 1 : 0])
-    }
-
     /// Returns the smallest run in which the same checker still fails, or nil if the seed passes.
-    package static func shrink(_ seed: UInt64) -> Reduction? {
+    static func shrink(_ seed: UInt64) -> Reduction? {
         let drawn = SystemWorld(seed: seed)
         var shrinker = Shrinker(runsMax: 60) { reduction in
             let world = SystemWorld(seed: seed, reduction: reduction)

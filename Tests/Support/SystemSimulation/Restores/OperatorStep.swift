@@ -1,0 +1,33 @@
+import Simulation
+
+/// Step of a seed of `RestoreWorld`. Each step has its own dice, so a run can leave out some steps.
+struct OperatorStep {
+    enum Kind: String {
+        case register, destroy
+        case enactEdition, passDays
+        case replaceAuthority
+        case backUpCentre, backUpTerritory, rehearse, restoreCentre, restoreTerritory
+        case joinTerritory, cutLine, restartCentre, restartTerritory
+    }
+
+    var number: Int
+    var kind: Kind
+    var dice: SplitMix
+
+    private static let weights: [(kind: Kind, weight: Int)] = [
+        (.register, 7), (.destroy, 3), (.enactEdition, 4), (.passDays, 2), (.replaceAuthority, 2), (.backUpCentre, 3),
+        (.backUpTerritory, 2), (.rehearse, 1), (.restoreCentre, 3), (.restoreTerritory, 2), (.joinTerritory, 1),
+        (.cutLine, 1), (.restartCentre, 1), (.restartTerritory, 1),
+    ]
+
+    /// Draws the steps of a seed, in any order. A seed leaves out some kinds and prefers others.
+    static func draw(seed: UInt64) -> [OperatorStep] {
+        var dice = SplitMix(seed: seed ^ 0xBAC)
+        let urn = weights.flatMap { kind, weight in
+            Array(repeating: kind, count: weight * (kind == .register ? 1 : dice.pick([0, 1, 1, 2])))
+        }
+        return (0..<dice.next(in: 10...20)).map { number in
+            OperatorStep(number: number, kind: dice.pick(urn), dice: SplitMix(seed: dice.next()))
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package import Simulation
+
+/// The system rung of the simulator. A seed runs in `SystemWorld`, or from `withRestores` on in `RestoreWorld`.
+package enum SystemRung {
+    /// The first seed with editions, new authorities, backups and restores.
+    package static let withRestores: UInt64 = 10_000_000_000
+
+    /// Names of the values in `SeedReport.counts`.
+    package static let counted = [
+        "documents acknowledged", "faults", "turns", "runs with programs of two levels in one group",
+    ]
+
+    /// Runs a seed and deletes its files.
+    ///
+    /// - Parameters:
+    ///   - planted: name of the planted bug to switch on.
+    ///   - writeLine: receives the story of the run.
+    package static func report(
+        _ seed: UInt64, _ reduction: Reduction = .none, planted: String? = nil, writeLine: ((String) -> Void)? = nil
+    ) -> SeedReport {
+        guard seed >= withRestores else {
+            let world = SystemWorld(seed: seed, reduction: reduction, planted: planted)
+            world.writeLine = writeLine
+            let violation = world.run()
+            return SeedReport(
+                seed: seed, violation: violation, virtualSeconds: world.virtualSeconds,
+                counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.hadTwoLevels ? 1 : 0])
+        }
+        do {
+            let world = try RestoreWorld(seed: seed, reduction: reduction, writeLine: writeLine)
+            let violation = Planting.run(with: planted) { world.run() }
+            return SeedReport(
+                seed: seed, violation: violation, virtualSeconds: Double(world.now) / 1_000_000,
+                counts: [world.persons.acknowledged, world.stepsTaken, world.turns, 0])
+        } catch {
+            return SeedReport(seed: seed, violation: Violation("storage", "\(error)"), virtualSeconds: 0, counts: [])
+        }
+    }
+
+    /// Returns the smallest run in which the same checker still fails, or nil if the seed passes.
+    package static func shrink(_ seed: UInt64) -> Reduction? {
+        guard seed >= withRestores else { return SystemWorld.shrink(seed) }
+        // Steps have no times, so `until` changes nothing.
+        var shrinker = Shrinker(runsMax: 40) { report(seed, $0).violation.map { ($0.checker, 0) } }
+        let steps = OperatorStep.draw(seed: seed).map { (number: $0.number, time: UInt64(0)) }
+        return shrinker.shrink(faults: steps, duration: 0).map { Reduction(kept: $0.kept) }
+    }
+}
