@@ -44,6 +44,12 @@ extension ProcessTests {
                     (check.output + check.errors).contains)
             }
             #expect(try centre.run(["record", "show", number]).output.contains("INCOMPLETE"))
+            let asked = ["--iin", "850707100017", "--basis", "case 1", "--purpose", "test"]
+            #expect(try centre.json(["person", "find"] + asked)["unread_records"].exists)
+            for words in [["personal", "plan"], ["personal", "disclose", "--language", "en"]] {
+                let answer = try centre.run(words + asked)
+                #expect(answer.output.contains("INCOMPLETE"), "\(answer)")
+            }
             try untilTrue("the territory names the way out") {
                 try seat.run(["node", "status"]).output.contains("restore it with a later backup of the keys")
             }

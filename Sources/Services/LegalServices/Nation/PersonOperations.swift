@@ -178,7 +178,10 @@ package struct PersonOperations {
 
     /// Returns the number of records whose personal data cannot be read; nil if there are none. Call this after the
     /// records are read, because a read notes what it could not open.
-    private func unreadRecords() throws(NodeError) -> UInt64? { nil }
+    private func unreadRecords() throws(NodeError) -> UInt64? {
+        let count = try NodeError.translated(store.unread.count())
+        return count > 0 ? UInt64(count) : nil
+    }
 
     /// Returns the acts that block these persons. Until they are lifted, answers show only their open searches.
     func blocks(of subjects: [SubjectNumber]) throws(NodeError) -> [RestrictionAnswer] {
