@@ -220,6 +220,9 @@ def measure(esep: str, folder: str, number: str, has_father: bool) -> bool:
     for title, shown in (("by IIN ", by_iin), ("by name", by_name)):
         print(f"  {title} {shares(shown.right)}; {shown.wrong_joins} wrong joins; {shown.strangers} answers show a"
               f" stranger's search; median {statistics.median(shown.seconds) * 1000:.1f} ms")
+    for one in copies:
+        if one.id in small - (by_iin.right & by_name.right):
+            print(f"  not shown: {one.facts} for {originals[one.who].facts}")
     print(f"  Splink  {shares(linked)}; {wrong} wrong pairs", flush=True)
     return all(len(shown.right & small) >= AIM * len(small) and not shown.wrong_joins for shown in (by_iin, by_name))
 

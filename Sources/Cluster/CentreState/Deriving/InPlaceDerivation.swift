@@ -160,7 +160,10 @@ struct InPlaceDerivation: CentreDuty {
             let core = record.parties.first { $0.slot == slot }?.stated?.core
             return core?.bytes == row.bytes(2) && row.optionalInteger(3) == event ? slot : nil
         }
-        if agreeing.count == former.count, agreeing.count == record.parties.count { return (former, former) }
+        if agreeing.count == former.count, agreeing.count == record.parties.count {
+            try apply.personLinker.noteDocumentNames(of: record, anchor: anchor)
+            return (former, former)
+        }
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
         return (former, try apply.personLinker.link(record, previous: record, by: cause))
     }
