@@ -81,6 +81,34 @@ import Testing
         #expect(defect.file == "CR-1.json" && defect.place.hasSuffix("column \(column)"), "\(defect) and \(place)")
     }
 
+    /// The feed has one name for the first two, and PostgreSQL names an index like the third. Below level 5, the centre
+    /// names indexes like the last two.
+    @Test(arguments: [
+        ("ds-1", 5, true), ("DS-1-PKEY", 5, true), ("CR-1-LATE", 4, true), ("CR-1-DAY", 4, true),
+        ("CR-1-LATE", 5, false),
+    ])
+    func aCodeThatNeedsTheNameOfAnotherTableIsADefect(code: String, level: Int, isDefect: Bool) throws {
+        var source = try #require(ReleasedLaw.sources(at: level).last)
+        source.from = EditionProofTests.day
+        let card = String(decoding: try #require(source.files["DS-1.json"]), as: UTF8.self)
+        source.files[code + ".json"] = Array(card.replacing("\"DS-1\"", with: "\"\(code)\"", maxReplacements: 1).utf8)
+        let defects = EditionProof(source: source, base: level == 5 ? base : try ReleasedLaw.catalogue(at: level))
+            .defects()
+        let found = defects.filter { $0.reason.contains("need the same name") }
+        #expect(found.map(\.file) == (isDefect ? [code + ".json"] : []), "\(defects)")
+    }
+
+    @Test(arguments: [
+        (#""code":"pd-1""#, "n", "need the same name"), (#""code":"PD_9""#, "n", "a card's code can only have"),
+        (#""code":"PD-9""#, "Asks", "a field's path can only have"),
+    ])
+    mutating func theCardsOfAProceedingAreCheckedLikeOthers(code: String, path: String, reason: String) throws {
+        let field = #"{"n":100,"path":"\#(path)","type":"integer:0..9","labels":["A","Ә","А"],"fact":true}"#
+        let card = #"{\#(code),"term":1,"labels":["A","Ә","А"],"fields":[\#(field)],"example":{}}"#
+        try change("CLAIM.json", "\"cards\":[", to: "\"cards\":[\(card),")
+        #expect(defects.contains { $0.file == "CLAIM.json" && $0.reason.contains(reason) }, "\(defects)")
+    }
+
     @Test mutating func twoFactsInOneColumnAreADefect() throws {
         let field = #"{"n":3901,"path":"a.b_c","type":"integer:0..9","labels":["A","Ә","А"],"fact":true}"#
         let other = #"{"n":3902,"path":"a_b.c","type":"integer:0..9","labels":["B","Б","Б"],"fact":true}"#

@@ -32,7 +32,8 @@ struct CentreBench {
     /// - Parameter territories: number of seats. Their authors start with `territory`.
     init(
         limits: ReplicaLimits = ReplicaLimits(), gathering: NumberRecovery? = nil, territories: Int = 1,
-        voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes, stepsForAbsent: Int = 8,
+        replica: ReplicaID = 1, voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes,
+        stepsForAbsent: Int = 8,
         level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true
     ) throws {
         self.level = level
@@ -44,7 +45,7 @@ struct CentreBench {
         }
         seats[0].gathering = gathering
         var start = CentreStart(
-            cluster: Self.cluster, replica: 1, limits: limits, stored: .founding(voters: voters), seats: seats,
+            cluster: Self.cluster, replica: replica, limits: limits, stored: .founding(voters: voters), seats: seats,
             counters: [], stamp: Stamp(bits: 0), opening: .started(nonceSalt: 77, software: "test"),
             log: CentreStart.Log(step: logStep))
         start.level = level

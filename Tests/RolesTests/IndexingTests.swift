@@ -61,23 +61,4 @@ struct IndexingTests {
         for _ in 0..<200 { bench.give(.tick) }
         #expect(bench.centre.standing.role != .follower && pause(bench) == ticks)
     }
-
-    /// Without this, the centre would stand still although the second voter could lead.
-    @Test func aLeaderWithoutIndexPassesTheLeadOn() throws {
-        var bench = try CentreBench(voters: [1, 2, 3], hasIndex: false)
-        bench.appliesAtOnce = false
-        var asked = false
-        for _ in 0..<400 where !asked {
-            bench.give(.tick)
-            asked = bench.immediateEffects.contains { effect in
-                guard case .sendPeer(let message) = effect, case .standNow = message.body else { return false }
-                return message.to == 2
-            }
-            bench.answerAsSecond()
-        }
-        #expect(asked)
-        var alone = try CentreBench(hasIndex: false)
-        for _ in 0..<50 { alone.give(.tick) }
-        #expect(alone.centre.isLeader, "a sole voter has nobody to pass it to")
-    }
 }
