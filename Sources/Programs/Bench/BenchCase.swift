@@ -2,7 +2,7 @@
 package enum BenchCase: String, CaseIterable, Sendable {
     case registration, single
     case catchup, person, report, accounts
-    case offline, rebuild, merge
+    case offline, rebuild, derive, merge
     case law, many, centre, destroy, starts
     case peers, years
 
@@ -58,7 +58,7 @@ struct BenchSizes {
         guard let count else { return sizes }
         if cases.contains(.registration) { sizes.registration = count }
         if cases.contains(.single) { sizes.single = count }
-        if cases.contains(.catchup) { sizes.catchup = count }
+        if !cases.isDisjoint(with: [.catchup, .derive]) { sizes.catchup = count }
         if !cases.isDisjoint(with: [.person, .report]) { sizes.nation = count }
         if cases.contains(.accounts) { sizes.accounts = count }
         if cases.contains(.offline) { sizes.offline = count }

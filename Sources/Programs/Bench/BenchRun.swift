@@ -63,6 +63,9 @@ package struct BenchRun {
         if cases.contains(.rebuild) {
             figures += try await onStage { try await RebuildBench(stage: $0, sizes: sizes).run() }
         }
+        if cases.contains(.derive) {
+            figures += try await onStage { try await DeriveBench(stage: $0, sizes: sizes).run() }
+        }
         if cases.contains(.merge) {
             figures += try await onStage { try await MergeBench(stage: $0, sizes: sizes).run() }
         }

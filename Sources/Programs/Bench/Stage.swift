@@ -173,16 +173,29 @@ final class Stage {
     }
 
     /// Enacts the edition in force once more, from another day on, unless an edition begins on that day already.
-    func enactEdition(from day: String, at centre: StageNode) async throws {
+    ///
+    /// - Parameters:
+    ///   - date: day of the act; nil for today.
+    ///   - changes: texts that are replaced in the files of the edition.
+    func enactEdition(
+        from day: String, dated date: String? = nil, at centre: StageNode,
+        changing changes: [(file: String, text: String, new: String)] = []
+    ) async throws {
         let editions: [EditionAnswer] = try await centre.withClient { try await $0.list(.listEditions) }
         guard !editions.contains(where: { $0.from == day }) else { return }
         let folder = path(day)
         try? FileManager.default.removeItem(atPath: folder)
         try Self.run(["catalogue", "export", folder, "--data", centre.directory])
-        try Self.run([
-            "catalogue", "enact", folder, "--from", day, "--act", "1", "--basis", "benchmark", "--data",
-            centre.directory,
-        ])
+        for change in changes {
+            let file = folder + "/" + change.file
+            try String(contentsOfFile: file, encoding: .utf8).replacingOccurrences(of: change.text, with: change.new)
+                .write(toFile: file, atomically: false, encoding: .utf8)
+        }
+        try Self.run(
+            [
+                "catalogue", "enact", folder, "--from", day, "--act", "1", "--basis", "benchmark", "--data",
+                centre.directory,
+            ] + (date.map { ["--date", $0] } ?? []))
         try FileManager.default.removeItem(atPath: folder)
     }
 
@@ -350,6 +363,17 @@ final class StageNode: Sendable {
 
     private func signal(_ number: Int32) {
         process.withLock { if let running = $0 { kill(running.processIdentifier, number) } }
+    }
+
+    /// Returns the user and system time of the process so far.
+    func processorSeconds() throws -> Double {
+        guard let id = process.withLock({ $0?.processIdentifier }),
+            let text = try? String(contentsOfFile: "/proc/\(id)/stat", encoding: .utf8)
+        else { throw Failure("\(name) does not run.") }
+        // The name of the program stands in brackets, and can contain spaces.
+        let fields = text.split(separator: ")").last?.split(separator: " ") ?? []
+        let ticks = fields.dropFirst(11).prefix(2).compactMap { Double($0) }.reduce(0, +)
+        return ticks / Double(sysconf(Int32(_SC_CLK_TCK)))
     }
 
     /// Returns the resident memory in MB: the peak and the current value.

@@ -19,6 +19,7 @@ struct BenchCommand: Command {
               accounts       node verify --accounts: all special accounts of the centre derived again
               offline        a month's backlog arrives during queries for persons: total time and query times
               rebuild        a territory's shard restored to an empty disk
+              derive         processor time of a centre that applies cards, and that derives all of them again
               merge          corrections from other authors, merged in memory and into a full shard
               law            catalogue loaded, documents checked, a card compared with 50,000; without a node
               many           twenty territories reconnect at once, each with a backlog
