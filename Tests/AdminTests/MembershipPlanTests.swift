@@ -1,5 +1,6 @@
 import Consensus
 import Contract
+import Roles
 import Testing
 import Transport
 
@@ -86,6 +87,16 @@ struct MembershipPlanTests {
         #expect(try Self.group(live: [1, 2]).successor(nil, leader: 1, followers: followers) == 2)
         #expect(try Self.group().successor(nil, leader: 1, followers: [(3, 20), (2, 20)]) == 2)
         #expect(throws: NodeError.self) { try Self.group(live: [1]).successor(nil, leader: 1, followers: followers) }
+    }
+
+    @Test func aVoterThatIsWorseOffThanTheLeaderDoesNotGetTheLead() throws {
+        func successor(_ wanted: ReplicaID?, _ obstacles: [ReplicaID: LeadObstacle]) throws -> ReplicaID {
+            try Self.group().successor(wanted, leader: 1, followers: [(2, 10), (3, 20)], obstacles: obstacles)
+        }
+        #expect(try successor(nil, [3: .incompleteIndex]) == 2)
+        #expect(try successor(3, [1: .incompleteIndex, 3: .incompleteIndex]) == 3)
+        #expect(throws: NodeError.self) { try successor(3, [3: .incompleteIndex]) }
+        #expect(throws: NodeError.self) { try successor(nil, [2: .wrongClock, 3: .differentStore]) }
     }
 
     @Test func onlyAnotherConnectedVoterCanBeChosenForTheLead() throws {

@@ -27,6 +27,10 @@ struct PeerMessageTests {
         #expect(try Message(decoding: message.encoded()) == message)
         #expect(state.readable(at: .third) == former)
         #expect(state.readable(at: .fourth) == state)
+        var unfit = state
+        (unfit.lacksIndex, unfit.hasWrongClock) = (true, true)
+        #expect(try Message(decoding: Message.peer(.state(unfit)).encoded()) == .peer(.state(unfit)))
+        #expect(unfit.readable(at: .fourth) == state && unfit.readable(at: .fifth) == unfit)
     }
 
     static let all: [Message] = [
