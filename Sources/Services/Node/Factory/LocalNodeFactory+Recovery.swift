@@ -2,7 +2,6 @@ import CentreState
 import Consensus
 package import Contract
 import Foundation
-import Law
 package import NodeBase
 import Records
 package import Replication
@@ -149,10 +148,7 @@ extension LocalNodeFactory {
         let files = try OpenedFiles.open(
             OpenOptions(directory: node.directory, secretFile: secretFile), isReadOnly: true)
         defer { try? files.keyring.close() }
-        guard let catalogue = try? Catalogue.embedded() else {
-            throw NodeError(.damaged, "The catalogue cannot be loaded. Nothing was changed.")
-        }
-        let found = try CentreVerification(files: files, catalogue: catalogue).unapplicableEntry()
+        let found = try CentreVerification(files: files, catalogue: try catalogue()).unapplicableEntry()
         guard let found, found.index == index else {
             throw NodeError(
                 .refused, "Entry \(index) is not the one that stops \(node.name). Nothing was changed.",
