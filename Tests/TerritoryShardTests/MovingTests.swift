@@ -97,12 +97,14 @@ import Wire
         let moving = Moving(
             store: bench.store, blind: BlindIndexKey(try #require(Secret([UInt8](repeating: 5, count: 32)))),
             catalogue: { catalogue }, level: { .newest }, damage: { _, _, _ in .missingKey },
-            open: { _, at, _ in opens.withLock { $0 } && at.index == 2 ? [(0, BlockPlain(writes: []))] : [] },
+            open: { _, at, _ in
+                opens.withLock { $0 } && at.index == 2 ? [(slot: UInt16(0), plain: BlockPlain(writes: []))] : []
+            },
             seal: { _, _, _ in Self.block("sealed again") })
         func moveNext() throws -> [EntryIndex]? {
             guard case .moved(_, let entries)? = try moving.next(after: bench.role.state.last) else { return nil }
             try move(entries, &bench)
-            return entries.map(\.origin.at.index)
+            return entries.map { $0.origin.at.index }
         }
         #expect(try moveNext() == [4] && moveNext() == [] && moveNext() == [])
         #expect(moving.unread.examples == [2, 3].map { "entry \($0) of author 4: its key is missing" })

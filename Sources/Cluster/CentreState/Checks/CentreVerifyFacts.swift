@@ -22,7 +22,7 @@ extension AccountsCheck {
             guard !waiting.contains(anchor), let stored = try reading.record(anchor),
                 let record = try reading.describe(stored, preparer), let table = law.tables[record.kind.code]
             else { continue }
-            let row = FactRow(
+            let row = StoredFactRow(
                 record: record, anchor: anchor, table: table,
                 territory: law.region(of: record, openedBy: stored.territory),
                 subjects: try reading.subjects(of: anchor))

@@ -15,7 +15,7 @@ struct FactRows: CentreDuty {
         _ record: DescribedRecord, anchor: Int64, to table: FactTable, territory: String,
         subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws {
-        let row = FactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
+        let row = StoredFactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
         let isCounted = row.exists
         if !isCounted && isNew { return }
         if statements.sets.contains(.present) {
@@ -39,7 +39,8 @@ struct FactRows: CentreDuty {
     ) throws -> Bool {
         guard let table = law.tables[record.kind.code] else { return false }
         let territory = apply.countedRegion(of: record, openedBy: stored.territory)
-        let row = FactRow(record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
+        let row = StoredFactRow(
+            record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
         if try row.isStored(connection, token: apply.numberToken) { return false }
         try write(record, anchor: stored.anchor, to: table, territory: territory, subjects: subjects, isNew: false)
         return true

@@ -128,7 +128,7 @@ package final class CentreKeys: Sendable {
 
     /// Returns the key trees of these authors without destroyed keys. A territory's node opens its own former logs with
     /// them.
-    func copy(of authors: Set<UInt32>) throws(StorageError) -> KeyringCopy {
+    package func copy(of authors: Set<UInt32>) throws(StorageError) -> KeyringCopy {
         var copy = try keyring.copy { _ in false }
         copy.nodes.removeAll { !authors.contains($0.author) }
         copy.punctured.removeAll { !authors.contains($0.author) }

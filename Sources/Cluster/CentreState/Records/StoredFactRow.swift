@@ -5,7 +5,7 @@ import Storage
 import TerritoryShard
 
 /// Row that a record has in the fact table of its kind.
-struct FactRow {
+struct StoredFactRow {
     let record: DescribedRecord
     let anchor: Int64
     let table: FactTable
