@@ -303,6 +303,8 @@ extension CentreFixture {
             let store = try StoreBench(folder).store
             var turn = TerritoryTurn()
             turn.taken = [change]
+            turn.state = store.recovered
+            turn.state?.awaitsDownlink = false
             try store.commit(turn)
             try store.close()
         }
@@ -328,8 +330,11 @@ extension CentreFixture {
             #expect(try start(scratch) == (true, 1))
         }
         let (old, new) = (try StoreBench(scratch).store, try StoreBench(other).store)
+        try new.awaitDownlink()
         _ = try new.adopt(old, isTrial: false)
         try [old, new].forEach { try $0.close() }
+        #expect(try !start(other).hasKind, "only the downlink shows what the centre lacks")
+        try take(.notice(code: "end", text: "the downlink is complete"), in: other)
         #expect(try start(other) == (true, 1))
         try receive(at: 9, in: other)
         #expect(try start(other) == (true, 0))
