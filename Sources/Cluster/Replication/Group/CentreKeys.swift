@@ -8,7 +8,7 @@ import Roles
 package import Storage
 import Synchronization
 package import Vault
-import Wire
+package import Wire
 
 /// Name in the keyring of the seed of a key tree whose author has no number yet. Two nodes can try one token, so the
 /// name contains the hash of the token (or secret) and a number derived from the seed.
