@@ -46,8 +46,9 @@ extension ProcessTests {
             #expect(try centre.run(["record", "show", number]).output.contains("INCOMPLETE"))
             let asked = ["--iin", "850707100017", "--basis", "case 1", "--purpose", "test"]
             #expect(try centre.json(["person", "find"] + asked)["unread_records"].exists)
-            for words in [["personal", "plan"], ["personal", "disclose", "--language", "en"]] {
-                let answer = try centre.run(words + asked)
+            let named = ["--surname", "Ахметов", "--name", "Ержан", "--birth", "1985-07-07"]
+            for words in [["plan"], ["disclose", "--language", "en"], ["certify", "--language", "en"] + named] {
+                let answer = try centre.run(["personal"] + words + asked)
                 #expect(answer.output.contains("INCOMPLETE"), "\(answer)")
             }
             try untilTrue("the territory names the way out") {
