@@ -85,10 +85,8 @@ import Wire
 
     @Test func anEntryThatDoesNotOpenStaysAsideWithItsCorrectionUntilItOpens() throws {
         var first = try StoreBench(scratch)
-        var sealed = Fixture.draft(1)
-        sealed.blocks = [Self.block("person")]
         let correction = Self.correction(2, of: 1, replacing: Self.at(4, 2))
-        _ = try first.submit([Fixture.draft(0), sealed, correction, Fixture.draft(3)])
+        _ = try first.submit([Fixture.draft(0), Fixture.draft(1), correction, Fixture.draft(3)])
         try first.store.close()
         var bench = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])
         try setAside(after: Self.at(4, 1), last: 4, in: bench.store)
@@ -98,7 +96,7 @@ import Wire
             store: bench.store, blind: BlindIndexKey(try #require(Secret([UInt8](repeating: 5, count: 32)))),
             catalogue: { catalogue }, level: { .newest }, damage: { _, _, _ in .missingKey },
             open: { _, at, _ in
-                opens.withLock { $0 } && at.index == 2 ? [(slot: UInt16(0), plain: BlockPlain(writes: []))] : []
+                opens.withLock { $0 } || at.index != 2 ? [(slot: UInt16(0), plain: BlockPlain(writes: []))] : []
             },
             seal: { _, _, _ in Self.block("sealed again") })
         func moveNext() throws -> [EntryIndex]? {
