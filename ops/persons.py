@@ -182,7 +182,7 @@ def ask_splink(everybody: list[Record], has_father: bool) -> tuple[set[str], int
     logging.disable(logging.WARNING)
     columns = ["surname", "name", "father", "birth"]
     table = pandas.DataFrame(
-        [[one.id] + [fact or None for fact in one.facts] for one in everybody], columns=["unique_id"] + columns)
+        [(one.id, *(fact or None for fact in one.facts)) for one in everybody], columns=["unique_id"] + columns)
     names = columns[:3 if has_father else 2]
     settings = SettingsCreator(
         link_type="dedupe_only",

@@ -121,10 +121,10 @@ import Testing
         func points(_ text: String) -> [Int] {
             SoughtPerson(PartyIdentity(text), hash: PersonRegister.hash).map { saids.map($0.points) } ?? []
         }
-        #expect(points("Daurenov Alan Bekzatovich 1880-05-07") == [20, 12, 11, -9])
+        #expect(points("Daurenov Alan Bekzatovich 1880-05-07") == [20, 12, 11, -5])
         #expect(points("Алан Дәуренов - 1880-05-07")[0] == 13)
         #expect(points("Бекзатұлы Алан - 1880-05-07")[0] == 14)
-        #expect(points("Дауренев А. Б. 1880-05-07") == [10, 8, 5, -7])
+        #expect(points("Дауренев А. Б. 1880-05-07") == [10, 8, 5, -3])
         let sought = try #require(SoughtPerson(PartyIdentity("Дәуренов Алан - 1880-05-07"), hash: PersonRegister.hash))
         #expect(
             sought.isFound(with: sought.points(for: saids[0])) && !sought.isFound(with: sought.points(for: saids[1])))

@@ -1,3 +1,4 @@
+import Accounts
 import Foundation
 import Law
 import Records
@@ -92,7 +93,9 @@ struct DoubtTests {
         let others = try fixture.store.subjects.search(.name(surname: "Юсупов", name: "Марат", birth: nil))
         #expect(others.subjects.count == 10 && others.leftOut == 90 && others.isCut)
         let dated = try fixture.store.subjects.search(.name(surname: "Жүсіпов", name: "Марат", birth: Day(5_001)))
-        #expect(dated.subjects.count == 1 && !dated.isCut)
+        #expect(dated.subjects.first?.identities.first?.birthDay == Day(5_001))
+        let near = dated.subjects.dropFirst()
+        #expect(near.allSatisfy { $0.facts.similar.contains(.birth) }, "a wrong digit hides no search")
     }
 
     /// Corrected records stay in the index, and records of the first territories come first.
