@@ -38,7 +38,7 @@ struct SystemRungTests {
     }
 
     @Test func drawnSeedsAreOfEachRangeAndNeverRepeat() {
-        let drawn = DrawnSeeds(first: 999_999_999)
+        let drawn = DrawnSeeds(first: 999_999_999, withRestores: true)
         let seeds = (0..<42 as Range<UInt64>).map { drawn[$0] }
         #expect(Set(seeds).count == 42)
         let ranges: [UInt64] = [

@@ -71,6 +71,16 @@ package enum PlantedStoreBug: String, CaseIterable, Sendable {
     case textTakenForFrame
     /// A frame that the Raft log lost after an orderly stop is taken for an interrupted write.
     case stopForgotten
+    /// A card's code can give its table the name of an index, and no decision is tried before it is committed.
+    case editionEndsVoters
+    /// Territories drop the editions that the centre has lost, and the centre stores their cards without persons.
+    case editionStaysLost
+    /// A restore compares only the authors of data and keys, so it accepts keys from before a new authority.
+    case keysJudgedByAuthors
+    /// An edition can drop a card kind, and destructions read each card by the newest edition.
+    case newestKindRead
+    /// An edition can add a card kind that a later edition lacks.
+    case laterEditionIgnored
 }
 
 extension PlantedStoreBug {
