@@ -173,6 +173,7 @@ package struct BackupRestore {
             var configuration = backup.content.configuration
             configuration.secretFile = secretFile
             try writeKeys(directory, secretFile)
+            try noteKeys(directory)
             try NodeError.translating { () throws(StorageError) in
                 // The stores remember another file under this name, so the start finds that they were copied.
                 try SmallFile.replace(directory.place, with: Array("Written by a restore.\n".utf8))
@@ -279,6 +280,15 @@ package struct BackupRestore {
             let path = name == KeysFile.secretName ? secretFile ?? own : own
             try NodeError.translated(SmallFile.replace(path, with: bytes))
         }
+    }
+
+    /// Notes that the given keys open the restored data. Otherwise `--keep` could delete the only data that they open.
+    private func noteKeys(_ directory: NodeDirectory) throws(NodeError) {
+        var last = LastBackup()
+        last.keys = LastBackup.Keys(
+            moment: keys.file.head.moment, place: keys.file.path, mark: backup.content.needs?.mark,
+            opens: backup.head.moment)
+        try last.save(directory)
     }
 
     /// Identity of a file that never exists. A store that remembers it was copied.
