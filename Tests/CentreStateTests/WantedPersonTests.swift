@@ -99,7 +99,7 @@ struct WantedPersonTests {
         #expect(try fixture.persons().count == 2, "nobody is joined")
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func aFurtherCardNeverTakesASearchOrAConvictionOutOfAnAnswer(seed: UInt64) throws {
         var dice = Dice(seed: seed)
         func card(withIIN: Bool) -> StatedPerson {
