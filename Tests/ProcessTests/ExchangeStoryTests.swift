@@ -192,6 +192,8 @@ extension ProcessTests {
             try untilTrue("the question is answered") { try desk.answer(late).status == 0 }
             let blocked = try desk.answer(late).output
             #expect(blocked.contains("blocked by act 12-p and") && !blocked.contains("suspect"), "\(blocked)")
+            _ = try desk.open("WN-1")
+            try untilTrue("the block does not hide a search") { try desk.answer(suspect).output.contains("WANTED") }
 
             _ = try desk.open("CR-3", ["case_no": own, "decision": "TERM-R"], without: ["per_person"])
             try desk.seat.waitForEmptyBacklog()

@@ -210,18 +210,22 @@ package struct ReleaseGate {
         // The search reached its limit, so it can have missed the person.
         guard !known.isEmpty else { return nothing(answer.isCut ? Self.uncertain : Self.stranger) }
         let noEntry = answer.isCut ? Self.uncertain : Self.nothing
-        let blocks = known.flatMap(\.blocks)
-        guard blocks.isEmpty else { return nothing(Self.blocked(by: blocks)) }
         var possible: [SubjectAnswer] = []
         for subject in known where !subject.isOtherSpelling {
             let identities = try self.subject(subject)?.identities ?? []
             if person.canBe(identities), person.canOwn(identities) { possible.append(subject) }
         }
-        guard possible.count == 1 else { return nothing(Self.uncertain) }
-        if let subject = try self.subject(possible[0]) {
-            let blocks = try persons.blocks(besides: subject.number)
-            guard blocks.isEmpty else { return nothing(Self.blocked(by: blocks)) }
+        let one = possible.count == 1 ? possible.first : nil
+        var blocks = known.flatMap(\.blocks)
+        if blocks.isEmpty, let one, let subject = try self.subject(one) {
+            blocks = try persons.blocks(besides: subject.number)
         }
+        guard blocks.isEmpty else {
+            guard let one else { return nothing(Self.blocked(by: blocks)) }
+            let check = try await persons.findPersons(query, showsSearches: true, caller: caller)
+            return searches(of: one.subject, in: check, types, under: blocks, language, at: position)
+        }
+        guard one != nil else { return nothing(Self.uncertain) }
         func open(_ accounts: [SubjectAnswer.Account]) -> [SubjectAnswer.Account] {
             accounts.filter { account in
                 let states = accountTypes.filter { $0.code == account.type }.flatMap(\.states)
@@ -256,6 +260,22 @@ package struct ReleaseGate {
         return ReleaseAnswer(
             text: lines.joined(separator: "\n"), position: position,
             content: .members(["accounts": .values(held), "freshness": .values(answer.freshness)]))
+    }
+
+    /// Returns the answer under a block: the acts, and the open searches for the person, which no act may hide.
+    private func searches(
+        of subject: String, in answer: PersonFindAnswer, _ types: [String], under blocks: [RestrictionAnswer],
+        _ language: Language, at position: UInt64
+    ) -> ReleaseAnswer {
+        let person = answer.subjects.first { $0.subject == subject }
+        let open = WantedAnswer(answer, about: person).searches.filter { search in
+            search.subject == subject && (types.isEmpty || types.contains(search.entry.type))
+        }
+        let words = WantedWords(law.catalogue, language, on: today)
+        let lines = open.map { words.line($0).text } + [Self.blocked(by: blocks)[language]]
+        return ReleaseAnswer(
+            text: lines.joined(separator: "\n"), position: position,
+            content: .members(["accounts": .values(open.map(\.entry)), "freshness": .values(answer.freshness)]))
     }
 
     private func subject(_ answer: SubjectAnswer) throws(NodeError) -> StoredSubject? {
