@@ -79,6 +79,14 @@ struct WantedLineTests {
         #expect(try Self.lines(late)[0] == "No open search · territories not heard from in the last hour: 1")
     }
 
+    @Test func aWantedPersonWhomTwoListsLackIsCountedOnce() {
+        var (one, other) = (Self.person([Self.search()]), Self.person([Self.search(53)]))
+        (one.searchesLeftOut, other.searchesLeftOut, other.subject) = (3, 3, "18")
+        var answer = Self.answer([one, other])
+        answer.searchesLeftOut = 3
+        #expect(answer.answeringFirst().wanted?.leftOut == 3)
+    }
+
     @Test func onlyARoleThatDecidesIsSentToTheCommandForIt() throws {
         var person = Self.person([])
         person.perhaps = [.init(subject: "18", facts: ComparedFacts(same: ["name"]), accounts: [Self.search()])]

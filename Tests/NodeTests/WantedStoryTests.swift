@@ -15,6 +15,9 @@ struct WantedStoryTests {
     private static let otherIIN = "850707100027"
     private static let citizen = Described(iin: iin, father: "Серікұлы")
 
+    /// Returns birth dates of which none looks like a typing error of another.
+    private static func birth(_ place: Int) -> String { "\(1970 + place)-0\(1 + place % 9)-\(13 + place)" }
+
     @Test func theRobberWithNineFinesIsWantedInTheFirstLine() async throws {
         let post = try await Checkpoint()
         let robbery = JSONValue.array([.members(["code": .string("CC-192"), "part": .string("1")])])
@@ -66,24 +69,27 @@ struct WantedStoryTests {
 
     @Test func theLastOfFourteenNamesakesIsWantedAndComesFirst() async throws {
         let post = try await Checkpoint()
-        let namesakes = (1970...1983).map { Described(father: "Серікұлы", birth: "\($0)-03-1\($0 % 10)") }
+        let fathers = "Асқар Серік Нұрлан Болат Дәулет Қайрат Марат Талғат Бақыт Жандос Олжас Тимур Әлихан Мұхтар"
+        let namesakes = fathers.split(separator: " ").enumerated().map { place, father in
+            Described(father: "\(father)ұлы", birth: Self.birth(place))
+        }
         for person in namesakes { try await post.add("CR-2", person) }
         try await post.add("WN-1", namesakes[13])
         let answer = try await post.find(birth: nil)
-        #expect(answer.subjects.first?.birth == "1983-03-13" && answer.isCut)
+        #expect(answer.subjects.first?.birth == "1983-05-26" && answer.isCut)
         let text = try #require(answer.wanted?.text)
-        #expect(text.hasPrefix("PERHAPS WANTED · Ахметов Ерлан Серікұлы, born 13.03.1983"), "\(text)")
+        #expect(text.hasPrefix("PERHAPS WANTED · Ахметов Ерлан Мұхтарұлы, born 26.05.1983"), "\(text)")
         #expect(WantedAnswer(answer, about: answer.subjects[0]).state == .wanted)
         // The officer opens the wrong one of the list.
         #expect(WantedAnswer(answer, about: answer.subjects[1]).gaps == [.otherPerson])
         // A namesake gives his own birth date, and is let go.
-        #expect(try await post.find(birth: "1971-03-11").wanted?.state == .noOpenSearch)
+        #expect(try await post.find(birth: Self.birth(1)).wanted?.searches.isEmpty == true)
         try await post.nodes.close()
     }
 
     @Test func wantedNamesakesWhomTheListCannotHoldAreCounted() async throws {
         let post = try await Checkpoint()
-        for year in 1970..<1983 { try await post.add("WN-1", Described(birth: "\(year)-03-1\(year % 10)")) }
+        for place in 0..<13 { try await post.add("WN-1", Described(birth: Self.birth(place))) }
         let answer = try await post.find(birth: nil)
         let wanted = try #require(answer.wanted)
         #expect(wanted.searches.count + Int(wanted.leftOut) == 13 && wanted.leftOut > 0)

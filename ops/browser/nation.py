@@ -52,8 +52,10 @@ def wanted_first(stage):
     known = {"surname": surname, "name": "Ерлан", "patronymic": "Серікұлы", "identity_kind": "EST", "sex": "M",
              "citizenship": "KZ", "birth_place": {"country": "KZ"}}
     man = known | {"iin": iin, "birth_date": "1985-07-07"}
-    cards = [("CR-2", known | {"no_iin_reason": "UNKNOWN", "birth_date": f"{year}-03-1{year % 10}"})
-             for year in range(1970, 1983)]
+    fathers = "Асқар Нұрлан Болат Дәулет Қайрат Марат Талғат Бақыт Жандос Олжас Тимур Әлихан Мұхтар".split()
+    cards = [("CR-2", known | {"no_iin_reason": "UNKNOWN", "patronymic": father + "ұлы",
+                               "birth_date": f"{1970 + place}-0{1 + place % 9}-{13 + place}"})
+             for place, father in enumerate(fathers)]
     cards += [("AD-1", man)] * 9 + [("CR-2", man), ("WN-1", man)]
     examples = {kind: stage.example(kind) for kind in ("CR-2", "AD-1", "WN-1")}
     stage.territory.register("".join(
@@ -87,7 +89,7 @@ def wanted_first(stage):
     window.press("tbody tr:first-child a")
     first_screen(heads["en"])
     window.open(stage.address("persons", language="en"))
-    ask(surname=surname, name="Ерлан", birth="11.03.1971")(stage, window)
+    ask(surname=surname, name="Ерлан", birth="14.02.1971")(stage, window)
     first_screen("No open search")
 
 

@@ -100,7 +100,7 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var text: String? = nil
     /// Open searches, the most urgent first.
     package var searches: [Search]
-    /// Number of persons with an open search who fit and are not in the answer.
+    /// Number of persons with an open search who fit and are not in the answer. There can be more.
     @OptionalMember package var leftOut: UInt64 = 0
     @OptionalMember package var gaps: [Gap] = []
     /// Number of listed persons with an open search who contradict the question.
@@ -123,12 +123,17 @@ extension WantedAnswer {
         }
         var numbers: Set<String> = []
         let searches = all.sorted { $0.urgency < $1.urgency }.filter { numbers.insert($0.entry.number).inserted }
-        let leftOut = subjects.reduce(chosen == nil ? answer.searchesLeftOut : 0) { $0 + $1.searchesLeftOut }
+        let omitted = chosen == nil ? answer.searchesLeftOut : 0
+        let leftOut = Self.leftOut(of: subjects, omitted: omitted, shown: searches)
+        let isCut = chosen == nil && answer.isCut || subjects.contains { $0.searchesLeftOut > 0 }
+        // A centre of an earlier release does not say whether it has compared everybody.
+        let isPartlyCompared =
+            answer.isPartlyCompared
+            || subjects.contains { answer.wanted == nil ? $0.hasTooManyNamesakes : $0.isPartlyCompared }
         let hasOthers = fitting.contains { !Self.searches(of: $0, isMeant: false).isEmpty }
         let gaps: [(Gap, Bool)] = [
             (.unreadable, answer.unreadRecords != nil), (.deriving, answer.derivedPercent != nil),
-            (.notCompared, answer.isPartlyCompared || subjects.contains(where: \.hasTooManyNamesakes)),
-            (.cut, chosen == nil && answer.isCut && !answer.isPartlyCompared && leftOut == 0),
+            (.notCompared, isPartlyCompared), (.cut, isCut && !isPartlyCompared && leftOut == 0),
             (.blocked, answer.wanted == nil && subjects.contains { !$0.blocks.isEmpty && $0.accounts.isEmpty }),
             (.otherPerson, chosen != nil && searches.isEmpty && (hasOthers || answer.searchesLeftOut > 0)),
         ]
@@ -141,6 +146,20 @@ extension WantedAnswer {
         let others = chosen == nil ? answer.subjects.filter(\.isSomebodyElse) : []
         wantedNamesakes = UInt64(others.count { $0.accounts.contains(where: \.isOpenSearch) })
         silentTerritories = UInt64(answer.freshness.count(where: \.isSilent))
+    }
+
+    /// Returns how many wanted persons the answer lacks at least. The list of found persons, and each list of persons
+    /// who are perhaps the same, can leave out the same people, or people whom another list shows.
+    ///
+    /// - Parameter omitted: wanted persons whom the list of found persons lacks.
+    private static func leftOut(of subjects: [SubjectAnswer], omitted: UInt64, shown: [Search]) -> UInt64 {
+        func persons(_ searches: [Search]) -> UInt64 { UInt64(Set(searches.map(\.subject)).count) }
+        let listed = subjects.filter { subject in subject.accounts.contains { $0.isOpenSearch } }
+        var most = omitted + UInt64(listed.count)
+        for subject in subjects {
+            most = max(most, subject.searchesLeftOut + persons(Self.searches(of: subject, isMeant: false)))
+        }
+        return most - min(most, persons(shown))
     }
 
     /// Creates the first line of one entry; nil if the entry is no open search.

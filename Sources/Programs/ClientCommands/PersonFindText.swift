@@ -48,10 +48,12 @@ private struct PersonFindText {
 
     private func paragraphs(about subject: SubjectAnswer) -> [String] {
         let (open, ended) = (subject.accounts.filter { !isEnded($0) }, subject.accounts.filter(isEnded))
-        let blocks = [
-            identity(subject), entries(Self.searches, open.filter(\.isOpenSearch)), perhaps(subject),
-            entries(Self.open, open.filter { !$0.isOpenSearch }), entries(Self.ended, ended), cards(subject),
-        ]
+        let own = [entries(Self.open, open.filter { !$0.isOpenSearch }), entries(Self.ended, ended)]
+        // Entries of other persons stand before the person's own ones only for an open search.
+        let isPerhapsWanted = subject.perhaps.contains { other in other.accounts.contains { $0.isOpenSearch } }
+        var blocks = [identity(subject), entries(Self.searches, open.filter(\.isOpenSearch))]
+        blocks += isPerhapsWanted ? [perhaps(subject)] + own : own + [perhaps(subject)]
+        blocks.append(cards(subject))
         return blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
     }
 

@@ -151,6 +151,7 @@ package struct PersonOperations {
                 .init(subject: String(other.number.number), facts: ComparedFacts(other.facts), accounts: accounts))
         }
         answer.hasTooManyNamesakes = others.areTooMany
+        answer.isPartlyCompared = others.isPartlyCompared
         answer.searchesLeftOut = UInt64(others.searchesLeftOut)
         return answer
     }
