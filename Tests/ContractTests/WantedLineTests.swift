@@ -8,6 +8,8 @@ import Testing
 
 /// The first line of an answer about a person, and the order and width of the lines behind it.
 struct WantedLineTests {
+    private static let catalogue = Result { try Catalogue.embedded() }
+
     private static func search(_ serial: Int = 52) -> SubjectAnswer.Account {
         var search = SearchAnswer(since: "2025-10-20")
         (search.measure, search.articles, search.caseNumber) = ("DETAIN", ["CC-192"], "253900031000017")
@@ -34,7 +36,7 @@ struct WantedLineTests {
     private static func lines(
         _ answer: PersonFindAnswer, _ language: Language = .en, mayDecide: Bool = false
     ) throws -> [String] {
-        PersonFind.text(answer, Names(try Catalogue.embedded(), language), mayDecide: mayDecide)
+        PersonFind.text(answer, Names(try Self.catalogue.get(), language), mayDecide: mayDecide)
             .split(separator: "\n").map(String.init)
     }
 
@@ -109,7 +111,7 @@ struct WantedLineTests {
     @Test func anEntryOfASearchShowsBirthDateCaseAndOffence() throws {
         var entry = AccountAnswer(type: "3", number: "3/2026/00000052", state: "WANTED", subject: "Ким Олег", basis: [])
         entry.search = Self.search().search
-        let text = AccountShow.text(entry, Names(try Catalogue.embedded(), .en))
+        let text = AccountShow.text(entry, Names(try Self.catalogue.get(), .en))
         #expect(text.hasPrefix("WANTED: DETAIN · since 20.10.2025"), "\(text)")
         for fact in ["card: 04.09.1971", "IIN on the card: not stated", "Case: 253900031000017", "Offence: armed"] {
             #expect(text.contains(fact), "\(text)")
