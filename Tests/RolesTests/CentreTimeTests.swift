@@ -47,6 +47,8 @@ struct CentreTimeTests {
 
     @Test func deferredWorkDoesNotWaitForTheNextTick() throws {
         var bench = try CentreBench()
+        // The node becomes the leader.
+        bench.give(.tick)
         bench.appliesAtOnce = false
         bench.nextDue = Day(0)
         for steps in 1...3 {
