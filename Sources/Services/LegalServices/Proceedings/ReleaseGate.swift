@@ -246,20 +246,24 @@ package struct ReleaseGate {
             if possible[0].hasTooManyNamesakes { return nothing(Self.crowded) }
             return nothing(isSpelledDifferently ? Self.uncertain : noEntry)
         }
-        let lines = try held.map { account throws(NodeError) -> String in
-            let type = accountTypes.first { $0.code == account.type }
-            let state = type?.states.first { $0.code == account.state }?.labels[language] ?? account.state
-            let last = account.until.flatMap { Day(text: $0) }.map { [" – \($0.words)"] } ?? []
-            let remarks = WantedWords(law.catalogue, language, on: today)
-                .remarks(account.remarks, account.grounds).map { ". " + $0 }
-            let beside = (last + remarks).joined()
-            let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
-            let about = try persons.about(account, in: language)
-            return about.isEmpty ? line : "\(line). \(about)"
-        }
+        let lines = try held.map { account throws(NodeError) in try line(of: account, accountTypes, language) }
         return ReleaseAnswer(
             text: lines.joined(separator: "\n"), position: position,
             content: .members(["accounts": .values(held), "freshness": .values(answer.freshness)]))
+    }
+
+    private func line(
+        of account: SubjectAnswer.Account, _ accountTypes: [AccountType], _ language: Language
+    ) throws(NodeError) -> String {
+        let type = accountTypes.first { $0.code == account.type }
+        let state = type?.states.first { $0.code == account.state }?.labels[language] ?? account.state
+        let last = account.until.flatMap { Day(text: $0) }.map { [" – \($0.words)"] } ?? []
+        let remarks = WantedWords(law.catalogue, language, on: today)
+            .remarks(account.remarks, account.grounds).map { ". " + $0 }
+        let beside = (last + remarks).joined()
+        let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
+        let about = try persons.about(account, in: language)
+        return about.isEmpty ? line : "\(line). \(about)"
     }
 
     /// Returns the answer under a block: the acts, and the open searches for the person, which no act may hide.
