@@ -111,7 +111,7 @@ extension DeskAnswer.Work {
                 ru: "Записи об одном лице или о двух")
         case .searchPairs:
             Labels(
-                en: "Wanted or missing persons who may be somebody else on record",
+                en: "Persons with an open search who may be somebody else on record",
                 kk: "Есептегі басқа адаммен бір адам болуы мүмкін іздеудегілер",
                 ru: "Разыскиваемые, которые могут совпадать с другим лицом")
         case .dividedPersons:
