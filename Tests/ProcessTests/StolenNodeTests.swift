@@ -2,6 +2,7 @@ import Storage
 import TestSupport
 import Testing
 import Transport
+import Uplink
 import Wire
 
 @testable import NodeBase
@@ -27,7 +28,7 @@ extension ProcessTests {
 
             /// Calls a node of the centre under the name of a territory's node, with a key of the thief's own.
             ///
-            /// - Returns: true if the centre answers.
+            /// - Returns: true if the centre sends anything but a refusal.
             func isHeard(as node: Seat, by centre: Seat) async throws -> Bool {
                 let posed = try NodeConfiguration.load(NodeDirectory(node.directory))
                 let key = try NodeKey.make(name: posed.name)
@@ -46,6 +47,8 @@ extension ProcessTests {
                 guard let line else { return false }
                 defer { line.close("the answer is read") }
                 var messages = line.messages.makeAsyncIterator()
+                let first = try? await messages.next()
+                guard case .uplink(.refused)? = first else { return first != nil }
                 return (try? await messages.next()) != nil
             }
         }
