@@ -103,14 +103,20 @@ private struct Example {
     var isWhole: Bool
 
     /// Members that are read as more than a text, a number or a flag.
-    private static let words: [String: JSONValue] = [
+    var words: [String: JSONValue] = [
         "frame": .string("0aff"), "outcome": .string("taken"), "recorded": .bool(true),
     ]
 
     func value(_ schema: JSONValue, of name: String = "") -> JSONValue {
-        if let word = Self.words[name] { return word }
+        if let word = words[name] { return word }
         if case .string(let reference)? = schema["$ref"] {
-            return value(schemas[String(reference.split(separator: "/").last ?? "")] ?? .null)
+            let type = String(reference.split(separator: "/").last ?? "")
+            var inner = self
+            if type == WantedAnswer.schema.name {
+                inner.words["state"] = .string("ask_first")
+                inner.words["gaps"] = .array([.string("cut"), .string("unreadable")])
+            }
+            return inner.value(schemas[type] ?? .null)
         }
         if case .array(let choices)? = schema["oneOf"] {
             return value(choices.first { $0["type"] != .string("null") } ?? .null)

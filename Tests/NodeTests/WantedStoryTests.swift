@@ -185,7 +185,11 @@ struct WantedStoryTests {
     @Test func aManWhoWasCaughtIsNotStoppedAgain() async throws {
         let post = try await Checkpoint()
         let search = try await post.add("WN-1", Self.citizen)
-        try await post.add("WN-2", nil, ["start_ref": .string(search)])
+        let ending: [String: JSONValue] = [
+            "start_ref": .string(search), "region": .string("KZ-39"), "settlement": .integer(1_519_928),
+            "sender_subject": .string("POL-KZ-39"),
+        ]
+        try await post.add("WN-2", nil, ending)
         let answer = try await post.find(iin: Self.iin)
         #expect(answer.wanted?.text == "No open search" && answer.subjects.first?.accounts.count == 1)
         try await post.nodes.close()
