@@ -43,7 +43,7 @@ struct ConvictionCertificateTests {
     func onlyAConvictionInForceStandsInTheCertificate(state: String?, count: Int) throws {
         let edition = try Catalogue.embedded().newest
         let found = Self.found(state)
-        #expect(try ConvictionCertificate.convictions(of: found, among: found, in: edition).count == count)
+        #expect(try ConvictionCertificate.convictions(of: found, among: Self.nobody, in: edition).count == count)
     }
 
     @Test func nothingIsCertifiedWhileAConvictionCanBeThatOfANamesake() throws {

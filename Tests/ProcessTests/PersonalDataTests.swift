@@ -222,7 +222,7 @@ extension ProcessTests {
         @Test func aDestructionWaitsUntilItIsDecidedWhoThePersonIs() throws {
             let office = try SmallOffice()
             let (desk, centre) = (office.desk, office.centre)
-            let subjects = try WhoIsWho.twoNumbersOfOneMan(desk, centre)
+            let subjects = try WhoIsWho.twoNumbersOfOneMan(desk, centre, kind: "CR-2")
             let plan = try centre.done(
                 ["personal", "plan", "--iin", "850707100017", "--basis", "claim 12", "--purpose", "check"])
             #expect(plan.output.contains("Perhaps the same person as subject"), "\(plan)")

@@ -28,15 +28,15 @@ extension ProcessTests {
 
         private func find(_ words: String...) throws -> [Reading] { try Self.find(words, at: centre) }
 
-        /// Registers searches for a man with two numbers. Returns the numbers of both subjects.
-        static func twoNumbersOfOneMan(_ desk: Desk, _ centre: Seat) throws -> [String] {
+        /// Registers cards about a man with two numbers. Returns the numbers of both subjects.
+        static func twoNumbersOfOneMan(_ desk: Desk, _ centre: Seat, kind: String = "WN-1") throws -> [String] {
             for iin in [first, second] {
                 let person: [String: Any] = [
                     "iin": iin, "surname": "Дәуренов", "name": "Алан", "patronymic": "Бекзатұлы",
                     "birth_date": "1985-07-07", "identity_kind": "EST", "birth_place": ["country": "KZ"], "sex": "M",
                     "citizenship": "KZ",
                 ]
-                _ = try desk.open("WN-1", ["person": person])
+                _ = try desk.open(kind, ["person": person])
             }
             try desk.seat.waitForEmptyBacklog()
             try untilTrue("the centre has both cards") { try find(["--iin", second], at: centre).count == 1 }
