@@ -1,3 +1,4 @@
+import CentreState
 import Contract
 import Foundation
 import Law

@@ -1,6 +1,7 @@
 import CentreState
 import Contract
 import Law
+import Records
 import Storage
 import Testing
 

@@ -1,4 +1,5 @@
 package import Records
+import Roles
 package import Storage
 import Wire
 

@@ -1,6 +1,7 @@
 package import Accounts
 package import Law
 import Records
+import Roles
 package import Storage
 
 /// Reads what the cards behind one account entry say about its person. Other cards of the person can say more.

@@ -1,6 +1,7 @@
 import Accounts
 package import Law
 package import Records
+import Roles
 package import Storage
 
 /// A reason to ask before acting on an account entry, with the fact on which it rests.

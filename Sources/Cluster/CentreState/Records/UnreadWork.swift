@@ -1,3 +1,4 @@
+import Accounts
 import Law
 package import Records
 import Storage
