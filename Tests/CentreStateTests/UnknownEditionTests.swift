@@ -19,11 +19,11 @@ struct UnknownEditionTests {
         let text = TestAuthority.edition(from: Day(year: 2026, month: 3, day: 2)) { files in
             let field = #""path":"declared_by","#
             files["MS-1.json"] = files["MS-1.json"]?.replacing(field, with: field + #""req":true,"#)
-            let test = #""nation":[{"on":"WN-1","if":["present","case_no"]"#
+            let test = #"{"on":"WN-1","if":["all",["present","initiator"],["present","case_no"]]"#
             let double =
                 #"{"on":"MS-1","find":{"kind":"MS-1","by":["dna_ref","dna_ref"]},"fires":"found","path":"dna_ref"}"#
-            files["rules.json"] = files["rules.json"]?.replacing(
-                test, with: test.replacing("[{", with: "[" + double + ",{"))
+            files["rules.json"] = files["rules.json"]?.replacing(test, with: double + "," + test, maxReplacements: 1)
+            #expect(files["rules.json"]?.contains(double) == true, "V402 has another text")
         }
         let outcome = try fixture.own(.control(.decision(TestAuthority.decided(.editionEnacted(text)))))
         guard case .recorded = outcome else {
