@@ -115,7 +115,8 @@ final class StoredCluster {
             #expect(grows ? now.count >= question.answer.count : now.count == question.answer.count)
             for (old, new) in zip(question.answer, now) {
                 if question.words.first == "account" {
-                    let (was, now) = (Self.accounts(old), Self.accounts(new))
+                    let now = Self.accounts(new)
+                    let was = Self.withOwnCards(Self.accounts(old), now)
                     // An object of counts may have new members. A list has the same accounts.
                     let compared = old.names.isEmpty ? now : now.filter { was[$0.key] != nil }
                     // Level 4 ends the entries of a case that a CR-2 has ended. They were open before.
@@ -134,10 +135,26 @@ final class StoredCluster {
                     continue
                 }
                 // A form and an article are known by their keys. Their names are texts for people.
-                let moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
+                var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
+                // Release 5 compares more facts of two persons.
+                if question.words.first == "person" { moving.insert("same") }
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
+        }
+    }
+
+    /// Returns recorded entries with the names that their own cards state. Releases 3 and 4 took them from any card of
+    /// the person: one without the father's name, or that of another woman whom an official had linked.
+    private static func withOwnCards(_ was: [String: String], _ now: [String: String]) -> [String: String] {
+        let own = [
+            "Әбдірахманов Қайрат, 850707100017": "Әбдірахманов Қайрат Нұрланұлы, 850707100017",
+            "Кәрімбекова Ләззат Маратқызы, 651111200887": "Досмұхамбетова Әйгерім Ғалымқызы, 571009201605",
+        ]
+        let kept = "\"6/2026/00000011\""
+        return was.reduce(into: was) { mended, entry in
+            let stated = own.reduce(entry.value) { $0.replacing($1.key, with: $1.value) }
+            if entry.key != kept, now[entry.key] == stated { mended[entry.key] = stated }
         }
     }
 

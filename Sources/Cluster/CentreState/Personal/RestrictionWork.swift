@@ -296,8 +296,8 @@ struct RestrictionWork: CentreDuty {
         return Set(persons.map(\.subjects).filter { !subjects.isDisjoint(with: $0) }.joined())
     }
 
-    /// Returns the last matter that has blocked the person, or that has destroyed all data of the person and reaches this
-    /// card. Nil if there is none.
+    /// Returns the last matter that has blocked the person, or that has destroyed all data of the person and reaches
+    /// this card. Nil if there is none.
     private func matter(restricting subject: SubjectNumber, except anchor: Int64) throws -> UInt32? {
         let members = try apply.persons().members(of: subject)
         let select = try connection.statement(

@@ -9,9 +9,9 @@ import Wire
 /// Comparison of the derived tables of all members.
 ///
 /// A member that differs from most voters takes a copy of the leader's store. A leader that differs first transfers the
-/// lead (`LeadHandover`). If no answer has a majority, nothing shows which one is right. No store is then replaced, and an operator must
-/// look. The exception is an upgrade from below level 4: voters that had stopped at different entries number persons
-/// differently, each in a right way, and the leader's way counts.
+/// lead (`LeadHandover`). If no answer has a majority, nothing shows which one is right. No store is then replaced, and
+/// an operator must look. The exception is an upgrade from below level 4: voters that had stopped at different entries
+/// number persons differently, each in a right way, and the leader's way counts.
 package struct StoreRepair {
     let directory: NodeDirectory
     let store: CentreStore

@@ -58,9 +58,13 @@ struct SearchCards {
     {
         let store = queries.store
         let members = Set(try NodeError.translated(store.subjects.members(of: person)))
-        for (kind, isAboutPerson) in [("CT-1", true), ("CR-2", true), ("CR-1", false)] {
+        func has(_ path: String, _ kind: CardKind) -> Bool { kind.field(path: path) != nil }
+        func rank(_ kind: CardKind) -> Int { has("sentence_kind", kind) ? 0 : has("person.surname", kind) ? 1 : 2 }
+        let kinds = queries.law.catalogue.all(\.kinds, by: \.code).filter { has("articles", $0) && has("case_no", $0) }
+        for kind in kinds.sorted(by: { (rank($0), $0.code) < (rank($1), $1.code) }) {
+            let isAboutPerson = has("person.surname", kind)
             let cards = try NodeError.translated(
-                store.records.records(kind: kind, path: "case_no", text: number, limit: Self.openedCards))
+                store.records.records(kind: kind.code, path: "case_no", text: number, limit: Self.openedCards))
             for stored in cards.sorted(by: { $0.confirmed.packed > $1.confirmed.packed }) {
                 if isAboutPerson,
                     members.isDisjoint(with: try NodeError.translated(store.records.subjects(of: stored.anchor)))
