@@ -50,9 +50,10 @@ struct WantedStoryTests {
         #expect(text.contains("the same: surname, first name, birth date"), "\(text)")
         let found = try #require(answer.wanted?.searches.first?.entry)
         let entry = try await post.entry(found.number)
-        #expect(entry.subject == "Ахметов Ерлан" && entry.search?.iin == nil && entry.tie?.statesNumber == false)
+        let subject = "Ахметов Ерлан (other cards: \(Self.iin))"
+        #expect(entry.subject == subject && entry.search?.iin == nil && entry.tie?.statesNumber == false)
         #expect(entry.tiedTo == "Ахметов Ерлан Серікұлы, \(Self.iin)")
-        #expect(try await post.searches().map(\.subject) == ["Ахметов Ерлан"])
+        #expect(try await post.searches().map(\.subject) == [subject])
         // Letters to bodies and certificates describe an entry with these words.
         #expect(try post.nodes.service.persons.about(found, in: .en).contains("the card has no IIN"))
         try await post.nodes.close()

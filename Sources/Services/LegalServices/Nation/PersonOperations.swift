@@ -419,12 +419,17 @@ package struct PersonOperations {
     }
 
     /// Returns name and number as the cards of an entry state them. If the cards have no name, or are about somebody
-    /// else now, the person's name stands in. The number of another card never does.
+    /// else now, the person's name stands in. Programs find entries by the number, so one that only other cards state
+    /// follows, marked as such.
     private func subjectLine(of account: StoredAccount, cards: [PartyIdentity]) throws(NodeError) -> String {
         guard let person = account.subject else { return "" }
-        if cards.contains(where: { $0.fullName != nil }) { return cards.nameAndNumber }
-        let name = try NodeError.translated(store.subjects.subject(person)).identities.lazy.compactMap(\.fullName).first
-        return [name ?? "", cards.nameAndNumber].filter { !$0.isEmpty }.joined(separator: ", ")
+        let (hasName, hasNumber) = (cards.contains { $0.fullName != nil }, cards.contains { ($0.iin ?? $0.bin) != nil })
+        if hasName, hasNumber { return cards.nameAndNumber }
+        let known = try NodeError.translated(store.subjects.subject(person)).identities
+        let name = hasName ? nil : known.lazy.compactMap(\.fullName).first
+        let line = [name ?? "", cards.nameAndNumber].filter { !$0.isEmpty }.joined(separator: ", ")
+        guard !hasNumber, let number = known.lazy.compactMap({ $0.iin ?? $0.bin }).first else { return line }
+        return "\(line) (other cards: \(number))"
     }
 
     /// Returns name and number of a person, from any of the person's cards.
