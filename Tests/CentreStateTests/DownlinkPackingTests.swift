@@ -53,10 +53,13 @@ struct DownlinkPackingTests {
             try fixture.store.downlink(of: "KZ-75", from: first, maximumBytes: 1 << 20)
         }
 
-        /// Rows of the downlink with their number of bytes.
+        /// Rows of the sent items with their number of bytes. A raise judges the cards again, and adds findings.
         func rows() throws -> (count: Int, bytes: Int) {
             let rows = try fixture.rows(
-                "SELECT count(*), sum(length(bytes)) FROM downlink WHERE territory = 'KZ-75' AND bytes IS NOT NULL")
+                """
+                SELECT count(*), sum(length(bytes)) FROM downlink
+                WHERE territory = 'KZ-75' AND bytes IS NOT NULL AND position <= \(sent.count)
+                """)
             return (Int(rows[0][0]) ?? 0, Int(rows[0][1]) ?? 0)
         }
     }
