@@ -113,7 +113,7 @@ struct PersonFigures {
 
     /// Returns the cards of one register as a part of the whole, with its own year of birth, IINs and persons.
     ///
-    /// One person in 100 is wanted, and the first card with a name becomes the search. It is assumed that half of the
+    /// Makes 1 person in 100 wanted, and the first card with a name becomes the search. It is assumed that half of the
     /// searches have neither IIN nor paper, and that 3 in 100 of these have no birth date.
     private static func part(_ seed: Int) throws -> (searches: [Card], others: [Card]) {
         var (searches, others): ([Int: Card], [Card]) = ([:], [])

@@ -19,7 +19,7 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
 package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("PersonFindAnswer", Self.self)
 
-    /// Whether the person is wanted; nil from a centre of an earlier release.
+    /// Answer whether the person is wanted; nil from a centre of an earlier release.
     @OptionalMember package var wanted: WantedAnswer? = nil
     package var freshness: [FreshnessAnswer]
     /// Persons with an open search come first.

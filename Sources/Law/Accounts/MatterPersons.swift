@@ -8,7 +8,7 @@ package struct MatterPersons {
     package enum Meaning: Hashable, Sendable {
         /// The decision is about its own person alone.
         case nobody
-        /// One human being. Cards that the nation could not join can describe him as several persons.
+        /// Human being. Cards that the nation could not join can describe him as several persons.
         case persons([SubjectNumber])
         /// An official must choose among these persons.
         case unclear([SubjectNumber])

@@ -7,7 +7,7 @@ package import TerritoryShard
 /// Records with a block that does not open and that no act has closed, or of a kind that no edition has. Answers about
 /// persons are incomplete while there are any. Cancelled records do not count.
 ///
-/// All voters know those that `UnreadWork` has noted. Each node also remembers what its own reads could not open,
+/// Voters all know those that `UnreadWork` has noted. Each node also remembers what its own reads could not open,
 /// because a changed byte or a wrong keyring concerns this node alone.
 package struct UnreadRecords {
     let store: CentreStore

@@ -16,7 +16,7 @@ import Vault
 /// 3. Store the staged events scope by scope, with the account entries that follow from them.
 /// 4. Judge the records by the national rules.
 ///
-/// All progress is in tables. Another change adds to the list, and repeats no work that it does not concern.
+/// Progress is kept in tables. Another change adds to the list, and repeats no work that it does not concern.
 struct InPlaceDerivation: CentreDuty {
     let apply: CentreApply
 

@@ -93,7 +93,7 @@ extension CentreSubjects {
             for scope in Set(record.claims.map { $0.scope.sealed(by: store.blind) }).sorted() {
                 for case (let person, .unclear(let others)) in try matter.reaches(of: matter.events(of: scope))
                 where try matter.records(about: person, in: scope).contains(anchor) {
-                    // Nobody can compare persons whose data are destroyed.
+                    // Persons whose data are destroyed cannot be compared.
                     for other in others where try [person, other].allSatisfy({ try rows.place(of: $0)?.matter == nil })
                     {
                         pairs.append(

@@ -4,7 +4,7 @@ import Roles
 package import Storage
 import TerritoryShard
 
-/// One pass of the leader over the decisions that territories have brought back (design, "Centre behind"). It names
+/// Pass of the leader over the decisions that territories have brought back (design, "Centre behind"). It names
 /// each decision that is not in force. The caller commits it before it asks for the next one.
 package struct ReturnRound {
     package enum Step: Sendable {

@@ -28,7 +28,7 @@ extension PersonComparison {
             return one.isEmpty || other.isEmpty ? .missing : one.isDisjoint(with: other) ? .different : .same
         }
         note(.birthRegion, agreement(.birthRegion))
-        // One village has many descriptions, and each taking of fingerprints has its own reference.
+        // A village has many descriptions, and each taking of fingerprints has its own reference.
         let settlement = agreement(.birthSettlement)
         note(.birthPlace, settlement == .missing && agreement(.birthText) == .same ? .same : settlement)
         if agreement(.fingerprints) == .same { note(.fingerprints, .same) }

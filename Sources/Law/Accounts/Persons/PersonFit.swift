@@ -1,4 +1,4 @@
-/// How well a card fits the facts of a question or of another card. It decides who is shown, and never joins anybody.
+/// Fit of a card to the facts of a question or of another card. It decides who is shown, and never joins anybody.
 ///
 /// Two cards alone decide it. So a further card can add persons to an answer, and cannot remove one.
 package enum PersonFit: Comparable, Sendable {

@@ -1,5 +1,5 @@
 extension PersonGroup {
-    /// How well the person of a decision fits a person of the same matter.
+    /// Fit of the person of a decision to a person of the same matter.
     enum Fit {
         case none
         /// Only an official can say that the decision is about this person.

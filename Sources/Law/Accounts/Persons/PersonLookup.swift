@@ -138,7 +138,7 @@ package struct PersonLookup<Source: SearchSource> {
         if let fitting, fitting.open > .none || listing != .never {
             one = fitting
         } else {
-            // All bearers of a surname are compared with an initial, and only the initial tells them apart.
+            // An initial is compared with all bearers of a surname, and only the initial tells them apart.
             guard listing != .never, sought.said.wordCount > 1 || !sought.hasOtherInitial(than: said),
                 let person = try source.lead(from: subject)?.person,
                 try !hasOtherNumber(person, than: numbers)

@@ -94,7 +94,7 @@ package final class NationPlan: Sendable {
             return search.subject != nil && search.unlessReferred?.kind == kind.code
         }
         presenceExplained = tests.filter { !$0.isOfAbsence && $0.explanations.contains { $0.kind == kind.code } }
-        // All such tests have the same sources.
+        // Such tests all have the same sources.
         let sighted = tests.filter { $0.sighting != nil }
         whereabouts = (sighted, sighted.first?.sighting?.sources.filter { $0.kind == kind.code } ?? [])
     }
