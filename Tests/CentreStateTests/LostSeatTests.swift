@@ -33,6 +33,18 @@ import Wire
         #expect(try fixture.seat("KZ-79").seat == 9)
     }
 
+    @Test func restoresAtOtherSecondsSkipOtherSeatsAndNeverGiveAUsedOne() throws {
+        func seats(_ count: Int, after second: UInt32, number: UInt32) throws -> [UInt32] {
+            let recovery = Recovery(
+                generation: 127 * 14_000_000 + second, number: number, name: "c", address: "h:1", kept: 9, officer: "o")
+            try fixture.own(.control(.recovered(recovery)))
+            return try (0..<count).map { _ in try fixture.seat("KZ-75").seat }
+        }
+        #expect(try seats(8, after: 1, number: 100) == Array(17...24))
+        #expect(try seats(2, after: 127, number: 200) == [25, 26])
+        #expect(try seats(1, after: 127 + 126, number: 300) == [1027])
+    }
+
     @Test func anAdoptedEntryThatTheCentreHoldsCountsOnce() throws {
         let former = try fixture.seat("KZ-75")
         let begin = former.stamp

@@ -58,6 +58,29 @@ struct RecoveryPlanTests {
         #expect(plan.warnings.contains { $0.contains("generation 0, which an earlier recovery gave up") })
     }
 
+    @Test func restoresOfOneBackupShareNoNumberAndEachHasALaterGeneration() throws {
+        var backup = Self.centre("centre-1", 1, terms: [1], voters: [1])
+        (backup.centre?.isCopied, backup.centre?.level) = (true, 5)
+        let seconds: [UInt64] = [0, 1, 2, 60, 3_600, 86_400, 7 * 86_400]
+        let plans = try seconds.map { try RecoveryPlan([backup], wallMilliseconds: (1_790_000_000 + $0) * 1000) }
+        let numbers = plans.map(\.number).sorted()
+        #expect(zip([4] + numbers, numbers).allSatisfy { $0 + 64 <= $1 }, "\(numbers)")
+        #expect(zip(plans, plans.dropFirst()).allSatisfy { $0.generation < $1.generation })
+        // A clock that is behind, or far ahead, still gives a later generation.
+        backup.centre?.generation = 1_800_000_000
+        #expect(try RecoveryPlan([backup], wallMilliseconds: 0).generation == 1_800_000_001)
+        #expect(try RecoveryPlan([backup], wallMilliseconds: .max).generation < .max)
+        (backup.centre?.generation, backup.centre?.level) = (0, 4)
+        #expect(try RecoveryPlan([backup], wallMilliseconds: 1_790_000_000_000).generation == 1)
+    }
+
+    /// A territory ignores a centre of an earlier generation than it knows.
+    @Test func theGenerationIsLaterThanAnyThatATerritoryKnows() throws {
+        var territory = Self.territory("KZ-75", 4, last: 10, told: 10)
+        territory.territory?.generation = 2
+        #expect(try RecoveryPlan([Self.centre("centre-1", 1, terms: [1]), territory]).generation == 3)
+    }
+
     /// If they counted, the plan would tell the operator to start them, but they refuse to start.
     @Test func nodesOnCopiedFilesMakeNoQuorum() throws {
         var nodes = (1...3).map { Self.centre("centre-\($0)", $0, terms: [1, 1]) }

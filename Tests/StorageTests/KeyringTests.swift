@@ -84,6 +84,29 @@ import Vault
         for leaf in [5, later + 1] { #expect(try again.leafKey(author: 4, leaf: leaf) == nil) }
     }
 
+    @Test func aRestoredKeyringGetsLaterSeatsAndAuthoritiesButNoDeletedKey() throws {
+        let scratches = (try Scratch(), try Scratch())
+        let (centre, restored) = (try open(scratches.0), try open(scratches.1))
+        for ring in [centre, restored] { try ring.plant(author: 4, seed: try secret(1)) }
+        for author in [5, 6] as [UInt32] { try centre.plant(author: author, seed: try secret(UInt8(author))) }
+        for number in [1, 2] as [UInt8] {
+            _ = try centre.replace(by: [(4, KeyNode(replacing: 4, number: number, from: try secret(10 + number)))])
+        }
+        let (first, second): (UInt64, UInt64) = (1 << 39, 3 << 38)
+        try restored.puncture(author: 4, leaves: [first + 1])
+        try restored.puncture(author: 5, leaves: [1])
+        try restored.grant([(6, 0, try #require(try centre.leafKey(author: 6, leaf: 0)))])
+        try restored.complete(with: try centre.trees().flatMap { author, tree in tree.nodes.map { (author, $0) } })
+        for author in [4, 5, 6] as [UInt32] {
+            for leaf in [0, first, second] {
+                let key = try #require(try centre.leafKey(author: author, leaf: leaf))
+                #expect(try restored.leafKey(author: author, leaf: leaf) == key, "\(author), \(leaf)")
+            }
+        }
+        #expect(try restored.leafKey(author: 4, leaf: first + 1) == nil)
+        #expect(try restored.leafKey(author: 5, leaf: 1) == nil)
+    }
+
     @Test func aWrongOperatorSecretOpensNothing() throws {
         let scratch = try Scratch()
         try open(scratch).close()

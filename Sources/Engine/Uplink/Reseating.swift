@@ -43,6 +43,22 @@ package struct Reseated: Hashable, Sendable {
     package var seat: UInt32
     /// Former logs, ascending by author.
     package var formers: [FormerLog]
+    /// Keys of the former logs, without those of destroyed blocks.
+    package var keys: [Key] = []
+
+    /// Largest number of keys. Their 250 KB must pass a slow line before the node gives up its request.
+    package static let keysMost = 5_000
+
+    /// Node of an author's key tree.
+    package struct Key: Hashable, Sendable {
+        package var author: UInt32
+        package var node: KeyNode
+
+        package init(author: UInt32, node: KeyNode) {
+            self.author = author
+            self.node = node
+        }
+    }
 
     package init(author: UInt32, seat: UInt32, formers: [FormerLog]) {
         self.author = author

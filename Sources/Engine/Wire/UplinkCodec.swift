@@ -200,6 +200,19 @@ extension Reseated: WireMessage {
         try coder.value(2, &seat, "seat")
         try coder.check(seat > 0, .outOfRange("seat"))
         try coder.list(3, &formers, "former logs")
+        try coder.list(4, &keys, "keys", most: Self.keysMost)
+    }
+}
+
+extension Reseated.Key: WireMessage {
+    static var blank: Self { Self(author: 0, node: KeyNode(depth: 0, place: 0, key: Secret())) }
+
+    mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
+        try coder.author(1, &author)
+        try coder.value(2, &node.depth, "depth")
+        try coder.value(3, &node.place, "place")
+        try coder.required(4, &node.key, "key")
+        try coder.check(KeyTree(nodes: [node]) != nil, .outOfRange("key"))
     }
 }
 

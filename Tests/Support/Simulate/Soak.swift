@@ -12,7 +12,7 @@ struct Soak {
     /// Returns the seed at each place of the run, and a description of all seeds.
     private func chooseSeeds() -> (at: @Sendable (UInt64) -> UInt64, description: String) {
         if options.rung == .system, options.seed == nil {
-            let drawn = DrawnSeeds.drawn(withRestores: true)
+            let drawn = DrawnSeeds.drawn()
             return ({ drawn[$0] }, "seeds from each range in turn: \(drawn)")
         }
         let base = options.seed ?? Simulate.drawnSeed()

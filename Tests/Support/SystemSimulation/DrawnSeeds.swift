@@ -3,28 +3,22 @@
 package struct DrawnSeeds: Sendable, CustomStringConvertible {
     /// First seed of the range at each place of a turn. In every second seed, the centre can have programs of two
     /// levels. Seeds from `withCases` on take three times as long as the others, so there are few of them.
-    private static let usual: [UInt64] = [
+    private static let turn: [UInt64] = [
         SystemWorld.withAllEvents, 1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs,
         SystemWorld.withAllEvents, SystemWorld.withCases, SystemWorld.withAllEvents, 1,
         SystemWorld.withAllEvents, SystemWorld.withLastActs, SystemWorld.withAllEvents, SystemWorld.withHostileTexts,
+        SystemWorld.withAllEvents, SystemRung.restores.lowerBound,
     ]
 
     /// Place of the first seed in the sequence.
     package let first: UInt64
 
-    private let turn: [UInt64]
+    private var turn: [UInt64] { Self.turn }
 
-    /// - Parameters:
-    ///   - first: at most 1,000,000,000, or the ranges would overlap.
-    ///   - withRestores: true to draw from `SystemRung.withRestores`, too. Some of these seeds meet a known fault.
-    package init(first: UInt64, withRestores: Bool = false) {
-        self.first = first
-        turn = Self.usual + (withRestores ? [SystemWorld.withAllEvents, SystemRung.withRestores] : [])
-    }
+    /// - Parameter first: at most 1,000,000,000, or the ranges would overlap.
+    package init(first: UInt64) { self.first = first }
 
-    package static func drawn(withRestores: Bool = false) -> DrawnSeeds {
-        DrawnSeeds(first: UInt64.random(in: 1_000_000...1_000_000_000), withRestores: withRestores)
-    }
+    package static func drawn() -> DrawnSeeds { DrawnSeeds(first: UInt64.random(in: 1_000_000...1_000_000_000)) }
 
     package subscript(place: UInt64) -> UInt64 {
         let (round, slot) = (first + place).quotientAndRemainder(dividingBy: UInt64(turn.count))

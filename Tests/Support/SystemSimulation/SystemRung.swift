@@ -1,9 +1,9 @@
 package import Simulation
 
-/// The system rung of the simulator. A seed runs in `SystemWorld`, or from `withRestores` on in `RestoreWorld`.
+/// The system rung of the simulator. A seed runs in `SystemWorld`, or in `RestoreWorld` if it is among `restores`.
 package enum SystemRung {
-    /// The first seed with editions, new authorities, backups and restores.
-    package static let withRestores: UInt64 = 10_000_000_000
+    /// Seeds with editions, new authorities, backups and restores.
+    package static let restores: Range<UInt64> = 10_000_000_000..<20_000_000_000
 
     /// Names of the values in `SeedReport.counts`.
     package static let counted = [
@@ -18,7 +18,7 @@ package enum SystemRung {
     package static func report(
         _ seed: UInt64, _ reduction: Reduction = .none, planted: String? = nil, writeLine: ((String) -> Void)? = nil
     ) -> SeedReport {
-        guard seed >= withRestores else {
+        guard restores.contains(seed) else {
             let world = SystemWorld(seed: seed, reduction: reduction, planted: planted)
             world.writeLine = writeLine
             let violation = world.run()
@@ -39,7 +39,7 @@ package enum SystemRung {
 
     /// Returns the smallest run in which the same checker still fails, or nil if the seed passes.
     package static func shrink(_ seed: UInt64) -> Reduction? {
-        guard seed >= withRestores else { return SystemWorld.shrink(seed) }
+        guard restores.contains(seed) else { return SystemWorld.shrink(seed) }
         // Steps have no times, so `until` changes nothing.
         var shrinker = Shrinker(runsMax: 40) { report(seed, $0).violation.map { ($0.checker, 0) } }
         let steps = OperatorStep.draw(seed: seed).map { (number: $0.number, time: UInt64(0)) }

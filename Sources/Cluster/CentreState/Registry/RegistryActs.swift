@@ -69,7 +69,7 @@ struct RegistryActs: CentreDuty {
         _ name: String, role: String, territory: String, seed: UInt32
     ) throws -> (author: AuthorNumber, seat: UInt32) {
         let number = AuthorNumber((apply.authors.keys.max() ?? .centre).number + 1)
-        let seat = try rows.seatCount(of: territory) + 1 + (role == "territory" ? skippedSeats() : 0)
+        let seat = try nextSeat(of: territory, skipping: role == "territory" ? skippedSeats() : 0)
         let genesis = LogChain.genesis(cluster: store.cluster, author: number.number)
         let author = CentreAuthor(number: number, territory: territory, last: 0, digest: genesis.digest, salt: nil)
         try rows.insert(author, name: name, role: role, seat: seat, seed: seed)
@@ -77,11 +77,20 @@ struct RegistryActs: CentreDuty {
         return (number, seat)
     }
 
+    /// Returns the first free seat after the skipped ones. An earlier generation can have skipped more.
+    private func nextSeat(of territory: String, skipping skipped: UInt32) throws -> UInt32 {
+        let used = try rows.seats(of: territory)
+        var seat = UInt32(used.count) + 1 + skipped
+        while skipped > 0, used.contains(seat) { seat += 1 }
+        return seat
+    }
+
     /// Number of seats that the centre leaves out after its recoveries. A lost seat has assigned provisional numbers,
     /// and they contain the number of the seat. So a new seat must not have the same one.
     private func skippedSeats() throws -> UInt32 {
-        // A provisional number has room for 2047 seats.
-        return min(try CentreStore.generation(connection), 128) * 8
+        // A provisional number has room for 2047 seats. The generation of a restored centre is a time, so it wraps.
+        let generation = try CentreStore.generation(connection)
+        return (generation <= 128 ? generation : 1 + generation % 127) * 8
     }
 
     private func succeed(_ author: AuthorNumber, by successor: AuthorNumber) throws {

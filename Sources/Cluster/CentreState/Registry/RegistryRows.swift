@@ -49,11 +49,13 @@ struct RegistryRows {
         try reason.run(Int64(author.number), Int64(former.number), Int64(cause.rawValue))
     }
 
-    func seatCount(of territory: String) throws -> UInt32 {
-        let select = try connection.statement("SELECT COUNT(*) FROM author WHERE territory = ?")
+    func seats(of territory: String) throws -> [UInt32] {
+        let select = try connection.statement("SELECT seat FROM author WHERE territory = ?")
         select.bind(territory)
         defer { select.reset() }
-        return try select.next() ? UInt32(select.integer(0)) : 0
+        var seats: [UInt32] = []
+        while try select.next() { seats.append(UInt32(clamping: select.integer(0))) }
+        return seats
     }
 
     // MARK: Tokens

@@ -2,7 +2,7 @@ import Contract
 package import NodeBase
 
 /// Plan for a centre that has lost its quorum: from which node it continues, which entries are lost, and which entries
-/// territories send again. The same summaries always give the same plan.
+/// territories send again. The same summaries give the same plan, except for the numbers of a restored centre.
 package struct RecoveryPlan: Codable, Sendable, Equatable {
     package var cluster: String
     /// Examined nodes of the centre. The node to continue from comes first.
@@ -75,9 +75,6 @@ package struct RecoveryPlan: Codable, Sendable, Equatable {
         package var entries: [NodeRemains.Entry]
     }
 
-    /// Numbers skipped above the highest known one, because lost entries may have assigned some of them.
-    static let gap: UInt32 = 64
-
     /// Node from which the centre continues.
     package var chosen: Node { nodes[0] }
 
@@ -98,8 +95,10 @@ extension RecoveryPlan {
     /// - named: Name or number of the node to continue from, even if another has more entries. Nil for the newest log.
     /// - differences: Differences between logs that were found by comparing digests.
     /// - asked: Answers of running voters. Nil if none could be asked.
+    /// - wallMilliseconds: Time of the recovery. Only copied files need it.
     package init(
-        _ all: [NodeRemains], going named: String? = nil, differences: [String] = [], asked: AskedVoters? = nil
+        _ all: [NodeRemains], going named: String? = nil, differences: [String] = [], asked: AskedVoters? = nil,
+        wallMilliseconds: UInt64 = 0
     ) throws(NodeError) {
         let centres = try Self.centres(all)
         let chosen = try Self.choice(centres, named)
@@ -115,12 +114,8 @@ extension RecoveryPlan {
         warnings =
             differences + (asked ?? AskedVoters()).warnings(own, examined: examined)
             + Self.warnings(all, chosen: chosen, own: own, others: others)
-        generation = 1 + (centres.compactMap { $0.centre?.generation }.max() ?? 0)
-        // Each entry of the centre that is not applied yet may assign a number to a new seat.
-        let seats = UInt32(own.tail.filter { $0.index > own.applied && $0.author == nil }.count)
-        let known = all.map(\.number) + centres.flatMap { $0.centre?.authors.map(\.number) ?? [] }
-        let highest = centres.compactMap { $0.centre.map { UInt32(clamping: $0.highest) } }
-        number = (known + highest).reduce(0, max) + seats + Self.gap
+        let numbers = RecoveryNumbers(all, own: own, wallMilliseconds: wallMilliseconds)
+        (generation, number) = (numbers.generation, numbers.number)
         term = 1 + (centres.compactMap { $0.centre?.term }.max() ?? 0)
     }
 

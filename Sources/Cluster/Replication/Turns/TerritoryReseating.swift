@@ -53,6 +53,7 @@ package final class TerritoryReseating: Sendable {
         if try !files.keyring.authors().contains(answer.author) {
             try files.keyring.plant(author: answer.author, seed: try seed(for: store))
         }
+        try files.keyring.complete(with: answer.keys.map { ($0.author, $0.node) })
         do {
             try NodeConfiguration.change(files.directory) { configuration in
                 configuration.author = answer.author

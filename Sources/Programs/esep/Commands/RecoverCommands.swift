@@ -101,8 +101,8 @@ struct RecoverPlanCommand: Command {
                     + "\(plan.quorum.needed). Start them. There is nothing to recover.")
         } else {
             Console.say(
-                "The centre will continue from \(plan.chosen.name) as number \(plan.number), generation "
-                    + "\(plan.generation). Next, on its machine: esep centre recover apply with the same arguments.")
+                "The centre will continue from \(plan.chosen.name) under a new number. "
+                    + "Next, on its machine: esep centre recover apply with the same arguments.")
         }
     }
 

@@ -76,9 +76,7 @@ package struct SeatAssignment {
             logger.notice(
                 "\(peer.name) has a new seat as author \(author.number), in place of author \(reseat.author): \(cause)")
             if let key = peer.key { certify(author, name: peer.name, key: key) }
-            return Reseated(
-                author: author.number, seat: seat,
-                formers: try store.seating.formers(of: peer.territory, before: author))
+            return try keys.reseated(author, seat: seat, of: peer.territory)
         case .refused("succeeded", let reason): throw Refusal(code: .cloned, reason: reason)
         case .refused("closed", let reason): throw Refusal(code: .retired, reason: reason)
         case .refused(_, let reason), .indefinite(let reason): throw Refusal(code: .overloaded, reason: reason)

@@ -139,7 +139,7 @@ struct CentreVerification {
         let certified = try? NodeCertificates.identity(files).name
         let isOwn = certified?.replica == replica
         let generation = try store.generation()
-        let recovered = generation == 0 ? "" : "; recovered \(generation) times"
+        let recovered = generation == 0 ? "" : "; recovered as generation \(generation)"
         let group = VerifyReport.Check(
             name: "group", passed: isOwn,
             finding: isOwn

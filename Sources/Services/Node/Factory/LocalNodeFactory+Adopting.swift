@@ -43,6 +43,7 @@ extension LocalNodeFactory {
         }
         try own.checkLogs(of: other, in: copy)
         if isLostSeat {
+            try own.checkSeat(differsFrom: other, in: copy)
             // The centre has lost the seat of that node, so nobody else has the keys of its entries.
             let keys = try Self.keys(of: other.authors, in: copy)
             if !isTrial {
@@ -147,5 +148,18 @@ extension LocalNodeFactory {
             keys.punctured.removeAll { !authors.contains($0.author) }
             return keys
         }
+    }
+}
+
+extension NodeConfiguration {
+    /// Throws if a lost node had the seat number of this node. Both would give the same provisional numbers.
+    fileprivate func checkSeat(differsFrom lost: NodeConfiguration, in copy: String) throws(NodeError) {
+        guard ([lost.seat] + lost.logs.map(\.seat)).contains(seat) else { return }
+        throw NodeError(
+            .conflict,
+            "This node has seat \(seat), and so had \(copy) before the centre was restored. Both would give the same "
+                + "provisional numbers. Nothing was changed.",
+            remedy: "Join a new node in an empty directory with `esep node join --rebuild`: it gets the next seat. "
+                + "Run `esep node adopt` for that node, before its first start.", field: "copy")
     }
 }

@@ -12,11 +12,13 @@ extension LocalNodeFactory {
     /// after a recovery. Throws if the files were not copied.
     ///
     /// - Parameter sentence: Sentence that the operator must type. With nil, the function only returns the sentence.
-    package func declareMoved(_ options: OpenOptions, sentence: String?) async throws(NodeError) -> String {
+    package func declareMoved(_ options: OpenOptions, sentence: String?, at now: UInt64 = SystemClock.wallMilliseconds)
+        async throws(NodeError) -> String
+    {
         let directory = NodeDirectory(options.directory)
         if let own = try? NodeConfiguration.load(directory), own.role == .centre {
             return try await declareMoved(
-                CentreDirectoryTrust(directory: directory, configuration: own), options, sentence)
+                CentreDirectoryTrust(directory: directory, configuration: own), options, sentence, at: now)
         }
         let files = try OpenedFiles.open(options)
         let own = files.configuration
@@ -36,14 +38,14 @@ extension LocalNodeFactory {
     /// Continues a centre with a single voter from copied files. As after a recovery, the node gets a new number and
     /// the centre a new generation, so that other nodes ignore the original.
     private func declareMoved(
-        _ place: CentreDirectoryTrust, _ options: OpenOptions, _ sentence: String?
+        _ place: CentreDirectoryTrust, _ options: OpenOptions, _ sentence: String?, at now: UInt64
     ) async throws(NodeError) -> String {
         // The log of a begun recovery can already name the new voter, so the checks below would give wrong advice.
         try RecoveryOrder.checkNoneBegun(place.directory)
         let answer = try await planRecovery(
             RecoveryOptions(
                 directories: [options.directory], summaries: [], going: nil, secretFile: options.secretFile,
-                isWhole: false))
+                isWhole: false), at: now)
         guard let node = answer.remains.first, let centre = node.centre, centre.isCopied == true else {
             throw .filesInPlace
         }
@@ -57,7 +59,7 @@ extension LocalNodeFactory {
             node, centre, try answer.requiredPlan(), officer: NSUserName(), sentence: expected, copy: "")
         try order.save(place.directory)
         let (prepared, files) = try prepared(options, sentence: expected)
-        _ = try complete(prepared, files)
+        _ = try complete(prepared, files, at: now)
         return expected
     }
 }

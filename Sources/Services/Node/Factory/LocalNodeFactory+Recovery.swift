@@ -17,7 +17,9 @@ import Wire
 extension LocalNodeFactory {
     /// Examines the remains of a centre that has lost its quorum. Returns their summaries, and a plan if a node of the
     /// centre is among them. Changes nothing.
-    package func planRecovery(_ options: RecoveryOptions) async throws(NodeError) -> RecoveryAnswer {
+    package func planRecovery(_ options: RecoveryOptions, at now: UInt64 = SystemClock.wallMilliseconds)
+        async throws(NodeError) -> RecoveryAnswer
+    {
         var remains: [NodeRemains] = []
         for directory in options.directories { remains.append(try .read(directory, whole: options.isWhole)) }
         remains += options.summaries
@@ -28,7 +30,8 @@ extension LocalNodeFactory {
         var differences = try Self.differences(remains, local: options.directories)
         let local = remains.prefix(options.directories.count).filter { $0.centre != nil }
         let asked = try await Self.askVoters(local, secretFile: options.secretFile, notes: &differences)
-        let plan = try RecoveryPlan(remains, going: options.going, differences: differences, asked: asked)
+        let plan = try RecoveryPlan(
+            remains, going: options.going, differences: differences, asked: asked, wallMilliseconds: now)
         if let chosen = local.first(where: { $0.number == plan.chosen.number }),
             let end = NodeDirectory(chosen.directory).end
         {
@@ -216,7 +219,7 @@ extension LocalNodeFactory {
         }
         var (order, files) = try prepared(options, sentence: sentence)
         if let officers = try await RecoveryConsent(files).obtained(signIn) { order.officer = officers }
-        return try complete(order, files)
+        return try complete(order, files, at: SystemClock.wallMilliseconds)
     }
 
     /// Returns the prepared recovery and the opened files of the node. Throws unless the sentence is the right one.
@@ -240,10 +243,10 @@ extension LocalNodeFactory {
     }
 
     /// Carries out the recovery. A second call completes one that failed midway.
-    func complete(_ prepared: RecoveryOrder, _ files: OpenedFiles) throws(NodeError) -> RecoveryOrder {
+    func complete(_ prepared: RecoveryOrder, _ files: OpenedFiles, at now: UInt64) throws(NodeError) -> RecoveryOrder {
         let directory = files.directory
         var order = prepared
-        try Self.append(prepared, files, begun: &order)
+        try Self.append(prepared, files, begun: &order, at: now)
         let certificates = try Self.certificates(order, files)
         do {
             try NodeCertificates.save(directory, chain: certificates)
@@ -266,7 +269,7 @@ extension LocalNodeFactory {
 
     /// Appends the entries of the recovery, unless an earlier attempt did.
     private static func append(
-        _ order: RecoveryOrder, _ files: OpenedFiles, begun: inout RecoveryOrder
+        _ order: RecoveryOrder, _ files: OpenedFiles, begun: inout RecoveryOrder, at wall: UInt64
     ) throws(NodeError) {
         let store = try NodeError.translated(
             StoppedCentreFiles(
@@ -285,7 +288,7 @@ extension LocalNodeFactory {
         try begun.save(files.directory)
         try NodeError.translating { () throws(StorageError) in
             let clock = try store.clock()
-            let now = max(SystemClock.wallMilliseconds, clock.leaderMilliseconds)
+            let now = max(wall, clock.leaderMilliseconds)
             let recovery = Recovery(
                 generation: order.generation, number: order.number, name: order.name,
                 address: files.configuration.listen ?? "", kept: order.last, officer: order.officer)

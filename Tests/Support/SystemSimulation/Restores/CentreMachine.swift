@@ -100,12 +100,12 @@ final class CentreMachine: Machine {
     }
 
     /// Continues under a new number and generation, as `esep node moved` does.
-    func move(to path: String) throws {
+    func move(to path: String, at moment: Moment) throws {
         self.path = path
         try CallingThread.run {
             let (factory, options) = (LocalNodeFactory(logger: .silent), OpenOptions(directory: path))
             _ = try await factory.declareMoved(
-                options, sentence: try await factory.declareMoved(options, sentence: nil))
+                options, sentence: try await factory.declareMoved(options, sentence: nil), at: moment.wallMilliseconds)
         }
     }
 

@@ -3,6 +3,7 @@ import Foundation
 import Logging
 import NodeBase
 import Replication
+import Roles
 import Storage
 import Transport
 import Vault
@@ -17,7 +18,7 @@ protocol Machine: AnyObject {
     func start() throws
     func stop() throws
     /// Continues with the directory that a restore has written.
-    func move(to path: String) throws
+    func move(to path: String, at moment: Moment) throws
     /// Makes a backup of the running node, as `esep backup create` does.
     func backUp(_ request: BackupRequest) throws
 }

@@ -118,12 +118,11 @@ struct PersonsFound {
             case .acknowledged:
                 guard let record else { throw Violation("persons", "the centre lacks \(card.label)") }
                 try requireFound(card, anchor: record.anchor, store)
-                // A card that comes back to a restored territory stays closed there if the keys are older than it.
-                guard isShown.atCentre, isShown.atTerritory || territory?.cards.contains(place) == false else {
+                guard isShown.atCentre, isShown.atTerritory else {
                     let node = isShown.atCentre ? card.territory : "the centre"
                     throw Violation("persons", "\(node) shows \(card.label) without the person")
                 }
-                if isShown.atTerritory { territory?.cards.insert(place) }
+                territory?.cards.insert(place)
             case .destroyed where isShown.atCentre || isShown.atTerritory:
                 let node = isShown.atCentre ? "the centre" : card.territory
                 throw Violation("persons", "\(node) shows \(card.label), whose data were destroyed")

@@ -25,6 +25,9 @@ extension RestoreWorld {
         }
     }
 
+    /// Virtual microseconds that a restore takes.
+    private static let restoreTime: UInt64 = 1_000_000
+
     private var privateKey: String { folder + "/backup.key" }
     private var publicKey: String { folder + "/backup.pub" }
 
@@ -93,6 +96,15 @@ extension RestoreWorld {
         throw Violation("backups", "a restore of \(machine.label) accepts \(pair), but the rehearsal finds \(fault)")
     }
 
+    /// A territory ignores a centre of an earlier generation than it knows.
+    private func noteGeneration() throws {
+        let generation = try centre.store.generation()
+        guard generation > lastGeneration else {
+            throw Violation("numbers", "the restored centre has generation \(generation), after \(lastGeneration)")
+        }
+        lastGeneration = generation
+    }
+
     /// Loses the disk of a node, and restores the node as the manual says.
     func restore(_ machine: any Machine, _ dice: inout SplitMix) throws {
         guard let (pair, restore) = try choose(for: machine, &dice) else { return }
@@ -100,10 +112,12 @@ extension RestoreWorld {
         try stop(machine)
         let path = "\(folder)/restored-\(nextNumber())"
         _ = try restore.run(to: path, secretFile: nil)
-        try machine.move(to: path)
+        now += Self.restoreTime
+        try machine.move(to: path, at: moment)
         let cards = machine.shelf.cards[pair.head.number] ?? []
         guard let territory = machine as? TerritoryMachine else {
             try startCentre()
+            try noteGeneration()
             return try persons.noteLoss(centre, territories, centreCards: cards)
         }
         territory.cards = cards

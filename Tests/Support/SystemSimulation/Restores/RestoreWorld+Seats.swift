@@ -105,8 +105,8 @@ extension RestoreWorld {
             case .seated(_, let author, let seat):
                 say("\(peer.name) has a new seat as author \(author.number)")
                 if let key = peer.key { _ = try commit(.certified(author, name: peer.name, key: key)) }
-                let formers = try centre.store.seating.formers(of: peer.territory, before: author)
-                centre.inbox.append(.reseated(session, Reseated(author: author.number, seat: seat, formers: formers)))
+                let answer = try centre.running.parts.keys.reseated(author, seat: seat, of: peer.territory)
+                centre.inbox.append(.reseated(session, answer))
             case .refused("succeeded", let reason):
                 centre.inbox.append(.reseatRefused(session, Refusal(code: .cloned, reason: reason)))
             case let other: centre.inbox.append(.reseatRefused(session, Refusal(code: .overloaded, reason: "\(other)")))
@@ -126,18 +126,31 @@ extension RestoreWorld {
             guard let since = old.refusedSince, now >= since + Self.patience else { continue }
             say("\(old.label) is replaced: \(reason)")
             try stop(old)
-            let new = try join(old.territory)
+            let new = try heir(of: old)
             territories[place] = new
-            _ = try CallingThread.run { [new = new.path, old = old.path] in
-                try await LocalNodeFactory(logger: .silent).adopt(
-                    OpenOptions(directory: new), from: old, isTrial: false
-                )
-                .entries
-            }
             new.cards = old.cards
             try new.start()
             try persons.noteLoss(centre, territories)
         }
+    }
+
+    /// Joins a node that adopts an old directory. If the old node had the same seat, operators join another one.
+    private func heir(of old: TerritoryMachine) throws -> TerritoryMachine {
+        for _ in 0..<8 {
+            let new = try join(old.territory)
+            do {
+                _ = try CallingThread.run { [new = new.path, old = old.path] in
+                    try await LocalNodeFactory(logger: .silent).adopt(
+                        OpenOptions(directory: new), from: old, isTrial: false
+                    )
+                    .entries
+                }
+                return new
+            } catch let error as NodeError where error.code == .conflict {
+                say("\(new.label) adopts nothing: \(error.sentence)")
+            }
+        }
+        throw Violation("seats", "no new node can adopt \(old.label)")
     }
 
     // MARK: Authorities
@@ -153,6 +166,18 @@ extension RestoreWorld {
         let key = try X509File(der: next.certificates[0]).key
         try there.files.keyring.store(try next.bytes(), name: AuthorityKeys.name(of: key))
         try require(.authorityReplaced(AuthorityChange(number: number, key: key, refused: [])))
+    }
+
+    /// Notes which nodes use the present authority, as `RenewedCertificates` does. Their earlier certificates are refused
+    /// from then on. Returns true if there was such a node.
+    func noteRenewals() throws -> Bool {
+        for territory in territories {
+            let key = try territory.running.own.identity.certificate.keyDigest.hex
+            guard try !centre.law.authority.hasRenewed(key) else { continue }
+            try require(.certificateRenewed(node: territory.label, key: key))
+            return true
+        }
+        return false
     }
 
     /// Restarts the centre with a certificate of the authority that its law names, as `AuthorityAdoption` does.

@@ -25,10 +25,12 @@ final class RestoreWorld {
     var territories: [TerritoryMachine] = []
     var persons = PersonsFound()
     /// Virtual microseconds since the start, without the days that `passDays` has skipped.
-    private(set) var now: UInt64 = 0
+    var now: UInt64 = 0
     var skippedDays = 0
     private(set) var stepsTaken = 0
     var turns = 0
+    /// Generation of the last restore of the centre.
+    var lastGeneration: UInt32 = 0
     private var lastNumber: UInt64 = 0
     /// Outcomes of acts at the centre that nobody has read yet, by ticket.
     var outcomes: [UInt64: [OwnOutcome]] = [:]
@@ -147,6 +149,7 @@ final class RestoreWorld {
             try replaceRefusedNodes()
             let lack = try missingToRest()
             (calm, missing) = (lack == nil ? calm + 1 : 0, lack ?? missing)
+            if calm == 2, try noteRenewals() { calm = 0 }
             guard calm > 3 else { continue }
             for territory in territories { try territory.eraseKeys() }
             say("the cluster is at rest")

@@ -81,7 +81,7 @@ final class TerritoryMachine: Machine {
         process.files.lock.closeInOrder()
     }
 
-    func move(to path: String) {
+    func move(to path: String, at _: Moment) {
         (self.path, refusal, refusedSince) = (path, nil, nil)
     }
 

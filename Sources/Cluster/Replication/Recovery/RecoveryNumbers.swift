@@ -1,0 +1,34 @@
+import Wire
+
+/// Generation of a recovered centre, and the number of its first node. Later authors and members count on from that
+/// number, and the seats of territories follow from the generation.
+///
+/// Files in place are recovered once, so both numbers can count on from the files. A backup can be restored again, and
+/// knows nothing of the centre that its earlier restore began. Only the clock tells such centres apart.
+struct RecoveryNumbers: Equatable {
+    var generation: UInt32
+    var number: UInt32
+
+    /// Numbers skipped above the highest known one, because lost entries may have assigned some of them.
+    private static let gap: UInt32 = 64
+    /// Number of gaps among which the clock chooses. A prime, so that one time of day gives another gap each day.
+    private static let choices: UInt32 = 1021
+    /// Half of all author numbers. Above it, a restore skips a single gap.
+    private static let plenty: UInt32 = 1 << 22
+
+    /// - Parameter own: node from which the centre continues.
+    init(_ all: [NodeRemains], own: NodeRemains.Centre, wallMilliseconds: UInt64) {
+        let centres = all.compactMap(\.centre)
+        generation = 1 + (centres.map(\.generation) + all.compactMap(\.territory?.generation)).reduce(0, max)
+        // Each entry of the centre that is not applied yet may assign a number to a new seat.
+        let seats = UInt32(own.tail.filter { $0.index > own.applied && $0.author == nil }.count)
+        let known = all.map(\.number) + centres.flatMap { $0.authors.map(\.number) + [UInt32(clamping: $0.highest)] }
+        number = known.reduce(0, max) + seats + Self.gap
+        guard own.isCopied == true else { return }
+        // Later recoveries need greater generations, even if the clock is far ahead.
+        let second = UInt32(min(wallMilliseconds / 1000, UInt64(UInt32.max) - 1_000_000))
+        if number < Self.plenty { number += Self.gap * (second % Self.choices) }
+        // Voters of earlier levels skip the same seats after every large generation.
+        if own.level ?? 0 >= Level.fifth.number { generation = max(generation, second) }
+    }
+}
