@@ -7,7 +7,7 @@ package struct DrawnSeeds: Sendable, CustomStringConvertible {
         SystemWorld.withAllEvents, 1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs,
         SystemWorld.withAllEvents, SystemWorld.withCases, SystemWorld.withAllEvents, 1,
         SystemWorld.withAllEvents, SystemWorld.withLastActs, SystemWorld.withAllEvents, SystemWorld.withHostileTexts,
-        SystemWorld.withAllEvents, SystemRung.restores.lowerBound,
+        SystemWorld.withAllEvents, SystemRung.withKills,
     ]
 
     /// Place of the first seed in the sequence.

@@ -4,6 +4,8 @@ package import Simulation
 package enum SystemRung {
     /// Seeds with editions, new authorities, backups and restores.
     package static let restores: Range<UInt64> = 10_000_000_000..<20_000_000_000
+    /// The first of these seeds that also kills nodes.
+    package static let withKills: UInt64 = 15_000_000_000
 
     /// Names of the values in `SeedReport.counts`.
     package static let counted = [

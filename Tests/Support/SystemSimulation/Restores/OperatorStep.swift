@@ -8,6 +8,7 @@ struct OperatorStep {
         case replaceAuthority
         case backUpCentre, backUpTerritory, rehearse, restoreCentre, restoreTerritory
         case joinTerritory, cutLine, restartCentre, restartTerritory
+        case kill
     }
 
     var number: Int
@@ -23,9 +24,10 @@ struct OperatorStep {
     /// Draws the steps of a seed, in any order. A seed leaves out some kinds and prefers others.
     static func draw(seed: UInt64) -> [OperatorStep] {
         var dice = SplitMix(seed: seed ^ 0xBAC)
-        let urn = weights.flatMap { kind, weight in
+        var urn = weights.flatMap { kind, weight in
             Array(repeating: kind, count: weight * (kind == .register ? 1 : dice.pick([0, 1, 1, 2])))
         }
+        if seed >= SystemRung.withKills { urn += Array(repeating: .kill, count: urn.count / 4) }
         return (0..<dice.next(in: 10...20)).map { number in
             OperatorStep(number: number, kind: dice.pick(urn), dice: SplitMix(seed: dice.next()))
         }

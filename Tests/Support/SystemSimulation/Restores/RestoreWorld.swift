@@ -29,6 +29,7 @@ final class RestoreWorld {
     var skippedDays = 0
     private(set) var stepsTaken = 0
     var turns = 0
+    var kills: [Kill] = []
     /// Generation of the last restore of the centre.
     var lastGeneration: UInt32 = 0
     private var lastNumber: UInt64 = 0
@@ -117,6 +118,8 @@ final class RestoreWorld {
             close(territory)
         case .restartCentre: try restartCentre()
         case .restartTerritory: try restart(territory)
+        case .kill:
+            return kills.append(Kill(place: dice.next(below: machines.count), ticksLeft: dice.next(in: 1...25)))
         }
         // Otherwise the next step meets messages on their way, and nodes that have not recovered yet.
         if step.kind != .cutLine, dice.next(below: 2) == 0 { return try rest() }
@@ -128,6 +131,7 @@ final class RestoreWorld {
     /// Lets a tick pass. Each node runs a turn, and then the leader does the work that a real one does in tasks.
     func passTick() throws {
         now += Self.tick
+        try passKills()
         centre.inbox.append(.tick)
         try runCentreTurn()
         for territory in territories {
@@ -160,6 +164,7 @@ final class RestoreWorld {
 
     /// Returns what the cluster still lacks, or nil.
     private func missingToRest() throws -> String? {
+        guard kills.isEmpty else { return "a kill is due" }
         let role = try centre.running.role
         guard role.openTerm != nil, role.applied == role.replica.lastMark.index else {
             return "the centre has not applied its log"
