@@ -70,6 +70,22 @@ struct MembershipPlanTests {
         #expect(try #require(error).sentence.contains("centre-4 has not caught up"))
     }
 
+    @Test func aWishThatIsAlreadyTrueNeedsNoStep() throws {
+        for (verb, nodes) in [(MemberChangeRequest.Verb.add, ["centre-2", "centre-4"]), (.promote, ["centre-2"])] {
+            let plan = try Self.plan(verb, nodes, Self.group(live: [1]))
+            #expect(plan.steps.isEmpty && plan.before == plan.after && plan.warning.isEmpty)
+        }
+        #expect(try Self.plan(.add, ["centre-4", "centre-5"], Self.group()).steps == [.addLearner(5)])
+        #expect(try Self.plan(.promote, ["centre-3", "centre-4"], Self.group()).steps == [.promote(4)])
+    }
+
+    @Test func aPromotionNamesTheLearnerThatIsNotConnected() throws {
+        let error = #expect(throws: NodeError.self) {
+            try Self.plan(.promote, ["centre-4"], Self.group(live: [1, 2, 3]))
+        }
+        #expect(try #require(error).sentence.contains("centre-4 is not connected"))
+    }
+
     @Test func aNodeIsNamedByItsNumberOrByTheNameThatItHadLast() throws {
         var group = Self.group()
         group.names[5] = "centre-2"

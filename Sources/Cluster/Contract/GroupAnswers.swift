@@ -104,13 +104,18 @@ package struct MemberChangeAnswer: PlainAnswer, DescribedValue {
     package var isDone: Bool
     /// The reason for a refusal; empty if there is none.
     package var warning: String
+    /// False after a dry run, and if the group was already as requested. Nil from earlier releases.
+    package var isChanged: Bool?
 
     package init(before: GroupAnswer, after: GroupAnswer, isDone: Bool, warning: String) {
+        isChanged = isDone
         self.before = before
         self.after = after
         self.isDone = isDone
         self.warning = warning
     }
+
+    package mutating func finish(isChanged: Bool = true) { (isDone, self.isChanged) = (true, isChanged) }
 }
 
 /// `POST /v1/members/transfer`: transfers the lead to `node`, or if it is nil to the voter with the most entries.

@@ -26,7 +26,8 @@ package enum GroupText {
         table.add("failures tolerated", "\(before.tolerated)", "\(after.tolerated)")
         table.add("voters connected now", "\(before.live)", "\(after.live)")
         let warning = answer.warning.isEmpty ? [] : ["warning: \(answer.warning)"]
-        return ([table.text] + warning + [answer.isDone ? "done" : "nothing was changed"]).joined(separator: "\n")
+        let isChanged = answer.isChanged ?? answer.isDone
+        return ([table.text] + warning + [isChanged ? "done" : "nothing was changed"]).joined(separator: "\n")
     }
 
     /// Returns the text for the end of a recovery, which changes no member.

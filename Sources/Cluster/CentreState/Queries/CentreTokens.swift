@@ -7,7 +7,14 @@ package struct StoredToken: Hashable, Sendable {
     package var territory: String
     /// End of validity in Unix milliseconds.
     package var expiresMilliseconds: UInt64
-    package var isUsed: Bool
+    /// Node that the token has seated; nil while the token is unused.
+    package var user: User?
+
+    package struct User: Hashable, Sendable {
+        package var author: AuthorNumber
+        package var name: String
+        package var seat: UInt32
+    }
 }
 
 /// Reads join tokens.
@@ -17,13 +24,22 @@ package struct CentreTokens {
     /// Returns the token with this hash. Nil if no such token was issued.
     package func find(hash: [UInt8]) throws(StorageError) -> StoredToken? {
         try file.read { connection in
-            let select = try connection.statement("SELECT role, territory, expires, used_by FROM token WHERE hash = ?")
+            let select = try connection.statement(
+                """
+                SELECT token.role, token.territory, expires, number, name, seat
+                FROM token LEFT JOIN author ON number = used_by WHERE hash = ?
+                """)
             select.bind(hash)
             defer { select.reset() }
             guard try select.next() else { return nil }
             return StoredToken(
                 role: select.text(0), territory: select.text(1),
-                expiresMilliseconds: UInt64(bitPattern: select.integer(2)), isUsed: !select.isNull(3))
+                expiresMilliseconds: UInt64(bitPattern: select.integer(2)),
+                user: select.optionalInteger(3).map {
+                    .init(
+                        author: AuthorNumber(UInt32(clamping: $0)), name: select.text(4),
+                        seat: UInt32(clamping: select.integer(5)))
+                })
         }
     }
 

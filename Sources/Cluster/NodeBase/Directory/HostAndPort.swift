@@ -1,3 +1,6 @@
+import Glibc
+import Transport
+
 /// Parser of `HOST:PORT`. An IPv6 host is written in brackets.
 package enum HostAndPort {
     package static func parse(_ text: String) -> (host: String, port: Int)? {
@@ -7,5 +10,31 @@ package enum HostAndPort {
         var host = String(text[..<colon])
         if host.hasPrefix("["), host.hasSuffix("]") { host = String(host.dropFirst().dropLast()) }
         return host.isEmpty ? nil : (host, port)
+    }
+
+    /// Returns false for an address that names no single machine and port: wildcards such as `0.0.0.0` and `::`,
+    /// multicast, broadcast and port 0.
+    package static func isDialable(_ text: String) -> Bool {
+        guard let (host, port) = parse(text), port != 0, !isWildcard(host) else { return false }
+        guard case .address(let bytes)? = HostName(host) else { return true }
+        return bytes.count == 4 ? bytes[0] & 0xF0 != 224 && bytes != [255, 255, 255, 255] : bytes[0] != 255
+    }
+
+    /// Returns the address that other nodes get for a node that listens at `listen`. The name of the machine replaces a
+    /// wildcard, at which every other node would reach itself.
+    package static func announced(_ listen: String, machine: @autoclosure () -> String = machineName) -> String {
+        guard let (host, port) = parse(listen), isWildcard(host) else { return listen }
+        return "\(machine()):\(port)"
+    }
+
+    package static var machineName: String {
+        var name = [CChar](repeating: 0, count: 256)
+        guard gethostname(&name, name.count - 1) == 0, name[0] != 0 else { return "localhost" }
+        return String(decoding: name.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    }
+
+    /// The resolver also reads short forms such as `0`, and IPv4 inside IPv6.
+    private static func isWildcard(_ host: String) -> Bool {
+        host.allSatisfy { "0.:".contains($0) } || HostName(host) == HostName("::ffff:0.0.0.0")
     }
 }

@@ -63,8 +63,10 @@ package final class GroupAddresses: Sendable {
         let members = node.published.membership?.members ?? [peers.own.replica]
         let first = standing?.leader ?? peers.own.replica
         let order = members.sorted { ($0 == first ? 0 : 1, $0) < ($1 == first ? 0 : 1, $1) }
-        var addresses = order.compactMap { peers.address(of: $0) }.filter { !$0.isEmpty }
-        for address in [next] + nextOfOthers() where !address.isEmpty && !addresses.contains(address) {
+        var addresses: [String] = []
+        // Members with an earlier release announce a wildcard as it is.
+        for address in order.compactMap({ peers.address(of: $0) }) + [next] + nextOfOthers()
+        where HostAndPort.isDialable(address) && !addresses.contains(address) {
             addresses.append(address)
         }
         return CentreMap(
@@ -112,7 +114,7 @@ package final class GroupAddresses: Sendable {
         state.withLock { $0.recovery = held }
         // The operator may be editing an unreadable file. It is read again within a second.
         if let written = try? NodeConfiguration.load(directory) {
-            state.withLock { $0.next = written.listen ?? "" }
+            state.withLock { $0.next = HostAndPort.announced(written.listen ?? "") }
             // If all nodes move together, the log has only their old addresses, and nobody can write the new ones.
             let next = nextOfOthers()
             if !Set(next).isSubset(of: written.centre) {

@@ -6,6 +6,7 @@ package import Roles
 /// Plan for a change of the centre's group: the steps, the group before and after, and a warning. It is computed before
 /// anything is proposed, and depends only on `Knowledge`.
 package struct MembershipPlan {
+    /// Empty if the group is already as requested.
     package var steps: [MembershipStep]
     package var before: GroupAnswer
     package var after: GroupAnswer
@@ -108,25 +109,30 @@ package struct MembershipPlan {
                 .invalid, change.verb == .replace ? "replace takes OLD and NEW." : "No node is named.",
                 remedy: "`esep centre member list` shows names and numbers.", field: "nodes")
         }
+        let membership = known.membership
         switch change.verb {
-        case .add: steps = replicas.sorted().map { .addLearner($0) }
-        case .promote: steps = replicas.map { .promote($0) }
+        case .add: steps = replicas.sorted().filter { !membership.isMember($0) }.map { .addLearner($0) }
+        case .promote: steps = replicas.filter { !membership.voters.contains($0) }.map { .promote($0) }
         case .demote: steps = replicas.map { .demote($0) }
         case .remove: steps = replicas.map { .remove($0) }
         case .replace: steps = [.remove(replicas[0]), .promote(replicas[1])]
         // `MemberOperations.change` handles these verbs without a plan.
         case .goOn, .rekey: steps = []
         }
-        let membership = known.membership
         guard !membership.isJoint else {
             throw NodeError(
                 .busy, "Another change of the group is in progress.", remedy: "Try again when it has ended.")
         }
         let changed: Membership
         do throws(MembershipFault) {
-            changed = try membership.changed(by: steps)
+            changed = steps.isEmpty ? membership : try membership.changed(by: steps)
         } catch {
             throw NodeError(fault: error, known)
+        }
+        for case .promote(let replica) in steps where !known.live.contains(replica) {
+            throw NodeError(
+                .refused, "\(known.name(replica)) is not connected now.",
+                remedy: "Start that node, and check its address in `esep centre member list`.", field: "nodes")
         }
         for case .promote(let replica) in steps where !known.isCaughtUp(replica) {
             throw NodeError(

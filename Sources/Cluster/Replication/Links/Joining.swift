@@ -13,7 +13,7 @@ import Wire
 /// Answer to a request to join (design, "Link").
 ///
 /// The Raft log makes sure that a token is used once. The seed of the new key tree is on a quorum before the log
-/// assigns the author number.
+/// assigns the author number. The seed also proves that a request repeats the one that spent the token.
 package struct Joining {
     let files: OpenedFiles
     let own: OwnCertificate
@@ -123,8 +123,41 @@ package struct Joining {
             throw JoinRefusal(code: .unknownToken, reason: "this centre did not issue this token")
         }
         try requireIssuer(token, hash)
-        guard token.role == "centre" else { return try await seat(request, hash, token) }
-        return try await seatCentre(request, hash)
+        let user = try repeatedUser(of: token, hash, request)
+        guard token.role == "centre" else { return try await seat(request, hash, token, repeating: user) }
+        return try await seatCentre(request, hash, repeating: user)
+    }
+
+    /// Time after the end of a token in which its node can ask again for an answer that it has lost.
+    private static let repeatMilliseconds: UInt64 = 24 * 3_600_000
+
+    /// Returns the node that the token has seated, if this request comes from that node; nil for an unused token.
+    /// Throws for every other request with a spent token, and once the node has begun its work.
+    private func repeatedUser(
+        of token: StoredToken, _ hash: [UInt8], _ request: JoinRequest
+    ) throws -> StoredToken.User? {
+        guard let user = token.user else { return nil }
+        let replica = ReplicaID(UInt64(user.author.number))
+        let isUnused =
+            try store.seat(of: user.author).map { $0.isInUse && $0.frontier == 0 }
+            ?? !(node.published.isMember(replica) || node.published.isRetired(replica))
+        guard isUnused, SystemClock.wallMilliseconds <= token.expiresMilliseconds + Self.repeatMilliseconds,
+            let number = try store.tokens.seed(of: user.author)?.name,
+            try keys.secret(SeedName(tokenHash: hash, seed: number).text) == request.treeSeed.bytes
+        else { throw JoinRefusal.used }
+        guard request.name.isEmpty || request.name == user.name else {
+            throw JoinRefusal(
+                code: .nameTaken, reason: "this token has seated the node as \(user.name): repeat with that --name")
+        }
+        return user
+    }
+
+    private func spread(_ request: JoinRequest, _ hash: [UInt8]) async throws -> SeedName {
+        guard let seed = try await spreadSeed(request.treeSeed, hash) else {
+            throw JoinRefusal(
+                code: .overloaded, reason: "too few nodes of the centre have stored the new key: try again")
+        }
+        return seed
     }
 
     /// Throws if the new node would replace a connected node of the territory that the request does not name. A token
@@ -155,25 +188,27 @@ package struct Joining {
     }
 
     private func seat(
-        _ request: JoinRequest, _ hash: [UInt8], _ token: StoredToken
+        _ request: JoinRequest, _ hash: [UInt8], _ token: StoredToken, repeating user: StoredToken.User?
     ) async throws -> [Message] {
-        if request.isRebuild { try checkReplacement(in: token.territory, by: request) }
+        if request.isRebuild, user == nil { try checkReplacement(in: token.territory, by: request) }
         let seats = try store.seats().filter { $0.territory == token.territory }.count
-        let name = request.name.isEmpty ? "\(token.territory.lowercased())-\(seats + 1)" : request.name
+        let name = user?.name ?? (request.name.isEmpty ? "\(token.territory.lowercased())-\(seats + 1)" : request.name)
         let peer = PeerName(cluster: request.cluster, role: .territory, place: token.territory, name: name)
         // Sign before the log spends the token: a request that cannot be signed must not use up the token.
         let certificate = try sign(request, as: peer)
         let signed = try PeerCertificate(
             der: certificate, cluster: request.cluster, authorities: [authority.certificate])
-        guard let seed = try await spreadSeed(request.treeSeed, hash) else {
-            throw JoinRefusal(
-                code: .overloaded, reason: "too few nodes of the centre have stored the new key: try again")
-        }
         let epoch = try await epochs.current()
-        let (author, seat) =
-            request.isRebuild
-            ? try await rebuild(seed, name: name, territory: token.territory)
-            : try await spend(seed, name: name, role: token.role, territory: token.territory)
+        let (author, seat): (AuthorNumber, UInt32)
+        if let user {
+            (author, seat) = (user.author, user.seat)
+            try requireSameRequest(request, key: signed.keyDigest, as: author)
+        } else if request.isRebuild {
+            (author, seat) = try await rebuild(spread(request, hash), name: name, territory: token.territory)
+        } else {
+            (author, seat) = try await spend(
+                spread(request, hash), name: name, role: token.role, territory: token.territory)
+        }
         certify(author, name, signed.keyDigest)
         // Without a rebuild, the node only notes which logs it lacks.
         let formers = try store.seating.formers(of: token.territory, before: author)
@@ -193,6 +228,16 @@ package struct Joining {
         return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
     }
 
+    /// Throws if a repeat asks for more than the first request got: another key, or the keys of the former logs.
+    private func requireSameRequest(_ request: JoinRequest, key: Digest, as author: AuthorNumber) throws {
+        guard let seat = try store.seat(of: author), seat.key ?? key == key else { throw JoinRefusal.used }
+        let wasRebuild = try store.seating.report(of: seat, limit: 0) != nil
+        guard wasRebuild != request.isRebuild else { return }
+        throw JoinRefusal(
+            code: .badRequest,
+            reason: "this token has seated \(seat.name) \(wasRebuild ? "with" : "without") --rebuild: repeat it so")
+    }
+
     /// Seats a node that replaces all earlier nodes of a territory. The token proves that an operator wants this.
     private func rebuild(
         _ seed: SeedName, name: String, territory: String
@@ -205,7 +250,9 @@ package struct Joining {
 
     /// Seats a new node of the centre. Its certificate contains the author number as the node's number. The node
     /// becomes a member of the group, and gets the group's keys, only when an operator adds it.
-    private func seatCentre(_ request: JoinRequest, _ hash: [UInt8]) async throws -> [Message] {
+    private func seatCentre(
+        _ request: JoinRequest, _ hash: [UInt8], repeating user: StoredToken.User?
+    ) async throws -> [Message] {
         let members = try store.members()
         guard HostAndPort.parse(request.address) != nil else {
             throw JoinRefusal(
@@ -216,7 +263,7 @@ package struct Joining {
         }
         let live = members.filter { !node.published.isRetired($0.replica) }
         let names = Set(live.map(\.name) + [files.configuration.name])
-        guard !names.contains(request.name) else {
+        guard user != nil || !names.contains(request.name) else {
             throw JoinRefusal(
                 code: .nameTaken, reason: nameTaken(request, names, live.first { $0.name == request.name }))
         }
@@ -224,8 +271,13 @@ package struct Joining {
         // can be signed.
         let trial = PeerName(cluster: request.cluster, replica: ReplicaID(UInt64(UInt32.max)), name: request.name)
         _ = try sign(request, as: trial)
-        let (author, seat) = try await spend(
-            SeedName(tokenHash: hash, seed: 0), name: request.name, role: "centre", territory: AuthorName.centre.place)
+        let (author, seat): (AuthorNumber, UInt32)
+        if let user {
+            (author, seat) = (user.author, user.seat)
+        } else {
+            (author, seat) = try await spend(
+                spread(request, hash), name: request.name, role: "centre", territory: AuthorName.centre.place)
+        }
         let replica = ReplicaID(UInt64(author.number))
         let listens = ControlEntry.member(
             action: "listens", number: replica.number, name: request.name, address: request.address,
@@ -288,6 +340,10 @@ package struct Joining {
     private func centre() -> [JoinAnswer.Peer] {
         addresses.map(node.published.standing).addresses.map { JoinAnswer.Peer(name: "", address: $0) }
     }
+}
+
+extension JoinRefusal {
+    fileprivate static let used = JoinRefusal(code: .usedToken, reason: "the token has been used: issue another one")
 }
 
 extension JoinRefusal.Code {

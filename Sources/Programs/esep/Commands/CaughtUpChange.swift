@@ -15,13 +15,15 @@ struct CaughtUpChange {
     func answer() async throws -> MemberChangeAnswer {
         let end = ContinuousClock.now + .seconds(limit.seconds)
         var first: UInt64?
+        var said: Sentence?
         var bar = ProgressBar(total: nil, unit: "entries")
         defer { bar.finish() }
         while let refusal = try await refusal() {
             guard ContinuousClock.now < end else { throw refusal }
+            if said != refusal.detail { Console.complain("\(refusal.detail) Waiting up to \(limit.text).") }
+            said = refusal.detail
             let behind = try await behind()
             if first == nil {
-                Console.complain("\(refusal.detail) Waiting up to \(limit.text).")
                 first = behind
                 bar.total = behind
             }
@@ -32,7 +34,7 @@ struct CaughtUpChange {
         return try await client.ask(.changeMembers, request)
     }
 
-    /// Returns the refusal of a dry run while a new voter lacks entries; nil once the change is possible.
+    /// Returns the refusal of a dry run while a new voter is away or lacks entries; nil once the change is possible.
     private func refusal() async throws -> ProblemAnswer? {
         var plan = request
         plan.isDryRun = true

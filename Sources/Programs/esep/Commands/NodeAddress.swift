@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClientCommands
 import Node
+import NodeBase
 import Terminal
 
 struct NodeAddress: Command {
@@ -28,7 +29,7 @@ struct NodeAddress: Command {
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String
 
     mutating func validate() throws {
-        if let listen { try checkAddress(listen, "The address") }
+        if let listen { try checkListening(listen, "The address") }
         if let http { try checkAddress(http, "--http") }
         for one in centre?.split(separator: ",", omittingEmptySubsequences: false) ?? [] {
             try checkAddress(String(one), "--centre")
@@ -41,13 +42,14 @@ struct NodeAddress: Command {
                 directory: absolute(data), listen: listen, http: http,
                 centre: centre.map { $0.split(separator: ",").map(String.init) }))
         var table = Table(.text("node"), .text(addresses.name))
-        if let listen = addresses.listen { table.add("reached at", listen) }
+        if let listen = addresses.listen { table.add("reached at", HostAndPort.announced(listen)) }
         if let http = addresses.http { table.add("HTTP API at", http) }
         table.add("centre at", addresses.centre.joined(separator: ", "))
         if !addresses.formerCentre.isEmpty {
             table.add("centre before", addresses.formerCentre.joined(separator: ", "))
         }
         Console.say(table.text)
+        if let listen { warnOfWildcard(listen) }
         if listen != nil || http != nil { Console.say("The node uses the new address from its next start.") }
     }
 }

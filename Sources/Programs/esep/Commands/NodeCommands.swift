@@ -24,6 +24,8 @@ struct NodeInit: Command {
         discussion: """
             esep node init --role centre --data /var/lib/esep/centre-1 \\
               --listen 10.0.0.1:7510
+
+            If the directory has this node already, nothing is changed, and the exit code is 0.
             """)
 
     @Option(help: "Always centre.") var role: String
@@ -39,26 +41,51 @@ struct NodeInit: Command {
             "Accepted from earlier releases, without effect. Hold the node with `esep node start --highest-level`.",
             valueName: "n"))
     var highestLevel: UInt32?
+    @Flag(help: "JSON for programs.") var json = false
 
     mutating func validate() throws {
         guard role == "centre" else {
             throw ValidationError("--role is centre. For a territory, use `esep node join --token`.")
         }
         try checkLevel(highestLevel)
-        try checkAddress(listen, "--listen")
+        try checkListening(listen, "--listen")
         if let http { try checkAddress(http, "--http") }
     }
 
     func execute() async throws {
         Secrecy.begin()
-        let identity = try await Wiring.house.initCentre(
-            directory: absolute(data), name: name, listen: listen, http: http,
-            secretFile: secretFile.map(absolute))
+        let (house, directory, secretFile) = (Wiring.house, absolute(data), secretFile.map(absolute))
         if let note = noteOnLevel(highestLevel) { Console.complain(note) }
-        Console.say("\(identity.name): a new centre of cluster \(identity.cluster), in \(identity.directory)")
+        if let present = try house.initialisedCentre(
+            directory: directory, name: name, listen: listen, http: http, secretFile: secretFile)
+        {
+            return say(present, isChanged: false, json: json)
+        }
+        let identity = try await house.initCentre(
+            directory: directory, name: name, listen: listen, http: http, secretFile: secretFile)
+        warnOfWildcard(listen)
         if let warning = NodeDirectory(identity.directory).secretWarning { Console.complain(warning) }
+        guard !json else { return say(identity, isChanged: true, json: true) }
+        Console.say("\(identity.name): a new centre of cluster \(identity.cluster), in \(identity.directory)")
         Console.say("Start it with: esep node start --data \(data)")
     }
+}
+
+/// Prints the node that `init` or `join` has made or found.
+private func say(_ node: NodeIdentity, isChanged: Bool, json: Bool) {
+    let territory: String? = if case .territory(let code) = node.role { code } else { nil }
+    guard json else {
+        let place = territory.map { "territory \($0)" } ?? "the centre"
+        Console.say("\(node.name): a node of \(place) in cluster \(node.cluster), in \(node.directory)")
+        if !isChanged { Console.say("The directory has this node already. Nothing was changed.") }
+        return
+    }
+    Console.say(
+        .members([
+            "name": .string(node.name), "role": .string(territory == nil ? "centre" : "territory"),
+            "territory": territory.map { .string($0) } ?? .null, "cluster": .string(node.cluster),
+            "directory": .string(node.directory), "changed": .bool(isChanged),
+        ]))
 }
 
 struct NodeJoin: Command {
@@ -72,6 +99,9 @@ struct NodeJoin: Command {
 
               token=$(esep cluster token --territory KZ-75 --data centre)
               esep node join --token "$token" --data /var/lib/esep/kz-75-1
+
+            After a failure, repeat the command with the same token and directory. If the directory has such a node \
+            already, nothing is changed, and the exit code is 0.
 
             After the loss of a territory's disk, use --rebuild. The new node replaces the lost one and restores all \
             its records from the centre. It can register documents at once. Older records can be read when all of them \
@@ -112,10 +142,12 @@ struct NodeJoin: Command {
     var replace: String?
     @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
     var secretFile: String?
+    @Flag(help: "JSON for programs.") var json = false
 
     mutating func validate() throws {
+        if let listen { try checkListening(listen, "--listen") }
         guard replace == nil || rebuild else { throw ValidationError("--replace needs --rebuild.") }
-        for (address, option) in [(listen, "--listen"), (http, "--http"), (peer, "--peer")] {
+        for (address, option) in [(http, "--http"), (peer, "--peer")] {
             for one in address?.split(separator: ",") ?? [] { try checkAddress(String(one), option) }
         }
     }
@@ -123,13 +155,15 @@ struct NodeJoin: Command {
     func execute() async throws {
         Secrecy.begin()
         let token = try SecretWord.read(token, "--token")
-        let identity = try await Wiring.house.join(
-            JoinOptions(
-                directory: absolute(data), token: token, name: name, listen: listen, http: http, peer: peer,
-                secretFile: secretFile.map(absolute), isRebuild: rebuild, replaces: replace))
-        let place = if case .territory(let code) = identity.role { "territory \(code)" } else { "the centre" }
-        Console.say("\(identity.name): a node of \(place) in cluster \(identity.cluster), in \(identity.directory)")
+        let options = JoinOptions(
+            directory: absolute(data), token: token, name: name, listen: listen, http: http, peer: peer,
+            secretFile: secretFile.map(absolute), isRebuild: rebuild, replaces: replace)
+        if let present = try Wiring.house.joinedNode(options) { return say(present, isChanged: false, json: json) }
+        let identity = try await Wiring.house.join(options)
+        say(identity, isChanged: true, json: json)
         if let warning = NodeDirectory(identity.directory).secretWarning { Console.complain(warning) }
+        if identity.role == .centre, let listen { warnOfWildcard(listen) }
+        guard !json else { return }
         Console.say("Start it with: esep node start --data \(data)")
         if identity.role == .centre {
             Console.say("Then add it at a member of the centre: esep centre member add \(identity.name) --data DIR")
@@ -300,6 +334,22 @@ func checkAddress(_ address: String, _ option: String) throws {
     guard let colon = address.lastIndex(of: ":"), colon != address.startIndex,
         let port = Int(address[address.index(after: colon)...]), (0...65535).contains(port)
     else { throw ValidationError("\(option) must have the form HOST:PORT, not \(address).") }
+}
+
+/// Throws unless other nodes can dial a node that listens at this address.
+func checkListening(_ address: String, _ option: String) throws {
+    try checkAddress(address, option)
+    guard HostAndPort.isDialable(HostAndPort.announced(address)) else {
+        throw ValidationError("\(option): no node can dial \(address). Give an address of this machine, and a port.")
+    }
+}
+
+func warnOfWildcard(_ listen: String) {
+    let announced = HostAndPort.announced(listen)
+    guard announced != listen else { return }
+    Console.complain(
+        "warning: no node can dial \(listen), so other nodes get \(announced). If they cannot reach that name, set "
+            + "this machine's address: esep node address HOST:PORT")
 }
 
 /// Progress bar that another thread updates.

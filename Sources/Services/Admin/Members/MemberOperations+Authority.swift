@@ -63,7 +63,7 @@ extension MemberOperations {
         } catch {
             throw leaving.isEmpty ? error : .onlyRemoved(leaving.map(known.name), error)
         }
-        outcome.isDone = true
+        outcome.finish()
         return outcome
     }
 

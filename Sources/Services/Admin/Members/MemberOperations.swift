@@ -144,6 +144,12 @@ package struct MemberOperations {
         let plan = try MembershipPlan(change, known)
         var outcome = MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
         if change.isDryRun { return outcome }
+        guard !plan.steps.isEmpty else {
+            // A leader that was cut off can know a group that the others have changed since.
+            _ = try await acts.vouched()
+            outcome.finish(isChanged: false)
+            return outcome
+        }
         guard plan.warning.isEmpty || change.force == MemberChangeRequest.sentence else {
             throw NodeError(
                 .refused, "Refused: \(plan.warning).",
@@ -157,7 +163,7 @@ package struct MemberOperations {
         case .indefinite: throw .movedOn
         }
         try await waitForJointPhase()
-        outcome.isDone = true
+        outcome.finish()
         return outcome
     }
 
@@ -191,7 +197,7 @@ package struct MemberOperations {
             action: MemberAction.goesOn, number: UInt64(replica.number), name: peers.own.name, address: "",
             officer: caller.officer)
         guard case .recorded? = try await acts.commit([.control(entry)]).first else { throw .movedOn }
-        outcome.isDone = true
+        outcome.finish()
         return outcome
     }
 

@@ -9,7 +9,6 @@ import Replication
 import Roles
 import Storage
 import TerritoryShard
-import Uplink
 import Transport
 import Vault
 import Wire
@@ -30,16 +29,12 @@ package struct LocalNodeFactory: Sendable {
     package func initCentre(
         directory path: String, name: String, listen: String, http: String?, secretFile: String?
     ) async throws(NodeError) -> NodeIdentity {
-        let directory = try emptyDirectory(path)
-        guard HostAndPort.parse(listen) != nil else {
-            throw NodeError(
-                .invalid, "\(listen) is not an address.", remedy: "Give HOST:PORT.", field: "listen")
-        }
+        try Self.requireAddress(listen, field: "listen")
         let cluster = SystemRandom.bytes(JoinToken.clusterLength)
         var configuration = NodeConfiguration(
             name: name, role: .centre, place: "centre", cluster: Hex.encode(cluster),
             author: AuthorName.centreNumber, seat: 1, listen: listen, http: http,
-            centre: [listen], secretFile: secretFile)
+            centre: [HostAndPort.announced(listen)], secretFile: secretFile)
         configuration.catalogueLevel = NodeConfiguration.releasedCatalogue
         let peer = PeerName(cluster: cluster, replica: CentreService.firstReplica, name: name)
         guard peer.isWellFormed else {
@@ -47,6 +42,8 @@ package struct LocalNodeFactory: Sendable {
                 .invalid, "\(name) is not a node's name.",
                 remedy: "Give up to 64 ASCII letters, digits, dots, underscores and dashes.", field: "name")
         }
+        let directory = try newDirectory(path)
+        try clear(directory, keepingKeys: false)
         let seed = SystemRandom.secret()
         let keyring = try OpenedFiles.makeKeyring(
             directory, configuration: configuration, seed: seed)
@@ -66,185 +63,6 @@ package struct LocalNodeFactory: Sendable {
             throw NodeError(.inner, "The centre could not be created in \(path): \(error).")
         }
         return identity(of: configuration, directory)
-    }
-
-    // MARK: Joining
-
-    /// Creates a key, uses the token, and fills an empty directory with the answer of the centre.
-    package func join(_ options: JoinOptions) async throws(NodeError) -> NodeIdentity {
-        let token: JoinToken
-        do throws(JoinToken.Failure) {
-            token = try JoinToken(word: options.token)
-        } catch {
-            throw NodeError(
-                .invalid, "The token cannot be read (\(error)).",
-                remedy: "Copy the whole line that `esep cluster token` printed.", field: "token")
-        }
-        if token.expirySeconds < SystemClock.wallMilliseconds / 1000 {
-            throw NodeError(
-                .forbidden, "The token expired at \(Moments.text(milliseconds: token.expirySeconds * 1_000)).",
-                remedy: "Get a new one at the centre: `esep cluster token`. If it is new, check this machine's clock.",
-                field: "token")
-        }
-        let directory = try emptyDirectory(options.directory)
-        let seed = SystemRandom.secret()
-        let key: (keyPEM: String, signingRequest: [UInt8])
-        do throws(TransportError) {
-            key = try NodeKey.make(name: options.name ?? token.territory)
-        } catch {
-            throw NodeError(.inner, "The key of the node could not be made: \(error).")
-        }
-        if token.role == .centre { try Self.checkCentreOptions(options) }
-        let addresses = options.peers ?? token.addresses
-        let (answer, extras) = try await seat(
-            JoinRequest(
-                cluster: token.cluster, secret: token.secret, name: options.name ?? token.name,
-                signingRequest: key.signingRequest, treeSeed: seed, address: options.listen ?? "",
-                wallMilliseconds: SystemClock.wallMilliseconds, isRebuild: options.isRebuild,
-                replaces: options.replaces ?? ""), token: token, addresses: addresses)
-        let (isCentre, keys, bundleKey) = (token.role == .centre, extras.keys, extras.bundleKey)
-        var configuration = NodeConfiguration(
-            name: answer.name, role: isCentre ? .centre : .territory, place: answer.territory,
-            cluster: Hex.encode(answer.cluster),
-            author: answer.author, seat: answer.seat, listen: options.listen, http: options.http,
-            centre: options.peers ?? answer.peers.map(\.address), centreIsPinned: options.peer == nil ? nil : true,
-            secretFile: options.secretFile)
-        configuration.catalogueLevel = answer.catalogue.first
-        if !isCentre { configuration.joinedLevel = extras.level.number }
-        if isCentre, keys == nil { configuration.awaitsKeys = true }
-        if options.isRebuild {
-            configuration.formers = answer.formers
-        } else if !answer.formers.isEmpty {
-            configuration.omittedAuthors = answer.formers.map(\.author)
-        }
-        let keyring = try OpenedFiles.makeKeyring(
-            directory, configuration: configuration, seed: isCentre ? nil : seed)
-        do {
-            if let keys { _ = try keyring.merge(keys) }
-            if let bundleKey { try BundleKeys(keyring: keyring).learn(bundleKey.number, key: bundleKey.key) }
-            guard let authority = answer.certificates.dropFirst().first else {
-                throw TransportError.badCertificate("the answer holds no certificate")
-            }
-            try NodeCertificates.save(
-                directory, keyring, keyPEM: key.keyPEM, certificates: answer.certificates, authority: authority)
-            try keyring.close()
-            if !isCentre { try makeShard(directory, configuration) }
-            try configuration.save(directory)
-        } catch {
-            throw NodeError(
-                .inner, "The centre accepted the node, but its files could not be written: \(error).",
-                remedy: "Empty the directory and join with a new token.", isDefinite: false)
-        }
-        return identity(of: configuration, directory)
-    }
-
-    /// Throws if a new node of the centre cannot join with these options.
-    private static func checkCentreOptions(_ options: JoinOptions) throws(NodeError) {
-        if options.isRebuild {
-            throw NodeError(
-                .invalid,
-                "--rebuild is only for territories. A new node of the centre gets a copy of the leader's store.",
-                remedy: "Join without --rebuild, then replace the lost node: `esep centre member replace`.",
-                field: "rebuild")
-        }
-        if options.listen.flatMap(HostAndPort.parse) == nil || options.name == nil {
-            throw NodeError(
-                .invalid, "A node of the centre needs a name, and an address for the other nodes.",
-                remedy: "Give --name centre-2 and --listen HOST:PORT.", field: "listen")
-        }
-    }
-
-    /// Creates the shard and the mark of its place. This happens before the first start, so that a copy of a directory
-    /// that never started is recognised, too.
-    private func makeShard(_ directory: NodeDirectory, _ configuration: NodeConfiguration) throws(StorageError) {
-        let store = try TerritoryStore(
-            path: directory.store, seat: configuration.territorySeat, formers: configuration.logs)
-        try DirectoryMark(directory: directory).make(in: store)
-        try store.close()
-    }
-
-    /// Data that the centre sends beside its answer to a node that joins.
-    private struct JoinExtras {
-        var level: Level
-        var keys: KeyringCopy?
-        var bundleKey: BundleKey?
-    }
-
-    /// Sends the request to the centre's nodes, one after another, until one of them accepts or refuses it.
-    private func seat(
-        _ request: JoinRequest, token: JoinToken, addresses: [String]
-    ) async throws(NodeError) -> (JoinAnswer, JoinExtras) {
-        var reasons: [String] = []
-        var refused: NodeError?
-        for address in addresses {
-            guard let (host, port) = HostAndPort.parse(address) else {
-                throw NodeError(.invalid, "\(address) is not an address.", remedy: "Give HOST:PORT.", field: "peer")
-            }
-            do throws(TransportError) {
-                let (first, extras) = try await ask(request, host: host, port: port, token: token)
-                switch first {
-                case .joined(let answer):
-                    guard extras.keys != nil || !request.isRebuild else {
-                        throw TransportError.badMessage("the answer contains no keys")
-                    }
-                    return (answer, extras)
-                case .joinRefused(let refusal) where refusal.code == .notLeader:
-                    reasons.append("\(address): \(refusal.reason)")
-                case .joinRefused(let refusal) where refusal.code == .nameTaken:
-                    refused = NodeError(.conflict, "The node was not joined: \(refusal.reason)", field: "name")
-                case .greeting(let greeting):
-                    refused = NodeError(
-                        .refused,
-                        "The centre works at level \(greeting.groupLevel.number), and this program knows the levels up "
-                            + "to \(Level.newest.number). Nothing was changed, and the token was not used.",
-                        remedy: "Install \(greeting.software) or a later release here, then join with the same token.")
-                case .joinRefused(let refusal): refused = NodeError(refusal)
-                default: reasons.append("\(address): it did not answer the request to join")
-                }
-            } catch {
-                reasons.append("\(address): \(error)")
-            }
-            if let refused { throw refused }
-        }
-        throw NodeError(
-            .noLine, "No node of the centre could be joined: \(reasons.joined(separator: "; ")).",
-            remedy: "Check the line and the address. `--peer HOST:PORT` gives another address.", isDefinite: false)
-    }
-
-    /// Sends the request to one node.
-    ///
-    /// - Returns: the answer, with the keys and the bundle key if they came. If this program does not support the level
-    ///   of the centre, the centre's greeting instead of an answer.
-    private func ask(
-        _ request: JoinRequest, host: String, port: Int, token: JoinToken
-    ) async throws(TransportError) -> (Message?, JoinExtras) {
-        let connection = try await Dialer.connect(
-            host: host, port: port, cluster: token.cluster, identity: nil, trust: .pinned(token.authority),
-            configuration: Configuration(level: .newest))
-        defer { connection.close("the answer is read") }
-        var extras = JoinExtras(level: connection.greeting.groupLevel)
-        guard extras.level <= .newest else { return (.greeting(connection.greeting), extras) }
-        connection.post(.join(request), .control)
-        var messages = connection.messages.makeAsyncIterator()
-        var first = try await messages.next()
-        if case .bundleKey(let key)? = first {
-            extras.bundleKey = key
-            first = try await messages.next()
-        }
-        // A node of the centre gets its keys when it is added to the group.
-        guard request.isRebuild, case .joined? = first else { return (first, extras) }
-        var parts: [KeyringCopy] = []
-        // After many destructions the keys need several messages. Each names the number of those that follow.
-        var left = UInt64(KeyringCopy.mostParts)
-        while left > 0 {
-            guard case .peer(.keys(let following, let part))? = try await messages.next(), following < left else {
-                return (first, extras)
-            }
-            parts.append(part)
-            left = following
-        }
-        extras.keys = KeyringCopy(joining: parts)
-        return (first, extras)
     }
 
     // MARK: Opening
@@ -268,6 +86,7 @@ package struct LocalNodeFactory: Sendable {
             // The node also works with the clear key. The next start tries again.
             logger.error("the node's private key stays in clear in \(files.directory.clearKey): \(error)")
         }
+        try NodeError.translated(JoinAttempt.forget(in: files.keyring))
         if let warning = SQLiteRelease.warning { logger.info("\(warning)") }
         if FileSystem(of: files.directory.root.path).copiesOnWrite { logger.warning("\(Self.copyOnWriteWarning)") }
         let catalogue = try Self.catalogue()
@@ -336,30 +155,34 @@ package struct LocalNodeFactory: Sendable {
 
     // MARK: Directories
 
-    /// Creates a directory for a new node, or clears one in which an earlier attempt was interrupted.
-    private func emptyDirectory(_ path: String) throws(NodeError) -> NodeDirectory {
+    /// Creates the folders of a new node. Throws if they contain a node.
+    func newDirectory(_ path: String) throws(NodeError) -> NodeDirectory {
         let directory = NodeDirectory(path)
         if directory.isInitialised {
             throw NodeError(
                 .conflict, "\(path) already contains a node. Nothing was changed.",
                 remedy: "Give another directory, or start that node.", field: "data")
         }
-        do {
-            try directory.create()
-            // Without `node.json` these files belong to an interrupted attempt, not to a node.
-            for stale in [
-                directory.keyring, directory.epochSlot, directory.store, directory.index, directory.clearKey,
-            ] {
-                for suffix in ["", "-wal", "-shm"] where FileManager.default.fileExists(atPath: stale + suffix) {
-                    try FileManager.default.removeItem(atPath: stale + suffix)
-                }
-            }
-        } catch {
-            throw NodeError(
-                .refused, "\(path) cannot be created or written: \(error.localizedDescription).",
-                remedy: "Give a directory that this user can write.", field: "data")
-        }
+        do { try directory.create() } catch { throw .notWritable(directory, error) }
         return directory
+    }
+
+    /// Deletes the files of an interrupted attempt. Without `node.json` they belong to no node.
+    func clear(_ directory: NodeDirectory, keepingKeys: Bool) throws(NodeError) {
+        let keys = keepingKeys ? [] : [directory.joinedWith, directory.keyring, directory.epochSlot]
+        let stale = (keys + [directory.store, directory.index, directory.clearKey]).flatMap {
+            [$0, $0 + "-wal", $0 + "-shm"]
+        }
+        do {
+            for path in stale where SmallFile.exists(path) { try FileManager.default.removeItem(atPath: path) }
+        } catch {
+            throw .notWritable(directory, error)
+        }
+    }
+
+    static func requireAddress(_ address: String, field: String) throws(NodeError) {
+        guard HostAndPort.parse(address) == nil else { return }
+        throw NodeError(.invalid, "\(address) is not an address.", remedy: "Give HOST:PORT.", field: field)
     }
 
     func identity(of configuration: NodeConfiguration, _ directory: NodeDirectory) -> NodeIdentity {
@@ -368,14 +191,10 @@ package struct LocalNodeFactory: Sendable {
 }
 
 extension NodeError {
-    fileprivate init(_ refusal: JoinRefusal) {
-        switch refusal.code {
-        case .usedToken, .expiredToken, .unknownToken:
-            self.init(
-                .forbidden, "The centre refuses the token: \(refusal.reason).",
-                remedy: "Get a new one at the centre: `esep cluster token`.", field: "token")
-        default: self.init(.forbidden, "The centre refuses this node: \(refusal.reason).", field: "token")
-        }
+    fileprivate static func notWritable(_ directory: NodeDirectory, _ error: any Error) -> NodeError {
+        NodeError(
+            .refused, "\(directory.root.path) cannot be created or written: \(error.localizedDescription).",
+            remedy: "Give a directory that this user can write.", field: "data")
     }
 }
 
