@@ -64,5 +64,45 @@ extension ProcessTests {
             #expect(lines.map { $0["purpose"].text } == ["entry \(index) (a token for KZ-75 by operator): planted"])
             #expect(try centre.done(["sender", "list"]).output.contains("KEPT"))
         }
+
+        /// The entry never ends, and the process is killed meanwhile. Like a trap, this throws no error.
+        @Test func anEntryAtWhichTheProcessEndsIsNamedByTheNextStartAndLeftOut() throws {
+            let cluster = try TestCluster()
+            let (centre, directory) = (cluster.centre, NodeDirectory(cluster.centre.directory))
+            centre.stop()
+            let store = try Connection(path: directory.store)
+            try store.execute(
+                """
+                CREATE TRIGGER fault BEFORE INSERT ON token BEGIN
+                    SELECT (WITH RECURSIVE step(n) AS (SELECT 1 UNION ALL SELECT n FROM step) SELECT MAX(n) FROM step);
+                END
+                """)
+            try store.close()
+            let index = try appendToken(at: directory)
+            for run in 1...2 {
+                try centre.start(isAwaited: false)
+                try untilTrue("the node applies the entry") {
+                    let note = String(decoding: try TestFile.bytes(directory.store + ".applying"), as: UTF8.self)
+                    return note.hasPrefix("\(index) ") && note.split(separator: " ").last == "\(run)"
+                }
+                centre.kill()
+            }
+            let what = "(a token for KZ-75 by operator)"
+            #expect(
+                centre.log.contains("ended while it applied entry \(index) of the Raft log \(what)"), "\(centre.log)")
+            let verified = try centre.run(["node", "verify"])
+            #expect(verified.status == 1 && verified.output.contains("--leave-out \(index)"), "\(verified)")
+
+            let recover = ["centre", "recover", "apply"]
+            let order = try centre.json(recover + ["--leave-out", "\(index)"])
+            _ = try centre.done(recover + ["--sentence", try #require(order["sentence"].text)])
+            #expect(try !centre.run(["node", "verify"]).output.contains("--leave-out"))
+            try centre.start()
+            let lines = try centre.json(["journal", "show", "--action", "member.entry-left-out"]).list
+            #expect(
+                lines.map { $0["purpose"].text } == [
+                    "entry \(index) \(what): the node has ended 2 times while applying it"
+                ])
+        }
     }
 }

@@ -19,6 +19,7 @@ package import Wire
 package final class CentreStore: Sendable {
     let file: DatabaseFile
     package let index: NodeIndex
+    package let applying: ApplyNote
     package let cluster: [UInt8]
     let owner: FileOwner
     private let holder: CentreLawHolder
@@ -69,6 +70,7 @@ package final class CentreStore: Sendable {
         let level = try file.read { try Self.level($0, highest: highest) }
         levelInForce = LevelInForce(max(level, .oldest), highest: highest)
         self.index = index
+        applying = ApplyNote(besideStore: path)
         cluster = owner.cluster
         self.owner = owner
         self.blind = blind

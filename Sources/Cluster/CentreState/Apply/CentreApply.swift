@@ -142,6 +142,7 @@ final class CentreApply {
             case .nothing(let mark):
                 entries.append(.init(mark: mark, result: .nothing))
             case .proposal(let mark, let batch):
+                if !isTrial { store.applying.begin(mark) }
                 do {
                     entries.append(.init(mark: mark, result: try apply(batch, at: mark.index)))
                 } catch {

@@ -40,6 +40,12 @@ extension CentreStore {
     /// - Throws: `StorageError.cannotApply` if one of the entries would stop the node.
     package func applyNextEntries(of log: RaftStore) throws(StorageError) {
         let stored = log.stored(applied: try applied())
+        // Such an entry would end this process, too.
+        if let fatal = try fatalEntry(in: log), fatal.isRepeated {
+            throw .cannotApply(
+                entry: fatal.index, what: fatal.what, reason: "the node has ended \(fatal.ends) times while applying it"
+            )
+        }
         var preparer = try preparer()
         var next = stored.applied.next
         var bytes = 0
@@ -90,15 +96,14 @@ extension StorageError {
 extension PreparedBatch {
     /// Description without personal data.
     fileprivate var summary: String {
+        typealias Line = StoppedCentreFiles.Line.Content
         switch content {
-        case .own(let entries) where entries.isEmpty: return "deferred work of the centre"
         case .own(let entries):
             let acts = entries.filter { !$0.isAuditedRead }
-            let named = (acts.isEmpty ? entries : acts).map { StoppedCentreFiles.Line.Content.words($0.bytes) }
-            return named.prefix(3).joined(separator: "; ") + (named.count > 3 ? "; and \(named.count - 3) more" : "")
+            return Line.own((acts.isEmpty ? entries : acts).map { Line.words($0.bytes) }).summary
         case .batch(let author, let first, _, _, _, let entries):
-            return "entries \(first) to \(first + EntryIndex(entries.count) - 1) of author \(author.number)"
-        case .told: return "a territory's report of its confirmed numbers"
+            return Line.batch(author: author, first: first, last: first + EntryIndex(entries.count) - 1).summary
+        case .told: return Line.nothing.summary
         case .rejected(_, let reason), .unreadable(_, let reason): return reason
         }
     }

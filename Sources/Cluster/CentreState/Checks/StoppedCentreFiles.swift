@@ -200,7 +200,7 @@ extension RaftStore {
 }
 
 extension StoppedCentreFiles.Line.Content {
-    fileprivate init(_ entry: RaftEntry?) {
+    init(_ entry: RaftEntry?) {
         switch entry?.payload {
         case nil: self = .unreadable
         case .nothing: self = .nothing
@@ -215,6 +215,18 @@ extension StoppedCentreFiles.Line.Content {
                 self = .batch(
                     author: batch.author, first: batch.first, last: batch.first + EntryIndex(batch.entries.count) - 1)
             }
+        }
+    }
+
+    /// Description without personal data.
+    var summary: String {
+        switch self {
+        case .own([]): "deferred work of the centre"
+        case .own(let acts):
+            acts.prefix(3).joined(separator: "; ") + (acts.count > 3 ? "; and \(acts.count - 3) more" : "")
+        case .batch(let author, let first, let last): "entries \(first) to \(last) of author \(author.number)"
+        case .nothing: "a territory's report of its confirmed numbers"
+        case .membership, .unreadable: "no proposal that can be read"
         }
     }
 

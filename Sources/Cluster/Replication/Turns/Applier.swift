@@ -52,6 +52,15 @@ final class Applier: Sendable {
         self.lane = lane
         self.logger = logger
         self.plant = plant
+        store.applying.open()
+        // An unreadable entry is reported when its turn comes.
+        guard let fatal = try? store.fatalEntry(in: log) else { return }
+        logger.log(
+            level: fatal.isRepeated ? .error : .notice,
+            """
+            the last run ended while it applied entry \(fatal.index) of the Raft log (\(fatal.what)). The node tries \
+            it again. If all voters keep ending here: `esep centre recover apply --leave-out \(fatal.index)`
+            """, metadata: ["runs": "\(fatal.ends)"])
     }
 
     /// Completes the search index, if rows are missing since the start, and then calls `whenIndexed`.
@@ -112,6 +121,7 @@ final class Applier: Sendable {
         }
         while let waiting = state.withLock({ $0.next() }) {
             do throws(StorageError) {
+                defer { store.applying.end() }
                 let slice = try nextSlice(of: waiting)
                 let applied = try store.apply(slice)
                 guard let last = applied.entries.last?.mark.index else { preconditionFailure("nothing was applied") }
@@ -165,6 +175,7 @@ final class Applier: Sendable {
                     continue
                 }
                 if !slice.isEmpty, !lane.isReady(entry.mark) { return slice }
+                store.applying.begin(entry.mark)
                 let batch = lane.batch(entry.mark, payload)
                 if !batch.isOwn, slice.contains(where: \.isAwaited) { return slice }
                 slice.append(.proposal(entry.mark, batch))
