@@ -42,6 +42,40 @@ extension ProcessTests {
             try Self.expectFound(iins, at: restored, from: new)
         }
 
+        /// The restored centre gives the new node the keys that the territory had before the new authority.
+        @Test func aNewNodeTakesTheKeysThatTheCentreHasLostFromTheAdoptedDirectory() throws {
+            let house = try BackupHouse()
+            let (centre, old) = (house.cluster.centre, house.seat)
+            _ = try house.backUp(centre)
+            try Self.replaceAuthority(at: centre, old)
+            let iins = try Self.registerWanted(underNewEditionAt: old, of: "KZ-75", house)
+            old.stop()
+
+            let restored = try house.isLostAndRestored(centre)
+            try RestoreHouse.isTakenForMoved(restored)
+            try restored.start()
+            let new = try house.joins("kz-75-new", at: restored, ["--rebuild"])
+            _ = try new.done(["node", "adopt", old.directory])
+            try new.start()
+            try Self.expectFound(iins, at: restored, from: new)
+        }
+
+        @Test func anExportTakesTheEditionOfTheDayThatNamesItsFolder() throws {
+            let cluster = try TestCluster()
+            func export(_ name: String, _ more: [String] = []) throws -> String {
+                try cluster.centre.done(["catalogue", "export", cluster.folder.path(name)] + more).output
+            }
+            let (first, before, after) = (Today.text(daysAgo: -30), Today.text(daysAgo: -29), Today.text(daysAgo: -60))
+            _ = try export(first)
+            _ = try cluster.centre.done(
+                ["catalogue", "enact", cluster.folder.path(first), "--act", "5-q", "--basis", "Law 510"])
+            let coming = "the edition of \(first) "
+            #expect(try export(after).contains(coming) && export("named", ["--at", after]).contains(coming))
+            #expect(try !export(before).contains(coming) && !export("today").contains(coming))
+            // With this file, the next enactment would replace the coming edition.
+            #expect(!FileManager.default.fileExists(atPath: cluster.folder.path(after + "/edition.json")))
+        }
+
         private static func replaceAuthority(at centre: Seat, _ seat: Seat) throws {
             _ = try centre.done(["centre", "member", "rekey"])
             try untilTrue("the territory has a certificate of the new authority", tries: 600) {

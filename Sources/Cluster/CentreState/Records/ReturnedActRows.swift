@@ -95,8 +95,8 @@ struct ReturnedActRows: CentreDuty {
         }
         for day in days where try isAwaited(day) {
             return """
-                cards need the edition of \(day.text), which the centre has lost. They are accepted when a territory \
-                has brought it back, or when it is enacted again with this first day
+                \(CentreStore.editionIsLost) \(day.text), which the centre has lost. They are accepted when a \
+                territory has brought it back, or when it is enacted again with this first day
                 """
         }
         return nil
@@ -164,6 +164,9 @@ extension Decision {
 }
 
 extension CentreStore {
+    /// Beginning of the reason for which a batch waits for a lost edition.
+    package static let editionIsLost = "cards need the edition of"
+
     /// Number of the decisions that territories have brought back. It only grows.
     package func returnedActCount() throws(StorageError) -> Int {
         try file.read { connection in

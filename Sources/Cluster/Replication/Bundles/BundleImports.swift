@@ -140,7 +140,10 @@ package struct BundleImports {
         case .rejected(let reason):
             throw NodeError(
                 .refused, "Entries \(batch.first) to \(frame.last) cannot be imported: \(reason).",
-                remedy: "Compare the versions of this program at both ends.", field: "bundle")
+                remedy: reason.hasPrefix(CentreStore.editionIsLost)
+                    ? "A bundle brings no edition back. Run `esep catalogue export` at the territory, enact its files "
+                        + "here with `--from` and `--date` of the old act, then import the bundle again."
+                    : "Compare the versions of this program at both ends.", field: "bundle")
         }
     }
 
