@@ -110,6 +110,11 @@ package struct BackupRestore {
             faults.append(
                 "The backup of the keys lacks those of authors \(authors), so their personal data cannot be opened.")
         }
+        if !keys.areComplete(for: content) {
+            faults.append(
+                "The backup of the keys can lack later passwords and keys of bundles. Prefer a later one, or make them "
+                    + "again: `esep officer reset`, `esep bundle rekey`.")
+        }
         if isNewer(head, than: keys) {
             faults.append(
                 "The backup of the keys is older than the data. Personal data in later records of other territories "
@@ -285,8 +290,12 @@ package struct BackupRestore {
     /// Notes that the given keys open the restored data. Otherwise `--keep` could delete the only data that they open.
     private func noteKeys(_ directory: NodeDirectory) throws(NodeError) {
         var last = LastBackup()
+        // Keys that lack passwords must not pass for complete ones.
+        let mark = backup.content.needs.map {
+            keys.areComplete(for: backup.content) ? $0.mark : String(KeyMark(text: $0.mark).dataPart)
+        }
         last.keys = LastBackup.Keys(
-            moment: keys.file.head.moment, place: keys.file.path, mark: backup.content.needs?.mark,
+            moment: keys.file.head.moment, place: keys.file.path, mark: mark,
             opens: backup.head.moment)
         try last.save(directory)
     }

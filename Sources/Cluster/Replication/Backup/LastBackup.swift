@@ -104,7 +104,7 @@ package struct LastBackup: Codable, Hashable, Sendable {
             return "The last backup of the keys is from an earlier release, and may lack later keys. " + Self.keysRemedy
         }
         guard mark != present.text else { return nil }
-        return "The last backup of the keys lacks later keys, from a new seat or a new authority. " + Self.keysRemedy
+        return "The last backup of the keys lacks later keys or passwords. " + Self.keysRemedy
     }
 
     private static let keysRemedy = "Back them up: `esep backup create --keys-to`."

@@ -74,7 +74,12 @@ struct OpenedKeys {
     /// Returns true if the keys open all data of a backup.
     func open(_ content: BackupContent) -> Bool {
         guard let needs = content.needs else { return missingAuthors(of: content).isEmpty }
-        return marks.contains(KeyMark(text: needs.mark))
+        return marks.contains { $0.dataPart == KeyMark(text: needs.mark).dataPart }
+    }
+
+    /// Returns true if the keys also have all passwords and keys of bundles that a backup names.
+    func areComplete(for content: BackupContent) -> Bool {
+        content.needs.map { marks.contains(KeyMark(text: $0.mark)) } ?? true
     }
 
     /// Returns the authors of a backup whose key trees are not here, ascending.

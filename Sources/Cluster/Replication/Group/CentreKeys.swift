@@ -96,7 +96,7 @@ package final class CentreKeys: Sendable {
     /// Returns the name of an epoch's private key in the keyring. The name contains the public key, because two leaders
     /// can draw different keys for the same epoch number.
     static func bundleName(_ epoch: BundleEpoch) -> String { bundleMark + Hex.encode(epoch.key) }
-    private static let bundleMark = "bundle "
+    private static let bundleMark = Keyring.bundlePrefix
 
     /// Returns the private key that opens bundles of this epoch, or nil if the epoch is closed.
     func bundleSecret(_ epoch: BundleEpoch) throws(StorageError) -> Secret? {

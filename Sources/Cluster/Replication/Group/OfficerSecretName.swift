@@ -1,11 +1,12 @@
 package import Law
 import Records
+import Storage
 import TerritoryShard
 import Vault
 
 /// Names of officers' secrets in a keyring. An id is drawn at random and never used again.
 package enum OfficerSecretName {
-    static let credentialMark = "officer "
+    static let credentialMark = Keyring.credentialPrefix
     static let requestMark = "request "
     static let loginMark = "login "
     package static let idLength = 16

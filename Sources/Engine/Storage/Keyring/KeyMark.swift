@@ -1,7 +1,7 @@
 import Vault
 
-/// Fingerprint of the keys that a node cannot get again: its key trees and the keys of the authorities. Every new seat
-/// and every replacement of the authority changes the mark. A destruction does not.
+/// Fingerprint of the keys that a node cannot get again. Every new seat and every replacement of the authority changes
+/// the mark. At the centre, so does every new password and every new key of bundles. A destruction does not.
 package struct KeyMark: Hashable, Sendable {
     static let byteCount = 16
 
@@ -9,14 +9,21 @@ package struct KeyMark: Hashable, Sendable {
     package let text: String
 
     package init(text: String) { self.text = text }
+
+    /// Part for the key trees and the authorities. Only these keys open stored data.
+    package var dataPart: Substring { text.prefix(2 * Self.byteCount) }
 }
 
 extension Keyring {
     /// Beginning of the names of the secrets that hold the keys of authorities.
     package static let authorityName = "authority"
+    /// Beginning of the names of officers' credentials.
+    package static let credentialPrefix = "officer "
+    /// Beginning of the names of the private keys that open bundles.
+    package static let bundlePrefix = "bundle "
     /// Name of the secret with the marks of all backups of data.
     private static let marksName = "marks of backups"
-    /// Number of remembered marks. A centre gets a new mark with each seat.
+    /// Number of remembered marks. A centre gets a new mark with each seat and each password.
     private static let marksMost = 10_000
 
     /// Returns the present mark.
@@ -33,7 +40,12 @@ extension Keyring {
             var tree = node.flatMap { KeyTree(nodes: [$0]) }
             digest.add(Array(" \(author) ".utf8) + (tree?.leafKey(leaf)?.bytes ?? []))
         }
-        return KeyMark(text: String(digest.digest.hex.prefix(2 * KeyMark.byteCount)))
+        let text = String(digest.digest.hex.prefix(2 * KeyMark.byteCount))
+        // A territory gets its credentials from the centre again.
+        guard !authorities.isEmpty else { return KeyMark(text: text) }
+        // A new secret always has a new name.
+        let others = try names(withPrefix: Self.credentialPrefix) + names(withPrefix: Self.bundlePrefix)
+        return KeyMark(text: text + Digest.of(Array(others.joined(separator: "\n").utf8)).hex.prefix(KeyMark.byteCount))
     }
 
     /// Remembers the mark of a backup of data. All later backups of this keyring then open that data.
