@@ -36,16 +36,14 @@ package struct DestroyedBlocks {
             let closed = later.isEmpty ? parts : [record: (parts[record] ?? []) + later]
             for stored in entries {
                 // An entry that cannot be decoded would keep its keys, and the destruction would be confirmed.
-                guard (try? EntryCodec.decode(stored.bytes)) != nil else {
-                    throw .damaged(file: store.file.path, what: "entry \(stored.at.index) of a destroyed record")
-                }
+                _ = try Entry(stored: stored.bytes, at: stored.at)
                 let own = Self.keys(of: stored.bytes, as: stored.at, closed).closed
                 keys[stored.at.author.number, default: []].formUnion(own)
             }
         }
         for at in (parts[.none] ?? []).compactMap(\.look) {
             guard let stored = try store.entry(at),
-                case .access(let access)? = (try? EntryCodec.decode(stored.bytes))?.body, let block = access.block
+                case .access(let access) = try Entry(stored: stored.bytes, at: at).body, let block = access.block
             else { continue }
             keys[at.author.number, default: []].insert(block.leaf)
         }

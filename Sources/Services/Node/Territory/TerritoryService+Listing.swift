@@ -7,7 +7,6 @@ import Replication
 import Roles
 import Storage
 import TerritoryShard
-import Wire
 
 /// Lists of the records in a territory's shard, by page.
 extension TerritoryService {
@@ -138,8 +137,9 @@ extension TerritoryService {
     private func line(
         _ bytes: [UInt8], at: LogAddress, isAmended: Bool, _ filter: RecordFilter
     ) throws(NodeError) -> RecordListAnswer.Line? {
-        guard let entry = try? EntryCodec.decode(bytes), case .document(let document) = entry.body,
-            document.act.opens, filter.kind == nil || filter.kind == document.kind
+        let entry = try NodeError.translated(Entry(stored: bytes, at: at))
+        guard case .document(let document) = entry.body, document.act.opens,
+            filter.kind == nil || filter.kind == document.kind
         else { return nil }
         var documents = try [firstDocument(document, at: at, entry.stamp)]
         if isAmended { documents += try amendments(of: at) }
@@ -158,9 +158,8 @@ extension TerritoryService {
         let stored = try NodeError.translated(node.store.record(opening: opening))
         var documents: [FirstDocument] = []
         for one in stored.dropFirst() {
-            guard let entry = try? EntryCodec.decode(one.bytes), case .document(let document) = entry.body else {
-                continue
-            }
+            let entry = try NodeError.translated(Entry(stored: one.bytes, at: one.at))
+            guard case .document(let document) = entry.body else { continue }
             documents.append(try firstDocument(document, at: one.at, entry.stamp))
         }
         return documents

@@ -125,9 +125,9 @@ extension TerritoryService {
     /// Returns a document of a record, with the mark of damage. Throws if the entry cannot be decoded.
     private func judged(_ stored: StoredEntry) throws(NodeError) -> ReadDocument? {
         guard var read = document(stored) else {
-            guard (try? EntryCodec.decode(stored.bytes)) == nil else { return nil }
             // Without this entry, the record would show values that it has replaced.
-            throw NodeError(StorageError.damaged(file: "store.sqlite", what: "entry \(stored.at.index)"))
+            _ = try NodeError.translated(Entry(stored: stored.bytes, at: stored.at))
+            return nil
         }
         let unopened = read.entry.unopened(besides: read.opened)
         guard !unopened.isEmpty else { return read }
