@@ -16,6 +16,10 @@ final class FakeNode: LocalAnswers {
     /// True if reads of personal data without a basis are answered. The centre can decide this.
     let answersLooksWithoutBasis: Bool
     let personalActs = 0
+    var hasUnreadRecords: Bool {
+        get { state.withLock { $0.hasUnreadRecords } }
+        set { state.withLock { $0.hasUnreadRecords = newValue } }
+    }
 
     private struct State {
         var numbers: [[UInt8]: String] = [:]
@@ -26,6 +30,7 @@ final class FakeNode: LocalAnswers {
         var decisions: [PersonDecision] = []
         var refused: [String] = []
         var isStopped = false
+        var hasUnreadRecords = false
         var forms: [Int64: [UInt8]] = [:]
     }
 

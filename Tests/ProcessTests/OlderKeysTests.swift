@@ -46,6 +46,15 @@ extension ProcessTests {
             #expect(try centre.run(["record", "show", number]).output.contains("INCOMPLETE"))
             let asked = ["--iin", "850707100017", "--basis", "case 1", "--purpose", "test"]
             #expect(try centre.json(["person", "find"] + asked)["unread_records"].exists)
+            let month = String(Today.text(daysAgo: 0).prefix(7))
+            for words in [
+                ["account", "count"], ["record", "history", number], ["report", "run", "1-M", "--period", month],
+                ["account", "list", "--changed", "--json"],
+            ] {
+                let answer = try centre.done(words)
+                #expect(answer.errors.contains("INCOMPLETE"), "\(answer)")
+            }
+            #expect(try Self.unreadMetric(centre) > 0)
             let named = ["--surname", "Ахметов", "--name", "Ержан", "--birth", "1985-07-07"]
             for words in [["plan"], ["disclose", "--language", "en"], ["certify", "--language", "en"] + named] {
                 let answer = try centre.run(["personal"] + words + asked)
@@ -58,6 +67,7 @@ extension ProcessTests {
             try Self.putKeys(folder.path("new"), at: centre)
             try centre.start()
             #expect(try !centre.nodeStatus()["unread_records"].exists)
+            #expect(try Self.unreadMetric(centre) == 0 && centre.done(["account", "count"]).errors.isEmpty)
             try Self.putKeys(folder.path("old-" + seat.name), at: seat)
             #expect(try seat.run(["node", "verify"]).output.contains("its key is wrong, or a byte has changed"))
             try seat.start()
@@ -65,6 +75,35 @@ extension ProcessTests {
                 let status = try seat.run(["node", "status"]).output
                 return status.contains("gets no new certificate") && status.contains("Records are incomplete here")
             }
+        }
+
+        @Test func aNewPasswordOrKeyOfBundlesAsksForABackupOfTheKeysButPreventsNoRestore() throws {
+            let house = try BackupHouse()
+            let centre = house.cluster.centre
+            func isWarned(_ node: Seat) throws -> Bool {
+                try node.run(["node", "status"]).output.contains("The last backup of the keys lacks later keys")
+            }
+            _ = try house.backUp(centre)
+            #expect(try !isWarned(centre))
+            _ = try centre.done(["bundle", "rekey"])
+            #expect(try isWarned(centre))
+            _ = try house.backUp(centre)
+            #expect(try !isWarned(centre))
+            _ = try SecondOfficer.Person("first", "dpo", at: centre)
+            #expect(try isWarned(centre))
+
+            _ = try centre.done(house.backupWords(centre, withKeys: false))
+            let (restored, words) = try house.isLost(centre)
+            let result = try restored.done(words)
+            #expect(result.errors.contains("can lack later passwords"), "\(result)")
+        }
+
+        /// Returns the value on which the alert `EsepUnreadRecords` rests.
+        private static func unreadMetric(_ node: Seat) throws -> Int {
+            let metrics = try RawHTTP.exchange(socket: node.socket, "GET", "/metrics").body
+            let line = try #require(
+                String(decoding: metrics, as: UTF8.self).firstMatch(of: /\nesep_unread_records (\d+)/))
+            return try #require(Int(line.1))
         }
 
         private static let keyFiles = ["keyring.sqlite", "tls/cert.pem", "tls/authority.pem"]

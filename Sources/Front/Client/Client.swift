@@ -5,6 +5,7 @@ package import NIOCore
 import NIOHTTP1
 import NIOPosix
 import NIOSSL
+import Synchronization
 import Terminal
 
 /// Address of a node, on this machine or on the network.
@@ -185,8 +186,19 @@ package struct Client: Sendable {
             let response = try await http.execute(prepared, timeout: .seconds(answerSeconds))
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
             try Self.check(response.status, answer)
+            if response.headers.contains(name: Contract.Operation.incompleteField) { Self.warnOfUnreadRecords() }
             return answer
         }
+    }
+
+    private static let hasWarned = Atomic(false)
+
+    /// Warns once, although a command can ask for many pages.
+    private static func warnOfUnreadRecords() {
+        guard !hasWarned.exchange(true, ordering: .relaxed) else { return }
+        Console.complain(
+            "INCOMPLETE: the centre cannot read some records, so this answer can lack entries or be out of date. "
+                + "`esep node status` there names them.")
     }
 
     /// Starts an upload of documents. The answers arrive during the upload.

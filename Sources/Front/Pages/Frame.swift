@@ -14,6 +14,8 @@ package struct Frame: Sendable {
     package var menu: [MenuItem]
     /// State of a territory's line to the centre; nil while it is connected, and at the centre.
     package var cut: LineCut?
+    /// True if the content rests on records, and the centre cannot read some of them.
+    package var isIncomplete = false
 
     /// Line to the centre that is down.
     package struct LineCut: Hashable, Sendable {
@@ -51,7 +53,7 @@ package struct Frame: Sendable {
         <a class="skip" href="#content">\(text(Self.skip))</a>
         \(topBar)\(navigation)\(strip)
         <main id="content" tabindex="-1">
-        \(content)
+        \(incompleteNotice, if: isIncomplete)\(content)
         </main>\(idleNotice)</body></html>
 
         """
@@ -131,6 +133,8 @@ package struct Frame: Sendable {
             """
     }
 
+    private var incompleteNotice: HTML { "<p class=\"remark warn\">\(text(Self.incomplete))</p>" }
+
     private var strip: HTML {
         guard let cut else { return .empty }
         let since = cut.since.isEmpty ? "" : " " + text(Self.lastContact) + " " + cut.since + "."
@@ -158,6 +162,10 @@ extension Frame {
         en: "The session has ended, and the page is covered. What you typed is still here. Go on after you sign in:",
         kk: "Сеанс аяқталып, бет жабылды. Терген деректеріңіз осында тұр. Жалғастыру үшін кіріңіз:",
         ru: "Сеанс завершился, страница закрыта. Введённое осталось здесь. Чтобы продолжить, войдите:")
+    private static let incomplete = Labels(
+        en: "INCOMPLETE. The centre cannot read some records, so entries can be missing or out of date.",
+        kk: "ТОЛЫҚ ЕМЕС. Орталық кейбір жазбаларды оқи алмайды, сондықтан мәлімет жетіспеуі не ескіруі мүмкін.",
+        ru: "НЕПОЛНО. Центр не может прочитать часть записей, поэтому сведения могут отсутствовать или устареть.")
     private static let noLine = Labels(
         en: "No connection to the centre.", kk: "Орталықпен байланыс жоқ.", ru: "Нет связи с центром.")
     private static let lastContact = Labels(en: "Since", kk: "Үзілген уақыты:", ru: "Связь прервалась")

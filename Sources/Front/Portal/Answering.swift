@@ -78,7 +78,9 @@ package struct Answering: Sendable {
     func answerHere(_ question: Question) async throws(ProblemAnswer) -> Reply {
         do throws(NodeError) {
             let answer = try await handlers.answer(question.call)
-            return Reply(await completed(answer, question), status: question.row.status)
+            var reply = Reply(await completed(answer, question), status: question.row.status)
+            reply.isIncomplete = Operation.readingRecords.contains(question.call.operation) && node.hasUnreadRecords
+            return reply
         } catch {
             guard error.code == .notFound, question.row.traits.contains(.isAlsoAtCentre), isTerritory else {
                 throw error.problem

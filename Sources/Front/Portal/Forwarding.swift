@@ -100,10 +100,11 @@ package enum Forwarding {
     }
 
     package static func bytes(_ reply: Reply) -> [UInt8] {
-        let head = JSONValue.members([
-            "status": .integer(Int64(reply.status)), "type": .string(reply.contentType),
-        ])
-        return head.bytes() + [UInt8(ascii: "\n")] + reply.body
+        var head: [JSONValue.Member] = [
+            .init("status", .integer(Int64(reply.status))), .init("type", .string(reply.contentType)),
+        ]
+        if reply.isIncomplete { head.append(.init("incomplete", .bool(true))) }
+        return JSONValue.object(head).bytes() + [UInt8(ascii: "\n")] + reply.body
     }
 
     package static func reply(_ bytes: [UInt8]) -> Reply? {
@@ -111,7 +112,9 @@ package enum Forwarding {
             let status = try? fields.count("status"), (100..<600).contains(status),
             let type = try? fields.text("type")
         else { return nil }
-        return Reply(status: Int(status), contentType: type, body: body)
+        var reply = Reply(status: Int(status), contentType: type, body: body)
+        reply.isIncomplete = fields.value("incomplete") == .bool(true)
+        return reply
     }
 
     private static func parts(_ bytes: [UInt8]) -> (head: JSONValue, body: [UInt8])? {

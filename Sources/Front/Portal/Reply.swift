@@ -11,6 +11,8 @@ package struct Reply: Hashable, Sendable {
 
     package var status: Int
     package var contentType: String
+    /// True if the answer rests on records, and the centre cannot read some of them.
+    package var isIncomplete = false
     private let content: Content
 
     package init(status: Int, contentType: String, body: [UInt8]) {

@@ -193,6 +193,9 @@ extension Response {
         if !allowed.isEmpty {
             headers[.allow] = (allowed + (allowed.contains("GET") ? ["HEAD"] : [])).joined(separator: ", ")
         }
+        if reply.isIncomplete, let field = HTTPField.Name(Contract.Operation.incompleteField) {
+            headers[field] = "unread-records"
+        }
         if reply.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
         // Every cause of status 503 ends by itself, so the client can repeat the request.
         if reply.status == 503 { headers[.retryAfter] = "1" }

@@ -44,8 +44,7 @@ struct AccountList: NodeCommand {
                 return Console.say(names.language.word(Self.nothingChanged))
             }
             Console.say(Self.text(accounts, names) + Cut.text(accounts.count, limit))
-            let unread = DerivationText.note(unread: accounts.first?.unreadRecords)
-            Console.say(await client.freshness() + DerivationText.note(accounts.first?.derivedPercent) + unread)
+            Console.say(await client.freshness() + DerivationText.note(accounts.first?.derivedPercent))
         }
     }
 
@@ -161,7 +160,7 @@ struct AccountShow: NodeCommand {
             table.add(change.day, names.state(change.state, of: account.type), change.basis)
         }
         return ([first].compactMap(\.self) + lines + [table.text]).joined(separator: "\n")
-            + DerivationText.note(account.derivedPercent) + DerivationText.note(unread: account.unreadRecords)
+            + DerivationText.note(account.derivedPercent)
     }
 }
 

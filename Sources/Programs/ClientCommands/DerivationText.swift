@@ -10,12 +10,4 @@ package enum DerivationText {
                 + "Until the end, entries can be missing or out of date."
         } ?? ""
     }
-
-    /// - Parameter unread: number of records that the centre cannot read; nil if there are none.
-    static func note(unread: UInt64?) -> String {
-        unread.map {
-            "\nINCOMPLETE: the centre cannot read \($0) records, so entries can be missing or out of date. "
-                + "`esep node status` there names them."
-        } ?? ""
-    }
 }

@@ -20,6 +20,11 @@ package struct Operation: Sendable {
 
     package static let all = sections.flatMap(\.operations)
 
+    /// Operations whose answers rest on the stored records. They are incomplete while the centre cannot read one.
+    package static let readingRecords = Set(records + proceedings + subjects + personal + rights + reports)
+    /// Header field that marks such an answer. Lists and files have no place for a member.
+    package static let incompleteField = "Esep-Incomplete"
+
     // Values for the examples of requests.
     static let exampleAct = ActFields(number: "17-o", date: "2026-03-31", basis: "Order 25, item 4")
     static let exampleBasis = "case 75-1"

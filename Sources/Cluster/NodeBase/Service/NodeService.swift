@@ -17,6 +17,8 @@ package protocol NodeService: Sendable {
     var answersLooksWithoutBasis: Bool { get }
     /// Number of acts that have blocked or destroyed personal data, as this node knows them.
     var personalActs: Int { get }
+    /// True if this is a node of the centre that cannot read some records. Ask after the reads of an answer.
+    var hasUnreadRecords: Bool { get }
     /// Returns the name of a registered sender by its code; nil if this node knows none.
     func name(ofSender code: String) -> String?
     /// Returns the full name of an officer whom the journal or a card names, such as `officer:a.serikova`; nil if this

@@ -63,9 +63,7 @@ struct AccountListPage: LookPage {
         }
         let name = isOfAll ? visit(Self.changedEntries) : LookWords(visit).account(visit.name("type"))
         let table = LookText.table(name, [Self.subject, Self.state, Self.entry], rows, visit)
-        let derivation =
-            LookWords(visit).derivation(entries.first?.derivedPercent)
-            + LookWords(visit).unread(entries.first?.unreadRecords)
+        let derivation = LookWords(visit).derivation(entries.first?.derivedPercent)
         return """
             <div class="panel">\(derivation)\(table)\(leftOut, if: !blocks.isEmpty)\
             \(LineLimit.note(entries.count, kept, visit))</div>
@@ -125,7 +123,7 @@ struct AccountEntryPage: LookPage {
             <section class="panel"><h2>\(words.account(entry.type))</h2>\(subject, if: !entry.subject.isEmpty)\
             <p>\(AccountView.state(entry, visit))</p>\(words.about(entry.substance))\
             \(WantedView(visit).card(entry.search, entry.tie))\("<p>\(tied ?? "")</p>", if: tied != nil)\
-            \(words.derivation(entry.derivedPercent))\(words.unread(entry.unreadRecords))</section>\
+            \(words.derivation(entry.derivedPercent))</section>\
             <section class="panel"><h2>\(visit(Self.history))</h2>\(AccountView.history(entry, visit))</section>
             """
     }

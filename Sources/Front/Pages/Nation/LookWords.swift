@@ -148,16 +148,6 @@ struct LookWords {
         return "<div class=\"known\"><p class=\"warn\">\(visit(Self.deriving)) \(visit(done))</p></div>"
     }
 
-    /// Returns a warning if the centre cannot read some records.
-    func unread(_ count: UInt64?) -> HTML {
-        guard count != nil else { return .empty }
-        let warning = Labels(
-            en: "INCOMPLETE. The centre cannot read some records, so entries can be missing or out of date.",
-            kk: "ТОЛЫҚ ЕМЕС. Орталық кейбір жазбаларды оқи алмайды, сондықтан мәлімет жетіспеуі не ескіруі мүмкін.",
-            ru: "НЕПОЛНО. Центр не может прочитать часть записей, поэтому сведения могут отсутствовать или устареть.")
-        return "<div class=\"known\"><p class=\"warn\">\(visit(warning))</p></div>"
-    }
-
     private func known<Value>(_ find: (Edition) -> Value?) -> Value? {
         visit.catalogue.find(on: visit.today, find)
     }

@@ -2,6 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Pages
+import Synchronization
 
 /// The API as pages call it, in the name of one officer. Each question is judged like a request to `/v1`.
 struct PageNode: Asking {
@@ -10,6 +11,12 @@ struct PageNode: Asking {
     let officer: KnownOfficer?
     /// Language for reasons of refused documents.
     let language: Language
+    let answers = Answers()
+
+    /// Summary of the answers that one page has got.
+    final class Answers: Sendable {
+        let areIncomplete = Atomic(false)
+    }
 
     func ask(
         _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
@@ -24,6 +31,7 @@ struct PageNode: Asking {
         let call = ServiceCall(
             operation, names: names, query: query, body: body?.bytes() ?? [], caller: Caller(officer: ""))
         let reply = await answering.answer(Question(call, officer: try await present()))
+        if reply.isIncomplete { answers.areIncomplete.store(true, ordering: .relaxed) }
         let json: JSONValue
         let problem: ProblemAnswer?
         do throws(ContractError) {

@@ -5,6 +5,7 @@ import Hummingbird
 import Law
 import NodeBase
 import Pages
+import Synchronization
 
 /// Serves the web pages: turns HTTP into visits, and replies of pages into HTTP.
 ///
@@ -115,7 +116,8 @@ struct PageServer: Sendable {
     /// - Parameter form: fields of the submitted form; nil for a GET.
     func visit(_ address: PageAddress, _ session: Session, form: [FormField]?, _ request: Request) async -> Response {
         let match = PageMatch.find(address.segments, in: pages)
-        let visit = self.visit(address, session, match?.names ?? [:], form ?? [])
+        let asked = PageNode(answering: answering, officer: session.officer, language: address.language)
+        let visit = self.visit(address, session, match?.names ?? [:], form ?? [], asking: asked)
         if address.segments.isEmpty, match.map({ $0.page.missingRight(of: visit.visitor.role) != nil }) ?? true,
             let first = MenuItem.menu(for: visit.visitor, at: "", of: pages).first
         {
@@ -126,7 +128,8 @@ struct PageServer: Sendable {
         case .redirect(let path): return Response(redirectTo: path)
         case .file(let name, let type, let bytes): return Response(download: name, type: type, bytes, to: request)
         case .page(let title, let content, let status):
-            let frame = await frame(address, visit)
+            var frame = await frame(address, visit)
+            frame.isIncomplete = asked.answers.areIncomplete.load(ordering: .relaxed)
             return Response(frame.document(title: title, session.notice + content), status: status, to: request)
         }
     }
@@ -150,7 +153,8 @@ struct PageServer: Sendable {
     }
 
     private func visit(
-        _ address: PageAddress, _ session: Session, _ names: [String: String], _ form: [FormField]
+        _ address: PageAddress, _ session: Session, _ names: [String: String], _ form: [FormField],
+        asking asked: PageNode
     ) -> Visit {
         let officer = session.officer
         var visitor = Visitor(
@@ -159,9 +163,8 @@ struct PageServer: Sendable {
         visitor.person = officer.person
         var visit = Visit(
             language: address.language, path: address.path, names: names, query: address.query, form: form,
-            visitor: visitor, formToken: session.cookie.secret.token,
-            node: PageNode(answering: answering, officer: officer, language: address.language),
-            catalogue: node.catalogue, now: Self.now)
+            visitor: visitor, formToken: session.cookie.secret.token, node: asked, catalogue: node.catalogue,
+            now: Self.now)
         visit.senderName = { [node = node] in node.name(ofSender: $0) }
         visit.officerName = { [node = node] in node.name(ofOfficer: $0) }
         visit.session = session.cookie.secret.name

@@ -140,6 +140,8 @@ extension CentreService {
     var catalogue: Catalogue { law.catalogue }
     var answersLooksWithoutBasis: Bool { cards.answersLooksWithoutBasis }
     var personalActs: Int { cards.personalActs }
+    /// A count that fails proves no answer complete.
+    var hasUnreadRecords: Bool { (try? store.unread.count()) != 0 }
     var officers: any OfficerService { signIns }
     var unusualLookers: Int? { lookWatch.officers(in: store.journal) }
 

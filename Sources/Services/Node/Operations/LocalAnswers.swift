@@ -52,13 +52,8 @@ extension LocalAnswers {
 
 extension LocalAnswers {
     package var expiryWarnings: [ExpiryWarning] { [] }
-}
-
-extension LocalAnswers {
     package var unusualLookers: Int? { nil }
-}
-
-extension LocalAnswers {
+    package var hasUnreadRecords: Bool { false }
     package func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await nodeStatus() }
     package var condition: NodeCondition { NodeCondition() }
 }
