@@ -82,6 +82,34 @@ extension ProcessTests {
             #expect(cluster.centre.node?.id == running && cluster.centre.node?.isRunning == true)
         }
 
+        @Test func theCentreRenewsTheCertificateOfATerritoryOverItsLine() throws {
+            let cluster = try TestCluster()
+            let seat = try cluster.join("KZ-75", starting: false)
+            let (port, stick) = (try Ports.free(), cluster.folder.path("stick"))
+            _ = try seat.done(["node", "address", "--http", "127.0.0.1:\(port)"])
+            cluster.centre.stop()
+            let clock = try ShimLibrary("clock")
+            let issued = try Program.run(
+                ["cert", "issue", "--name", "localhost", "--out", stick, "--data", cluster.centre.directory],
+                environment: ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "-\(500 * 86_400)"])
+            #expect(issued.status == 0, "\(issued)")
+            let given = try TestFile.bytes(stick + "/cert.pem")
+            func curl() throws -> Int32 { try Tool.curl(port, ["--cacert", stick + "/authority.pem"]).status }
+
+            seat.extra = ["--http-cert", stick + "/cert.pem", "--http-key", stick + "/key.pem"]
+            try seat.start()
+            #expect(try curl() == 60, "the certificate has ended")
+            try cluster.centre.start()
+            try untilTrue("clients accept the node again", tries: 600) { try curl() == 0 }
+            #expect(try !"\(seat.json(["node", "status"])["warnings"])".contains("network API"))
+
+            cluster.centre.stop()
+            seat.stop()
+            try seat.start()
+            #expect(try curl() == 0, "the renewal outlives a restart")
+            #expect(try TestFile.bytes(stick + "/cert.pem") == given)
+        }
+
         @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl"), "needs openssl"))
         func theStatusWarnsBeforeACertificateOfTheOperatorEnds() throws {
             let (cluster, _, _) = try Self.centre()

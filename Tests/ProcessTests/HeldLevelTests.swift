@@ -61,6 +61,72 @@ extension ProcessTests {
             try registers(cluster, seat, seed: 4)
         }
 
+        @Test func aDecisionRaisesHeldNodesWithoutARestartAndOutlivesOne() throws {
+            let cluster = try TestCluster(level: 4)
+            let centre = cluster.centre
+            let token = try centre.done(["cluster", "token", "--role", "centre"]).output
+            let second = Seat(name: "centre-2", directory: cluster.folder.path("centre-2"))
+            _ = try second.done(
+                ["node", "join", "--token", "-", "--name", second.name, "--listen", "127.0.0.1:\(try Ports.free())"],
+                input: Array(token.utf8))
+            let seat = try cluster.join("KZ-75", starting: false)
+            (second.extra, seat.extra) = (Self.hold, Self.hold)
+            for node in [second, seat] { try node.start() }
+            _ = try centre.done(["centre", "member", "add", second.name])
+            try untilTrue("the learner has the group's keys") { try second.status()["leader"].text == centre.name }
+            func raise(_ level: Int) throws -> Program.Result {
+                try centre.run(["cluster", "config", "--level", "\(level)", "--json"])
+            }
+
+            second.stop()
+            try untilTrue("the learner is away") {
+                try centre.status()["members"].list.contains { $0["state"].text == "unreachable" }
+            }
+            let away = try raise(5)
+            #expect(away.status == 1 && "\(away)".contains("centre-2 is not connected"), "\(away)")
+            try second.start()
+            try untilTrue("the learner is back") {
+                try centre.run(["cluster", "config", "--level", "5", "--dry-run"]).status == 0
+            }
+            let unknown = try raise(6)
+            #expect(unknown.status == 1 && "\(unknown)".contains("lacks level 6"), "\(unknown)")
+            #expect(try level(centre) == 4)
+
+            #expect(try raise(5).json["changed"].flag == true)
+            #expect(try raise(5).json["changed"].flag == false)
+            #expect(try "\(raise(4))".contains("never falls"))
+            try untilTrue("the centre knows that the territory works at level 5") {
+                try level(second) == 5 && seat.nodeStatus()["highest_level"].integer == 5 && level(seat) == 5
+            }
+            try registers(cluster, seat, seed: 1)
+
+            // The option is still there.
+            for node in [seat, second, centre] { node.stop() }
+            #expect(try seat.run(["node", "downgrade", "--to-level", "4"]).status == 1)
+            for node in [seat, second, centre] {
+                try node.start()
+                #expect(try node.nodeStatus()["highest_level"].integer == 5)
+            }
+        }
+
+        @Test func aCheckWaitsUntilTheRestartIsSafeOrTheTimeIsOver() throws {
+            let group = try CentreGroup.Group()
+            let leader = try group.leader()
+            let away = try #require(group.nodes.first { $0 !== leader })
+            let check = ["cluster", "check", "--node", leader.name, "--wait"]
+            away.stop()
+            try untilTrue("the leader misses the voter") { try leader.run(check.dropLast()).status == 1 }
+            let late = try leader.run(check + ["1s"])
+            #expect(late.status == 1 && late.errors.contains("waiting: \(leader.name): without it"), "\(late)")
+            let wrong = try leader.run(["cluster", "check", "--node", "centre-9", "--wait", "10m"])
+            #expect(wrong.status == 1 && !wrong.errors.contains("waiting"), "\(wrong)")
+            // The command also waits for the node that it asks.
+            let waiting = try Program.start(check + ["2m", "--data", away.directory])
+            try away.start()
+            let safe = try waiting.finish()
+            #expect(safe.status == 0, "\(safe)")
+        }
+
         /// Levels 1 to 3 are gone. Scripts that name them go on working.
         @Test func aFormerLevelMeansTheOldestOneAndHasNoWayBack() throws {
             let cluster = try TestCluster(level: 3)

@@ -24,6 +24,32 @@ struct WebAuthorityTests {
         return folder.path(name)
     }
 
+    @Test(arguments: [true, false]) func aRenewalKeepsKeyNamesAndAuthority(isLimited: Bool) throws {
+        let hosts = ["kz-75.example.kz", "10.0.75.1"].compactMap { HostName($0) }
+        let own = cluster.authority
+        let web = isLimited ? try WebAuthority(of: own, limitedTo: hosts) : WebAuthority(unlimited: own)
+        let held = try web.signer.issue(to: hosts, nowSeconds: Cluster.now).certificate
+        let later = Cluster.now + 300 * 86_400
+        #expect(try own.renewed(ofServer: held.bytes, nowSeconds: Cluster.now + 86_400) == nil, "it is not due")
+        let bytes = try #require(try own.renewed(ofServer: held.bytes, nowSeconds: later)?.first)
+        let next = try HostCertificate(der: bytes, authority: web.signer.certificate)
+        #expect(next.hosts == held.hosts && !next.life.isDue(at: later))
+        #expect(try X509File(der: bytes).key == X509File(der: held.bytes).key)
+    }
+
+    /// Otherwise a territory could get a certificate for any name, without the consent of two operators.
+    @Test func onlyACertificateOfThisClusterForHostsIsRenewed() throws {
+        let hosts = [try #require(HostName("centre.example.kz"))]
+        let foreign = try WebAuthority(of: Cluster().authority, limitedTo: hosts)
+        let ofOtherNames = try authority("kz-75.example.kz")
+        let others = try [foreign, ofOtherNames].map {
+            try $0.signer.issue(to: hosts, nowSeconds: Cluster.now).certificate.bytes
+        }
+        for bytes in others + [cluster.authority.certificate, [1, 2, 3]] {
+            #expect(try cluster.authority.renewed(ofServer: bytes, nowSeconds: Cluster.now + 300 * 86_400) == nil)
+        }
+    }
+
     /// Signs a certificate for the host, and verifies it as a client that trusts this one authority.
     private func verify(_ host: String, signedBy web: WebAuthority, trusting trusted: [UInt8]) throws -> Tool {
         let name = try #require(HostName(host))

@@ -14,6 +14,12 @@ package struct HostCertificate: Sendable {
         guard certificate.issuer == signer.subject,
             signer.publicKey.isValidSignature(certificate.signature, for: certificate)
         else { throw .badCertificate("another authority signed the certificate") }
+        hosts = Set(try Self.hosts(of: certificate))
+        life = CertificateLife(certificate)
+        bytes = der
+    }
+
+    fileprivate static func hosts(of certificate: Certificate) throws(TransportError) -> [HostName] {
         let names = try CertificateBytes.rethrowing {
             try certificate.extensions.subjectAlternativeNames.map { Array($0) }
         }
@@ -21,9 +27,7 @@ package struct HostCertificate: Sendable {
         guard !hosts.isEmpty, hosts.count == names?.count else {
             throw .badCertificate("the certificate names no host, or not only hosts")
         }
-        self.hosts = Set(hosts)
-        life = CertificateLife(certificate)
-        bytes = der
+        return hosts
     }
 }
 
@@ -44,6 +48,24 @@ extension Authority {
     ) throws(TransportError) -> HostCertificate {
         let key = try CertificateBytes.parse(node.certificates[0]).publicKey
         return try issue(to: hosts, for: key, nowSeconds: nowSeconds, lifeSeconds: lifeSeconds)
+    }
+
+    /// Signs the next certificate of a server, with the same key, names and authority, so that its clients notice
+    /// nothing. Returns it with the link to the cluster's authority.
+    ///
+    /// - Returns: nil unless the certificate is due, and this authority or the limited one below it has signed it.
+    package func renewed(ofServer der: [UInt8], nowSeconds: UInt64) throws(TransportError) -> [[UInt8]]? {
+        guard let held = try? CertificateBytes.parse(der), CertificateLife(held).isDue(at: nowSeconds),
+            let hosts = try? HostCertificate.hosts(of: held)
+        else { return nil }
+        let signers = [try WebAuthority(of: self, limitedTo: hosts), WebAuthority(unlimited: self)]
+        guard
+            let web = signers.first(where: { (try? HostCertificate(der: der, authority: $0.signer.certificate)) != nil }
+            )
+        else { return nil }
+        let next = try web.signer.issue(
+            to: hosts, for: held.publicKey, nowSeconds: nowSeconds, lifeSeconds: Self.nodeLifeSeconds)
+        return [next.bytes, web.link]
     }
 
     private func issue(

@@ -31,6 +31,8 @@ package struct Configuration: Sendable {
     package var level = Level.newest
     /// Returns the level in force in the centre's group for each greeting; the first at a territory.
     package var groupLevel: @Sendable () -> Level = { .first }
+    /// Returns the level that an operator has decided on, for each greeting. The node supports it, even above `level`.
+    package var decidedLevel: @Sendable () -> Level = { .first }
     /// Returns the last index of the Raft log for each greeting; 0 at a territory.
     package var logEnd: @Sendable () -> UInt64 = { 0 }
     /// Random number of this process, sent in the greeting. It distinguishes processes with the same certificate.
@@ -138,6 +140,8 @@ final class SessionHandler: ChannelDuplexHandler {
                 version: Limits.version, cluster: cluster, software: configuration.software,
                 level: configuration.level, life: configuration.life, groupLevel: toldLevel,
                 logEnd: configuration.logEnd())
+            greeting.decidedLevel = configuration.decidedLevel()
+            greeting.level = max(greeting.level, greeting.decidedLevel)
             greeting.wallMilliseconds = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
             enqueue(Message.greeting(greeting).encoded(), .control, nil)
         }

@@ -14,6 +14,8 @@ package struct Greeting: Hashable, Sendable {
     package var wallMilliseconds: UInt64
     /// Last index of the node's Raft log, if the node belongs to the centre; 0 if the index is not sent.
     package var logEnd: UInt64
+    /// Level up to which an operator has ended the holds of all nodes. See `LevelInForce.decided`.
+    package var decidedLevel = Level.first
 
     package init(
         version: UInt32, cluster: [UInt8], software: String, level: Level = .first, life: UInt64 = 0,
@@ -42,6 +44,7 @@ extension Greeting: WireMessage {
         try coder.value(6, &groupLevel, "level")
         try coder.value(7, &wallMilliseconds, "time")
         try coder.value(8, &logEnd, "index")
+        try coder.value(9, &decidedLevel, "level")
     }
 }
 

@@ -26,6 +26,9 @@ package enum Message: Hashable, Sendable {
     /// Condition of a territory's node. Sent only to a centre with a program of level 4 or higher, because earlier ones
     /// close the connection at an unknown message.
     case nodeReport(NodeReport)
+    /// Certificate of a territory's network API, in PEM form. The territory sends one that is due to a program of level
+    /// 5 or higher. The centre answers with the next one, followed by the certificate of its authority.
+    case webCertificate([UInt8])
 }
 
 /// Each message is one field of `Schema/message.proto`, and the only field of its frame. The cases of a territory's
@@ -45,6 +48,7 @@ extension Message {
         case .lineCap(let cap): writer.present(23, cap)
         case .certificate(let bytes): writer.present(31, Certificate(bytes: bytes))
         case .nodeReport(let report): writer.present(32, report)
+        case .webCertificate(let bytes): writer.present(33, Certificate(bytes: bytes))
         case .uplink(let message): message.put(into: &writer)
         }
         return writer.bytes
@@ -73,6 +77,7 @@ extension Message {
         case 23: self = .lineCap(try reader.value("cap"))
         case 31: self = .certificate(try (reader.value("certificate") as Certificate).bytes)
         case 32: self = .nodeReport(try reader.value("report"))
+        case 33: self = .webCertificate(try (reader.value("certificate") as Certificate).bytes)
         default:
             guard let message = try UplinkMessage(tag, reading: &reader) else {
                 throw .unknownField(tag.field, of: "message")

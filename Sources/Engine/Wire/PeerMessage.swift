@@ -77,6 +77,8 @@ package struct PeerState: Hashable, Sendable {
     package var lacksIndex = false
     /// True if the node does not trust its clock, and refuses the lead. Sent only to programs of level 5 or higher.
     package var hasWrongClock = false
+    /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
+    package var decidedLevel = Level.first
 
     package init(
         replica: ReplicaID, name: String, address: String, applied: LogIndex, term: Term, leader: ReplicaID?,
@@ -97,7 +99,7 @@ package struct PeerState: Hashable, Sendable {
     /// Returns the state without the fields that a program of this level refuses.
     package func readable(at level: Level) -> PeerState {
         var state = self
-        if level < .fifth { (state.lacksIndex, state.hasWrongClock) = (false, false) }
+        if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
         guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
         (state.sums, state.wantsCopy) = ([], false)
@@ -234,6 +236,7 @@ extension PeerState: StrictMessage {
         try coder.milliseconds(13, &webEndMilliseconds)
         try coder.value(14, &lacksIndex, "index")
         try coder.value(15, &hasWrongClock, "clock")
+        try coder.value(16, &decidedLevel, "level")
     }
 }
 

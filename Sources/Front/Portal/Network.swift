@@ -35,6 +35,8 @@ package struct CertificateFiles: Hashable, Sendable {
 
     package var chain: String
     var key: Key
+    /// PEM file in which a territory's node stores the renewal of the chain.
+    var renewed: String?
 
     /// - Parameter key: PEM file, which can be the file of the chain.
     package init(chain: String, key: String) {
@@ -81,6 +83,7 @@ struct Network {
             return CertificateFiles(chain: chain, .own(key))
         }
         var files = access.certificate ?? own(identity.hostCertificateFile)
+        if identity.role != .centre { files?.renewed = NodeDirectory(identity.directory).apiCertificate }
         isNameless = files == nil && (!isLocal || requiresCertificates)
         if isNameless {
             files = own(identity.certificateFile)

@@ -18,6 +18,8 @@ final class NetworkTLS: Sendable {
     /// Content of the files.
     private struct Loaded {
         var contexts: Contexts
+        /// Certificate of the server, in DER.
+        var certificate: [UInt8]
         var life: Life
         /// Life of the clients' authority that ends first; nil if clients need no certificate.
         var clientsLife: Life?
@@ -128,6 +130,13 @@ final class NetworkTLS: Sendable {
     /// First end in the warnings, in Unix seconds. It is 0 without a warning.
     var nearEnd: UInt64 { warnings.map(\.end).min() ?? 0 }
 
+    /// Certificate in use, if the operator gave it and two thirds of its life are over.
+    var due: [UInt8]? {
+        let (certificate, life) = state.withLock { ($0.loaded.certificate, $0.loaded.life) }
+        let isDue = SystemClock.wallSeconds >= life.end - (life.end - min(life.begin, life.end)) / 3
+        return files.key.file != nil && isDue ? certificate : nil
+    }
+
     private func warn(_ logger: Logger) {
         let ends = ends
         let new = state.withLock { state in
@@ -152,8 +161,19 @@ final class NetworkTLS: Sendable {
         (UInt64(max(0, certificate.notValidBefore)), UInt64(max(0, certificate.notValidAfter)))
     }
 
+    /// Returns the chain that the operator gave, or its renewal. A renewal has the same key and a later end, so a newly
+    /// issued certificate replaces it.
+    private static func chain(_ files: CertificateFiles) throws -> [NIOSSLCertificate] {
+        let given = try NIOSSLCertificate.fromPEMFile(files.chain)
+        guard let own = given.first, let renewed = try? files.renewed.map(NIOSSLCertificate.fromPEMFile),
+            let next = renewed.first, next.notValidAfter > own.notValidAfter,
+            try next.extractPublicKey().toSPKIBytes() == own.extractPublicKey().toSPKIBytes()
+        else { return given }
+        return renewed
+    }
+
     private static func load(_ files: CertificateFiles, _ clientAuthority: String?) throws -> Loaded {
-        let chain = try NIOSSLCertificate.fromPEMFile(files.chain)
+        let chain = try chain(files)
         guard let own = chain.first else { throw NIOSSLError.failedToLoadCertificate }
         var tls = TLSConfiguration.makeServerConfiguration(
             certificateChain: chain.map { .certificate($0) }, privateKey: .privateKey(try files.key.load()))
@@ -170,7 +190,9 @@ final class NetworkTLS: Sendable {
             tls.certificateVerification = .optionalVerification
         }
         let asking = try NIOSSLContext(configuration: tls)
-        var loaded = Loaded(contexts: (asking, asking), life: life(of: own), clientsLife: clientsLife)
+        var loaded = Loaded(
+            contexts: (asking, asking), certificate: try own.toDERBytes(), life: life(of: own), clientsLife: clientsLife
+        )
         // If certificates are required, each client is asked.
         guard clientAuthority == nil else { return loaded }
         tls.certificateVerification = .none
@@ -180,7 +202,7 @@ final class NetworkTLS: Sendable {
 
     /// Returns a text for each file that differs after any change of the file. It is empty if the file cannot be read.
     private static func stamps(_ files: CertificateFiles, _ clientAuthority: String?) -> [String] {
-        [files.chain, files.key.file, clientAuthority].compactMap(\.self).map { path in
+        [files.chain, files.renewed, files.key.file, clientAuthority].compactMap(\.self).map { path in
             // The attributes of a symbolic link say nothing about its target.
             let file = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
             guard let found = try? FileManager.default.attributesOfItem(atPath: file) else { return "" }
@@ -209,7 +231,7 @@ final class GivenCertificate: Sendable {
 
     func serve(_ tls: NetworkTLS?) {
         self.tls.withLock { $0 = tls }
-        HTTPSCertificate.shared.watch { tls?.nearEnd ?? 0 }
+        HTTPSCertificate.shared.watch { (tls?.nearEnd ?? 0, tls?.due) }
     }
 
     /// Warnings about certificates that end soon.

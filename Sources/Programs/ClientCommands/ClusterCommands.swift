@@ -85,20 +85,58 @@ struct ClusterCheckCommand: Command {
             end of your session.
 
               esep cluster check --node centre-2 --data centre-1
+
+            With --wait, the command asks again until the restart is safe, also while the node starts or the centre \
+            has no leader. When the time is over, it prints the last answer.
+
+              esep cluster check --node centre-2 --wait 10m --data centre-1
             """)
 
     @Option(help: "Check only this node: its name or number.") var node: String?
     @Flag(help: "JSON for programs.") var json = false
     @Flag(help: "Print one line and exit like a Nagios plugin.") var nagios = false
+    @Option(help: "Wait at most this long until the restart is safe: 90s, 10m.") var wait: Span?
     @OptionGroup var connection: Connection
+
+    mutating func validate() throws {
+        guard wait == nil || !nagios else { throw ValidationError("A plugin does not wait: give --wait or --nagios.") }
+    }
+
+    private func ask() async throws -> ClusterCheckAnswer {
+        try await connection.withClient { client in
+            try await client.waiting(atMost: nagios ? PluginResult.patience : nil)
+                .ask(.checkCluster, query: [("node", node)])
+        }
+    }
+
+    /// Returns the first answer that allows the restart, or the answer at the end of `wait`.
+    private func lastAnswer() async throws -> ClusterCheckAnswer {
+        let (begun, limit) = (ContinuousClock.now, Duration.seconds(wait?.seconds ?? 0))
+        var lastReason = ""
+        while ContinuousClock.now - begun < limit {
+            let reason: String
+            do {
+                let check = try await ask()
+                guard let unsafe = check.verdicts.first(where: { !$0.isSafe }) else { return check }
+                reason = "\(unsafe.node): \(unsafe.why)"
+            } catch let problem as ProblemAnswer {
+                // A wrong name or a missing right stays wrong.
+                guard problem.status >= 500 else { throw problem }
+                reason = "\(problem.detail)"
+            } catch let failure as Failure where failure.exit != 64 {
+                reason = failure.sentence
+            }
+            if reason != lastReason { Console.complain("waiting: \(reason)") }
+            lastReason = reason
+            try await Task.sleep(for: .milliseconds(500))
+        }
+        return try await ask()
+    }
 
     func execute() async throws {
         let check: ClusterCheckAnswer
         do {
-            check = try await connection.withClient { client in
-                try await client.waiting(atMost: nagios ? PluginResult.patience : nil)
-                    .ask(.checkCluster, query: [("node", node)])
-            }
+            check = try await lastAnswer()
         } catch let error where nagios {
             return try PluginResult("CENTRE", error: error).say()
         }

@@ -40,6 +40,12 @@ struct ClusterConfig: NodeCommand {
 
               esep cluster config --territory KZ-75 --bandwidth 16K --hours 20:00-06:00 \\
                 --act 4-o --basis "tariff" --data centre-1
+
+            After an upgrade with `esep node start --highest-level`, --level raises the level of the centre and of the \
+            territories, without a restart. It needs no act, and is refused while a member of the centre is away or \
+            has an older program. No way leads back to the older program afterwards.
+
+              esep cluster config --level 5 --data centre-1
             """)
 
     enum Intake: String, ExpressibleByArgument, CaseIterable { case take, refuse }
@@ -54,6 +60,7 @@ struct ClusterConfig: NodeCommand {
     @Option(help: "The territory's code.") var territory: String?
     @Option(help: "Limit in bytes a second, at least 1K: 16K.") var bandwidth: ByteSize?
     @Option(help: "Hours of the day (UTC+5) in which data is sent: 20:00-06:00.") var hours: DayHours?
+    @Option(help: ArgumentHelp("Raise the cluster to this level.", valueName: "n")) var level: UInt32?
     @Option(help: "The act's number.") var act: String?
     @Option(help: "The day of the act, such as 2026-03-31. Default: today.") var date: String?
     @Option(help: "The legal basis of the act: an article, an order, a request.") var basis: String?
@@ -73,10 +80,13 @@ struct ClusterConfig: NodeCommand {
             throw ValidationError("Name the territory whose line is limited: --territory KZ-75.")
         }
         let changes = territory != nil || changesRules
+        guard level == nil || !changes && act == nil && basis == nil else {
+            throw ValidationError("Raise the level in a separate command, without other settings and without an act.")
+        }
         guard !changes || act != nil && basis != nil else {
             throw ValidationError("A change needs an act: add --act NUMBER --basis ARTICLE.")
         }
-        guard changes || act == nil && basis == nil && !dryRun else {
+        guard changes || level != nil || act == nil && basis == nil && !dryRun else {
             throw ValidationError(
                 """
                 Name the setting to change: --unregistered-senders, --looks-without-basis, --officers or --territory.
@@ -84,7 +94,17 @@ struct ClusterConfig: NodeCommand {
         }
     }
 
+    private func raise(to level: UInt32) async throws {
+        let answer: LevelAnswer = try await connection.withClient {
+            try await $0.ask(.raiseLevel, LevelRequest(level: UInt64(level), isDryRun: dryRun))
+        }
+        guard !json else { return Console.say(answer.json) }
+        if dryRun { Console.say("all members of the centre support level \(level)") }
+        Console.say("level \(answer.level) is in force" + (answer.changed ? "" : "; nothing was changed"))
+    }
+
     func execute() async throws {
+        if let level { return try await raise(to: level) }
         let fields = ActFields(number: act ?? "", date: date ?? today.text, basis: basis ?? "")
         if let territory {
             let request = BodyChangeRequest(

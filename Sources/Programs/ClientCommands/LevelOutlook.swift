@@ -32,7 +32,7 @@ struct LevelOutlook: Hashable {
         var steps: [String] = []
         if !older.isEmpty {
             let names = older.joined(separator: ", ")
-            steps.append("\(names) must run a later release, without --highest-level")
+            steps.append("\(names) must run a later release, or are held: `esep cluster config --level \(next)`")
         }
         if !away.isEmpty { steps.append("\(away.joined(separator: ", ")) must be connected") }
         let condition = steps.isEmpty ? "now, within seconds" : "once this holds: " + steps.joined(separator: "; ")

@@ -87,6 +87,7 @@ package enum AccessTable {
         listMembers         -         -          -       -         -   S       S        -
         changeMembers       -         -          -       -         -   -       S?       -
         transferLead        -         -          -       -         -   -       S        -
+        raiseLevel          -         -          -       -         -   -       S        -
         checkCluster        -         -          -       -         -   S       S        -
         stopNode            -         -          -       -         -   -       S        -
         trustClock          -         -          -       -         -   -       S        -

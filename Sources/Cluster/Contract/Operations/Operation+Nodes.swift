@@ -186,6 +186,11 @@ extension Operation {
             "/v1/members/transfer", .operatorCentre, "Transfer the lead of the centre to another voter.",
             example: TransferRequest(node: "centre-2", isDryRun: true),
             answer: .one(TransferAnswer.self)))
+    package static let raiseLevel = Operation(
+        "raiseLevel",
+        .post(
+            "/v1/level", .operatorCentre, "Raise the level of the cluster, also at nodes that are held below it.",
+            example: LevelRequest(level: 5, isDryRun: true), answer: .one(LevelAnswer.self)))
     package static let checkCluster = Operation(
         "checkCluster",
         .get(
@@ -227,7 +232,7 @@ extension Operation {
 
     static let nodes = [
         showStatus, showNode, showJournal, searchJournal, issueToken, issueCertificate, listMembers, changeMembers,
-        transferLead, checkCluster, stopNode, trustClock, listLogMessages, startBackup, showBackup,
+        transferLead, raiseLevel, checkCluster, stopNode, trustClock, listLogMessages, startBackup, showBackup,
     ]
 
     package static let exportBundle = Operation(

@@ -57,7 +57,7 @@ package struct NodeDirectory: Sendable {
     package var cosigner: String { path("cosigner.pub") }
     package var certificate: String { path("tls/cert.pem") }
     package var authority: String { path("tls/authority.pem") }
-    /// Certificates of the network API at a node of the centre (see `APICertificate`).
+    /// Certificates of the network API: signed by a node of the centre (`APICertificate`), or renewed for a territory.
     package var apiCertificate: String { path("tls/api.pem") }
     /// Certificate of the limited authority, for the machines of offices (see `WebAuthority`).
     package var webAuthority: String { path("tls/web-authority.pem") }
@@ -155,6 +155,8 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     package var centreLevel: UInt32?
     /// Level of the centre when a territory's node joined. Absent from the node's first start on.
     package var joinedLevel: UInt32?
+    /// Level of the last `esep cluster config --level` that has reached this node.
+    package var decidedLevel: UInt32?
     /// Cards and rules with which the cluster began. They hold until the centre works at level 4, and later for
     /// territories with an older program. Equal at all nodes; absent in clusters of release 0.1.0.
     package var catalogueLevel: UInt8?

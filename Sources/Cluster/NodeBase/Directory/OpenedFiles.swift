@@ -15,7 +15,7 @@ package struct OpenedFiles: Sendable {
     /// True at a node of the centre that has joined, but was not added to the group yet. Only members get the group's
     /// keys, so the node draws a search key at each start. It accepts no entries, so the key is never used.
     package let awaitsKeys: Bool
-    /// Highest level that this node supports.
+    /// Highest level that this node supports at its start. `LevelInForce` has the present one.
     package let highest: Level
     /// File of the operator's secret that this start was given. The file that `node.json` names can be closed to the
     /// node, because systemd passes the secret to a service as a credential.
@@ -45,7 +45,8 @@ package struct OpenedFiles: Sendable {
                 .damaged, "\(directory.configuration) cannot be read: \(error).",
                 remedy: "Restore the file that `esep node init` or `esep node join` wrote.")
         }
-        let highest = options.highestLevel.map { min(max(Level(number: $0), .oldest), .newest) } ?? .newest
+        let lowest = max(.oldest, configuration.decided)
+        let highest = options.highestLevel.map { min(max(Level(number: $0), lowest), .newest) } ?? .newest
         let versions = UsedVersions(directory: directory, configuration: configuration)
         try versions.check(highest: highest)
         if !isReadOnly { versions.noteProgram() }

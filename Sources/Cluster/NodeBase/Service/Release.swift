@@ -1,3 +1,4 @@
+package import Storage
 import Transport
 package import Wire
 
@@ -22,5 +23,11 @@ extension Configuration {
         software = Release.software
         self.level = level
         self.groupLevel = groupLevel
+    }
+
+    /// Greets with the present levels of a running node of the centre.
+    package init(member levels: LevelInForce) {
+        self.init(level: levels.highest) { levels.current }
+        decidedLevel = { levels.decided }
     }
 }

@@ -1,18 +1,20 @@
 import Synchronization
 
 /// Certificates for HTTPS that the operator gave to this process. Only the portal reads their files. The node tells the
-/// centre when one of them ends soon.
+/// centre when one of them ends soon, and a territory asks for the next one.
 package final class HTTPSCertificate: Sendable {
+    package typealias Source = @Sendable () -> (nearEnd: UInt64, due: [UInt8]?)
+
     package static let shared = HTTPSCertificate()
 
-    private let source = Mutex<@Sendable () -> UInt64>({ 0 })
+    private let source = Mutex<Source>({ (0, nil) })
 
     /// First end of such a certificate in Unix seconds, if it is near. Otherwise 0.
-    package var nearEnd: UInt64 {
-        let read = source.withLock { $0 }
-        return read()
-    }
+    package var nearEnd: UInt64 { source.withLock { $0 }().nearEnd }
 
-    /// - Parameter nearEnd: returns the present value of `nearEnd`.
-    package func watch(_ nearEnd: @escaping @Sendable () -> UInt64) { source.withLock { $0 = nearEnd } }
+    /// Certificate of the network API (DER), if two thirds of its life are over.
+    package var due: [UInt8]? { source.withLock { $0 }().due }
+
+    /// - Parameter read: returns the present values.
+    package func watch(_ read: @escaping Source) { source.withLock { $0 = read } }
 }

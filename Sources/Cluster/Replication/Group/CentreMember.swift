@@ -106,8 +106,8 @@ package struct CentreMember {
                 remedy: "Give HOST:PORT: `esep node address HOST:PORT --data \(files.directory.root.path)`.",
                 field: "listen")
         }
-        let (peers, store, node) = (peers, store, node)
-        var configuration = Configuration(level: files.highest) { store.levelInForce.current }
+        let (peers, node) = (peers, node)
+        var configuration = Configuration(member: store.levelInForce)
         configuration.logEnd = { node.published.last.number }
         configuration.takesLapsed = true
         configuration.connectionLimit = OpenFileLimit.current.peers

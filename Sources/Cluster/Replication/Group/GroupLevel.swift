@@ -5,7 +5,7 @@ import Records
 import Roles
 package import Storage
 import Uplink
-import Wire
+package import Wire
 
 /// Checks whether the programs of other nodes support the level of the centre's group.
 package struct GroupLevel {
@@ -14,8 +14,13 @@ package struct GroupLevel {
     let peers: Peers
     let sender: CopySender
     let stopping: StopSignal
+    let directory: NodeDirectory
 
-    package init(levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: CopySender, stopping: StopSignal) {
+    package init(
+        levelInForce: LevelInForce, node: CentreNode, peers: Peers, sender: CopySender, stopping: StopSignal,
+        directory: NodeDirectory
+    ) {
+        self.directory = directory
         self.levelInForce = levelInForce
         self.node = node
         self.peers = peers
@@ -23,12 +28,35 @@ package struct GroupLevel {
         self.stopping = stopping
     }
 
+    /// Ends the hold of this node below a level that an operator has decided on. The other members read the decision in
+    /// this node's reports. The leader raises the level once all of them have stored it.
+    package func follow(decision: Level) throws(NodeError) {
+        guard try levelInForce.follow(decision: decision, in: directory) else { return }
+        node.give(.greeted(peers.own.replica, levelInForce.highest))
+    }
+
+    /// Follows the decision in the report of another member, which supports that level from now on.
+    func heed(_ state: PeerState) {
+        guard node.published.isMember(state.replica) else { return }
+        if let known = node.published.supportedLevels[state.replica], known < state.decidedLevel {
+            node.give(.greeted(state.replica, state.decidedLevel))
+        }
+        do { try follow(decision: state.decidedLevel) } catch { peers.refuse(state.replica, "\(error)") }
+    }
+
     /// Checks the greeting of another node of the centre. Returns the reason if the connection is refused, otherwise
     /// nil.
     func refusal(of greeting: Greeting, from peer: ReplicaID) -> String? {
         let level = levelInForce.current
         // The level of a node outside the group does not count.
-        if greeting.groupLevel > levelInForce.highest, !node.published.isRetired(peer), !node.isUnknown(peer) {
+        let isOfGroup = !node.published.isRetired(peer) && !node.isUnknown(peer)
+        do {
+            if isOfGroup { try follow(decision: greeting.decidedLevel) }
+        } catch {
+            // On a full disk, the node stays a member at its level.
+            if greeting.groupLevel > levelInForce.highest { return "\(error)" }
+        }
+        if greeting.groupLevel > levelInForce.highest, isOfGroup {
             let raise = LevelRaise(level: greeting.groupLevel.number, software: greeting.software)
             let reason = "\(StorageError(above: levelInForce.highest, raise))"
             stopping.fail(reason)

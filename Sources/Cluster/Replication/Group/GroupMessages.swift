@@ -116,6 +116,7 @@ package final class GroupMessages: Sendable {
                 }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
+                level.heed(state)
             case .refused(let refusal): rivals.take(refusal, from: peer, name: peers.name(of: peer) ?? "number \(peer)")
             case _ where node.isUnknown(peer): peers.refuse(peer, "this group never had a member with its number")
             case .keys(_, let copy) where files.awaitsKeys: try begin(with: copy, of: peer)
@@ -184,6 +185,7 @@ package final class GroupMessages: Sendable {
         state.erased = (try? keys.erased().number) ?? 0
         state.nextAddress = addresses.next
         state.sums = store.sums
+        state.decidedLevel = store.levelInForce.decided
         state.lacksIndex = store.index.lacks > 0
         state.hasWrongClock = node.published.clockFault != nil
         state.wantsCopy = states.wantsCopy && receiver.head == nil

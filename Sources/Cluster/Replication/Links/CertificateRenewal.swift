@@ -128,6 +128,22 @@ package struct CertificateRenewal {
         return try authority.renewed(held, nowSeconds: SystemClock.wallSeconds)
     }
 
+    /// Answers a territory with the next certificate of its network API, if `esep cert issue` made the present one.
+    func renew(web text: [UInt8], on connection: Transport.Connection) {
+        guard let holder = connection.certificate, !awaitsKeys,
+            let held = NodeCertificates.certificates(String(decoding: text, as: UTF8.self)).first
+        else { return }
+        do {
+            guard try isSeated(holder),
+                let next = try authority.renewed(ofServer: held, nowSeconds: SystemClock.wallSeconds)
+            else { return }
+            connection.post(.webCertificate(NodeCertificates.text(of: next)), .control)
+            logger.notice("the certificate of a network API is renewed", metadata: ["node": "\(holder.name.name)"])
+        } catch {
+            peers.refuse(from: holder.name.name, "the certificate of its network API cannot be renewed: \(error)")
+        }
+    }
+
     /// Returns true if the holder of this certificate has a seat that is still in use.
     private func isSeated(_ node: PeerCertificate) throws(StorageError) -> Bool {
         try store.seats().contains { seat in

@@ -26,8 +26,16 @@ package struct NodeReporting: Sendable {
     /// Characters of an error that are sent.
     private static let errorLength = 200
 
-    /// Sends reports until the task is cancelled.
+    var web: WebRenewal { WebRenewal(directory: files.directory) }
+
+    /// Sends reports, and asks for the next certificate of the network API, until the task is cancelled.
     func run(on connection: Transport.Connection) async {
+        async let renewal: Void = web.run(on: connection)
+        await sendReports(on: connection)
+        await renewal
+    }
+
+    private func sendReports(on connection: Transport.Connection) async {
         guard connection.greeting.programLevel >= .fourth else { return }
         var last: NodeReport?
         while !Task.isCancelled {

@@ -106,7 +106,7 @@ package final class Peers: Sendable {
     }
 
     /// Returns the highest level of a node's program, or nil if the node has no line now.
-    func programLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.programLevel }
+    package func programLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.programLevel }
 
     package func address(of replica: ReplicaID) -> String? {
         replica == own.replica
@@ -216,7 +216,7 @@ package final class Peers: Sendable {
         defer { state.withLock { _ = $0.dialling.remove(address) } }
         guard let (host, port) = HostAndPort.parse(address) else { return }
         guard let level = state.withLock({ $0.handlers })?.level else { return }
-        var configuration = Configuration(level: level.highest) { level.current }
+        var configuration = Configuration(member: level)
         configuration.logEnd = { self.state.withLock { $0.handlers }?.logEnd() ?? 0 }
         configuration.connectMilliseconds = 1_500
         let identity = certificate.identity

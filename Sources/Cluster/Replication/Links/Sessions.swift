@@ -112,6 +112,10 @@ package struct Sessions {
                     break
                 }
                 if takeReport(message, peer, connection.greeting) { continue }
+                if case .webCertificate(let text) = message {
+                    renewal.renew(web: text, on: connection)
+                    continue
+                }
                 guard case .uplink(let uplink) = message else {
                     let reason = "the centre does not accept this type of message from a territory"
                     peers.refuse(from: peer.name, reason)

@@ -206,7 +206,7 @@ package struct RivalCentres {
         guard !former.isEmpty else { return }
         let published = node.published
         let inquiry = VoterInquiry(
-            identity: own.identity, level: files.highest, groupLevel: store.levelInForce.current,
+            identity: own.identity, level: store.levelInForce.highest, groupLevel: store.levelInForce.current,
             logEnd: published.last.number,
             state: PeerState(
                 replica: replica, name: peers.own.name, address: peers.own.address, applied: published.applied,

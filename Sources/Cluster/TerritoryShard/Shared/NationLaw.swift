@@ -223,7 +223,7 @@ package struct NationLaw: Sendable {
     }
 
     private func requireLevel(_ level: Level) throws(Refusal) {
-        guard level > highest else { return }
+        guard level > max(highest, self.level) else { return }
         throw Refusal(
             code: "level", reason: "it needs level \(level.number), and this node is held at level \(highest.number)",
             remedy: "start the node without --highest-level")

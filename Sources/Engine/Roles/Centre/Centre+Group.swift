@@ -35,7 +35,7 @@ extension Centre {
             handover.forget(peer)
             events.append(.unreachable(peer))
         case .reachable(let peer): events.append(.reachable(peer))
-        case .greeted(let peer, let level): levels.supported[peer] = level
+        case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .reported(let peer, let obstacle): handover.note(obstacle, of: peer)
         case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):

@@ -7,16 +7,23 @@ struct GroupLevels: Sendable {
     /// Level to which the group was raised after the last applied entry.
     private(set) var inForce: Level
     /// Highest level that this node supports.
-    let newest: Level
+    private(set) var newest: Level
     /// Level that this leader has proposed and not applied yet.
     var proposed: Level?
     /// Highest level of each connected node. The value is removed when the connection ends, because the node may return
     /// with another program.
     var supported: [ReplicaID: Level] = [:]
 
+    init(inForce: Level, newest: Level) { (self.inForce, self.newest) = (inForce, newest) }
+
     mutating func learn(inForce level: Level) {
         inForce = max(inForce, level)
         if let proposed, proposed <= inForce { self.proposed = nil }
+    }
+
+    /// Notes the highest level of a node. That of this node rises when an operator ends its hold.
+    mutating func note(_ level: Level, of node: ReplicaID, own: ReplicaID) {
+        if node == own { newest = max(newest, level) } else { supported[node] = level }
     }
 
     /// Level that a new member must support.

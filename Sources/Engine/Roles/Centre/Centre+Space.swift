@@ -1,3 +1,4 @@
+import Consensus
 /// Behaviour of the centre with a full disk.
 extension Centre {
     /// Processes an input that needs no disk. Returns true if the input must wait for space.
@@ -9,7 +10,7 @@ extension Centre {
         case .tick, .received, .partialMessage, .peer, .reachable, .submit, .read, .linkUp, .change, .transfer,
             .carried:
             return false
-        case .greeted(let peer, let level): levels.supported[peer] = level
+        case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .unreachable(let peer):
             levels.supported[peer] = nil
             handover.forget(peer)

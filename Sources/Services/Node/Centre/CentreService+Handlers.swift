@@ -27,6 +27,7 @@ extension CentreService {
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)
         members.add(to: &handlers)
+        LevelOperations(node: node, acts: acts, peers: peers, level: level).add(to: &handlers)
         tokens.add(to: &handlers)
         officerOperations.add(to: &handlers)
         approvals.add(to: &handlers)

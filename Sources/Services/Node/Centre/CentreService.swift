@@ -102,6 +102,7 @@ final class CentreService: SignalledNode {
                 metadata: ["entries": "\(parts.log.mended)"])
         }
         law = store.lawInForce
+        store.levelInForce.note(decided: configuration.decided)
         let wiring = Wiring()
         node = try parts.node(files, salt: salt, replica, wiring, logger, stopping)
         let node = node
@@ -259,7 +260,9 @@ extension CentreService {
     var levelInForce: LevelInForce { store.levelInForce }
 
     var level: GroupLevel {
-        GroupLevel(levelInForce: levelInForce, node: node, peers: peers, sender: copies.sender, stopping: stopping)
+        GroupLevel(
+            levelInForce: levelInForce, node: node, peers: peers, sender: copies.sender, stopping: stopping,
+            directory: files.directory)
     }
 
     var repair: StoreRepair {

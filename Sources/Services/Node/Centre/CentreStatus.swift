@@ -79,7 +79,7 @@ struct CentreStatus {
     func quickStatus(of identity: NodeIdentity) async throws(NodeError) -> NodeStatusAnswer {
         var traffic = node.lines.traffic
         traffic.add(peers.traffic)
-        var status = NodeStatusAnswer(identity, files, own, traffic: traffic, since: started)
+        var status = NodeStatusAnswer(identity, files, own, store.levelInForce, traffic: traffic, since: started)
         status.health = health
         status.refusedMessages = peers.refused
         status.lineFaults = peers.lineFaults

@@ -14,6 +14,12 @@ extension LocalNodeFactory {
         options.highestLevel = number
         let files = try Self.files(options)
         let directory = files.directory
+        guard files.configuration.decided <= max(level, .oldest) else {
+            throw NodeError(
+                .refused,
+                "An operator has raised the level to \(files.configuration.decided.number). Nothing was changed.",
+                remedy: "Continue with \(Release.software). The level never falls.", field: "to-level")
+        }
         // `OpenedFiles` refuses a territory that has worked above the level.
         if files.configuration.role == .centre {
             try CentreDirectoryTrust(directory: directory, configuration: files.configuration).check()

@@ -34,7 +34,7 @@ extension TerritoryService {
     func nodeStatus() async throws(NodeError) -> NodeStatusAnswer {
         let standing = await node.standing
         let records = standing.state.counters.reduce(0) { $0 + UInt64($1.last) }
-        var status = NodeStatusAnswer(identity, files, own, traffic: node.lines.traffic, since: started)
+        var status = NodeStatusAnswer(identity, files, own, levelInForce, traffic: node.lines.traffic, since: started)
         status.records = records
         status.entries = standing.state.last
         status.level = UInt64(levelInForce.group.number)
@@ -114,7 +114,7 @@ extension TerritoryService {
 
 extension NodeStatusAnswer {
     init(
-        _ identity: NodeIdentity, _ files: OpenedFiles, _ own: OwnCertificate, traffic: Traffic,
+        _ identity: NodeIdentity, _ files: OpenedFiles, _ own: OwnCertificate, _ level: LevelInForce, traffic: Traffic,
         since started: ContinuousClock.Instant
     ) {
         let territory: String? = if case .territory(let code) = identity.role { code } else { nil }
@@ -127,7 +127,7 @@ extension NodeStatusAnswer {
             diskFreeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateDays: Int64(own.identity.life.daysLeft(at: SystemClock.wallSeconds)))
         warnings = own.warnings + [files.directory.secretWarning].compactMap(\.self)
-        highestLevel = UInt64(files.highest.number)
+        highestLevel = UInt64(level.highest.number)
         add(LastBackup.load(files.directory), files)
     }
 

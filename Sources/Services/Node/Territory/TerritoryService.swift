@@ -51,6 +51,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         lastContact = LastContact(files.directory)
         refusedCards = RefusedCards(files.directory)
         let levelInForce = LevelInForce(try Self.startingLevel(files), highest: files.highest)
+        levelInForce.note(decided: configuration.decided)
         self.levelInForce = levelInForce
         let salt = SystemRandom.number()
         self.salt = salt
