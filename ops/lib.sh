@@ -105,6 +105,20 @@ need_python() { # NAME "MODULE, …" PACKAGE==VERSION…
     fi
 }
 
+need_ansible() { need_python ansible 'ansible, ansiblelint' 'ansible-core==2.19.15' 'ansible-lint==26.11.0'; }
+
+# Sets $release and $mirror for debootstrap. A tree has the release of this machine, because a package is built for its
+# libraries.
+find_mirror() {
+    release=$(. /etc/os-release && printf '%s' "$VERSION_CODENAME")
+    mirror=$(apt-get indextargets --format '$(CODENAME) $(REPO_URI)' 'Created-By: Packages' |
+        sed -n "s/^$release //p" | head -n 1)
+    if [ -z "$mirror" ]; then
+        say "apt knows no mirror of $release. Name one in /etc/apt/sources.list and run apt-get update, then this command."
+        exit 69
+    fi
+}
+
 # Prints the name and the version of each Swift library in a file of SwiftPM.
 versions_in() { sed -n 's/^ *"\(identity\|version\)" : "\(.*\)",\{0,1\}$/\2/p' "$1" | paste -d ' ' - -; }
 

@@ -1,0 +1,29 @@
+---
+# Replaces the program of one node. The hold is written before the new program can start.
+- name: Replace the program
+  when: installed != package_version.stdout
+  vars:
+    wanted_options: >-
+      {{ options | regex_replace('--highest-level[ =][0-9]+', '') }}
+      --highest-level {{ hostvars[groups.centre[0]].level }}
+  block:
+    - name: Stop
+      ansible.builtin.import_tasks: stop.yml
+
+    - name: Hold the level
+      ansible.builtin.import_tasks: options.yml
+
+    - name: Install
+      ansible.builtin.import_tasks: install.yml
+  rescue:
+    - name: Start the node with the program that it has
+      ansible.builtin.systemd_service:
+        name: "{{ node_unit }}"
+        state: started
+
+    - name: Stop the upgrade
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname }} was not upgraded, and runs. Mend the fault above, then run the playbook again."
+
+- name: Start
+  ansible.builtin.import_tasks: start.yml
