@@ -139,12 +139,13 @@ struct SubjectActTests {
             try fixture.store.subjects.find(.iin(number)).map(\.records.count)
         }
         let codes = try fixture.store.subjects.conflicts(limit: 10).map(\.code)
-        withKnownIssue("A card that states the same facts as the decided one follows the decision") {
-            #expect(counts == [[2], [1]])
-            #expect(Set(codes) == ["V110"])
-        } when: {
-            iin == nil
-        }
+        #expect(counts == [[2], [1]] && Set(codes) == ["V110"])
+        // The next card of the decided case follows the decision, and a correction leaves the other card undecided.
+        try suspect("P5", iin: nil, "Абенова")
+        almaty.amend(.correct, "CR-2", record: ("MVD", "P4"), "P4-x", [])
+        try fixture.send(almaty)
+        #expect(try fixture.store.subjects.find(.iin("850707100017")).map(\.records.count) == [3])
+        #expect(try fixture.store.check.accounts().holds)
     }
 
     @Test func aPersonWithTwoNumbersIsFoundByNameAfterTheDecision() throws {

@@ -184,12 +184,40 @@ struct PersonLinker: CentreDuty {
         former: SubjectNumber?, _ standings: inout [SubjectNumber: SubjectRows.Standing]
     ) throws -> SubjectNumber {
         if let stated = party.stated, !record.closedSlots.contains(party.slot) {
-            return try subject(of: stated, former: former, &standings)
+            let shared = try subject(of: stated, former: former, &standings)
+            guard shared != held, let own = try ofOwnCase(stated, shared, record, held: held) else { return shared }
+            return try subject(of: own, former: nil, &standings)
         }
         // A person whose data are destroyed keeps the subject.
         if let held { return held }
         let core = store.blind.token("nameless subject", "\(anchor)|\(party.slot)")
         return try insert(StatedSubject(core: core, said: nil, store.blind), matter: 0, former: former)
+    }
+
+    /// Returns the statement with a subject for its case alone, if an official has chosen among namesakes for the cards
+    /// that say the same. The choice says nothing about a card of another case. Nil if the card shares their subject.
+    private func ofOwnCase(
+        _ stated: StatedSubject, _ shared: SubjectNumber, _ record: DescribedRecord, held: SubjectNumber?
+    ) throws -> StatedSubject? {
+        guard apply.raised >= .fifth, law.persons == .present, let said = stated.said, said.numberKeys.isEmpty,
+            !record.claims.isEmpty || held != nil, let known = try rows.known(shared), !known.same.isEmpty
+        else { return nil }
+        let number = record.kind.field(role: .caseNumber).flatMap { record.values.text($0.number) }
+        let scope = number.flatMap { WrittenNumbers.isNumber($0) ? "#" + $0 : nil } ?? "=" + record.name
+        let core = store.blind.token("subject of a case", bytes: stated.core.bytes + scope.utf8)
+        let own = StatedSubject(core: core, said: said, store.blind)
+        if let held, try apply.values(of: core).contains(held.number) { return own }
+        let isDecided = try law.caseTypes.contains { type in
+            try connection.holds(
+                """
+                SELECT 1 FROM account_event AS event CROSS JOIN link ON link.record = event.record
+                WHERE event.type = ? AND event.scope = ? AND link.subject = ? LIMIT 1
+                """, type, apply.sealed(AccountScope(type: type, key: scope)).key, Int64(shared.number))
+        }
+        guard !isDecided else { return nil }
+        var finder = PersonFinder(rows)
+        let card = PersonGroup([KnownSubject(number: shared, said: said)])
+        return try finder.related(to: card).count { card.question(about: $0) == .severalFit } > 1 ? own : nil
     }
 
     /// - Parameter standings: gets the state of a known subject.
