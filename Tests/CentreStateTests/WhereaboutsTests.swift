@@ -103,6 +103,16 @@ struct WhereaboutsTests {
         #expect(try centre.says("3", of: "W1") == "WANTED")
     }
 
+    /// A national rule sees 64 records of a person.
+    @Test(arguments: [true, false]) func manyFinesDoNotHideThatHeIsFreeAgain(isWantedFirst: Bool) throws {
+        let centre = try StoryCentre(.asWritten, [.custody("P2", Self.man)] + (isWantedFirst ? Self.wanted : []))
+        for place in 0..<66 { centre.almaty.register("AD-1", "A\(place)", Self.man.fields) }
+        for card in Self.wanted where !isWantedFirst { try centre.send(card) }
+        #expect(try centre.says("3", of: "W1") == "WANTED V405 held 2025-06-02")
+        try centre.send(.suspect("P3", Self.man, in: "10-7", on: "2025-06-20", ["measure_of_restraint": "BAIL"]))
+        #expect(try centre.says("3", of: "W1") == "WANTED")
+    }
+
     @Test func custodyThatWasOrderedInHisAbsenceHoldsNobody() throws {
         let order = StoryCard.suspect("P2", Self.man, on: "2025-06-02", ["measure_of_restraint": "CUSTODY"])
         #expect(try StoryCentre(.asWritten, Self.wanted + [order]).says("3", of: "W1") == "WANTED")

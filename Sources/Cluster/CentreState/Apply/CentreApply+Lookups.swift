@@ -1,4 +1,5 @@
 import Accounts
+import Law
 import Records
 import Roles
 import Storage
@@ -29,6 +30,21 @@ extension CentreApply {
     /// Returns the first records of a subject with their kinds, as many as a national rule sees.
     func kindsOfRecords(of subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
         try (linkedCards ?? LinkedCards(statements)).cards(about: subject)
+    }
+
+    /// Returns the records of a subject that the rules about searches see. From level 5 on, 64 fines do not hide the
+    /// release or the escape that follows them.
+    func kindsOfRecords(ofSought subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
+        let first = try kindsOfRecords(of: subject)
+        guard first.count == CentreLimits.nationRecords, law.catalogue.level >= 5,
+            // An organisation has no statement, and can get thousands of fines a day.
+            try connection.holds("SELECT 1 FROM said WHERE subject = ?", Int64(subject.number))
+        else { return first }
+        let select = try statements[.selectLinkedKinds]
+        select.bind(Int64(subject.number), Int64(CentreLimits.soughtRecords))
+        var cards: [(anchor: Int64, kind: String)] = []
+        while try select.next() { cards.append((select.integer(0), select.text(1))) }
+        return cards
     }
 
     /// Returns the subjects of a record in the order of their slots.
@@ -63,6 +79,8 @@ extension CentreApply {
 enum CentreLimits {
     /// Records with one key that a national rule sees.
     static let nationRecords = 64
+    /// Records of one subject among which the rules about searches look for cards of a kind.
+    static let soughtRecords = 4_096
     /// Records that are judged or derived again at once because a record that they name has arrived.
     static let awaitingRecords = 256
 }

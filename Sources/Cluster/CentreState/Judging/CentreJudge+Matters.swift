@@ -43,11 +43,16 @@ extension CentreJudge {
         }
         guard states else { return }
         for subject in try apply.compared(Set(subjects.values)) {
-            for (anchor, kind) in try apply.kindsOfRecords(of: subject) where tests.contains(where: { $0.kind == kind })
-            {
+            for (anchor, kind) in try searches(about: subject) {
                 note(tests.filter { $0.kind == kind }, of: anchor)
             }
         }
+    }
+
+    /// Returns the cards of the newest searches for a subject, as many as a national rule sees.
+    func searches(about subject: SubjectNumber) throws -> ArraySlice<(anchor: Int64, kind: String)> {
+        try apply.kindsOfRecords(ofSought: subject).filter { law.searchKinds.contains($0.kind) }
+            .suffix(CentreLimits.nationRecords)
     }
 
     /// Notes the tests that a card explained until it was corrected or cancelled. No finding waits for such a card.

@@ -77,10 +77,11 @@ extension CentreJudge {
         // A finding can also begin, and then nothing waits for it yet.
         let tests = law.lastingTests
         guard types.contains(where: { tests[$0] != nil }) else { return }
+        let isOfSearches = types.contains { tests[$0]?.keys.contains(where: law.searchKinds.contains) ?? false }
         for subject in subjects.sorted() {
-            for (anchor, kind) in try apply.kindsOfRecords(of: subject) {
-                noteLastingTests(of: kind, anchor: anchor, types: types)
-            }
+            var cards = try apply.kindsOfRecords(of: subject).filter { !law.searchKinds.contains($0.kind) }
+            if isOfSearches { cards += try searches(about: subject) }
+            for (anchor, kind) in cards { noteLastingTests(of: kind, anchor: anchor, types: types) }
         }
     }
 

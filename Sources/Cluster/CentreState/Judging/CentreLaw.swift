@@ -21,6 +21,8 @@ struct CentreLaw: Sendable {
     private(set) var lastingTests: [String: [String: [TestName]]]
     /// Codes of the rules whose findings answers show beside account entries.
     private(set) var shownBeside: Set<String>
+    /// Card kinds whose tests read the whereabouts of a person; none below level 5.
+    private(set) var searchKinds: Set<String>
     /// Codes of all rules that have national tests.
     private(set) var testedCodes: Set<String>
     /// Tests that ask whom a card means in its matter, by account type.
@@ -92,6 +94,7 @@ struct CentreLaw: Sendable {
         }
         shownBeside = Set(tests.filter(\.isShownBeside).map(\.code))
         lastingTests = Self.lasting(tests)
+        searchKinds = Set(tests.filter { $0.sighting != nil }.map(\.kind))
         testedCodes = Set(tests.map(\.code))
         unclearCode = tests.first { $0.probe == .unclear }?.code
         caseTypes = Set(catalogue.editions.flatMap(\.accountTypes).filter(\.hasCases).map(\.code)).sorted()

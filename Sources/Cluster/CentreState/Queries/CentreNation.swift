@@ -63,15 +63,18 @@ final class CentreNation: NationView {
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] {
         guarded([]) {
             guard let subject = try subject(of: record, slot: slot) else { return [] }
-            let cards = try cards(about: subject).filter { $0.kind == kind }
-            return cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind)
+            let isSearch = apply.law.searchKinds.contains(record.kind)
+            let cards = try cards(about: subject, isSought: isSearch).filter { $0.kind == kind }
+            return cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind, newest: isSearch)
         }
     }
 
     /// Returns the first cards of the person to whom a subject belongs.
-    private func cards(about subject: SubjectNumber) throws -> [(anchor: Int64, kind: String)] {
+    private func cards(about subject: SubjectNumber, isSought: Bool) throws -> [(anchor: Int64, kind: String)] {
         if let known = heldCards[subject] { return known }
-        let cards = try apply.persons().members(of: subject).flatMap { try apply.kindsOfRecords(of: $0) }
+        let cards = try apply.persons().members(of: subject).flatMap {
+            try isSought ? apply.kindsOfRecords(ofSought: $0) : apply.kindsOfRecords(of: $0)
+        }
         heldCards[subject] = cards
         return cards
     }
@@ -135,14 +138,17 @@ final class CentreNation: NationView {
 
     /// Returns the records that count, by ascending confirmed number, so that every voter finds the same ones.
     ///
-    /// - Parameter key: field and text by which the index found the records. The index also keeps former values, so an
-    ///   amended record is compared again.
+    /// - Parameters:
+    ///   - key: field and text by which the index found the records. The index also keeps former values, so an amended
+    ///     record is compared again.
+    ///   - newest: true to keep the newest records if there are too many, false to keep the first.
     private func nation(
-        _ anchors: [Int64], kind: String, having key: (path: String, text: String)? = nil
+        _ anchors: [Int64], kind: String, having key: (path: String, text: String)? = nil, newest: Bool = false
     ) throws -> [NationRecord] {
         var wanted = try anchors.compactMap { try held($0, ofKind: kind) }
         if wanted.count > 1 { wanted.sort { $0.number.packed < $1.number.packed } }
-        return try wanted.prefix(CentreLimits.nationRecords).compactMap { held in
+        let limit = CentreLimits.nationRecords
+        return try (newest ? wanted.suffix(limit) : wanted.prefix(limit)).compactMap { held in
             guard let record = try (held.recent ?? seen(held.anchor))?.record else { return nil }
             if let key, held.isAmended, !has(record, key.path, key.text) { return nil }
             return record

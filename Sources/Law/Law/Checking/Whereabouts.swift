@@ -68,12 +68,11 @@ extension WhereaboutsSource {
                 entry.ended.map { Whereabouts(fact: fact, day: $0, basis: entry.opening) }
             }
         }
-        return view.records(kind: kind, sameSubjectAs: record, slot: NationalTest.ownSlot).compactMap { card in
+        let cards = view.records(kind: kind, sameSubjectAs: record, slot: NationalTest.ownSlot)
+        let scopes = cards.isEmpty ? [] : Set(accounts().map(\.scope))
+        return cards.compactMap { card in
             guard var found = whereabouts(in: card, context) else { return nil }
-            if entries != nil {
-                let scope = found.number.map(view.scope) ?? "=" + card.name
-                found.isCurrent = accounts().contains { $0.scope == scope }
-            }
+            if entries != nil { found.isCurrent = scopes.contains(found.number.map(view.scope) ?? "=" + card.name) }
             return found
         }
     }
