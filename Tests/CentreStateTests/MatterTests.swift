@@ -134,6 +134,38 @@ struct MatterTests {
         #expect(try centre.pairsOnDesk() == 0 && centre.pairs() == [])
     }
 
+    @Test func aSearchInAnotherCaseDoesNotFollowTheChoiceBetweenTwoNamesakes() throws {
+        let (name, birth) = ("Бөкенов Досым Серікұлы", "1985-07-07")
+        let unnumbered = StatedPerson(name, birth: birth)
+        let cards: [StoryCard] = [
+            .suspect("P1", StatedPerson(name, birth: birth, iin: "850707100017"), in: "10-1"),
+            .suspect("P2", StatedPerson(name, birth: birth, iin: "850707100027"), in: "10-2"),
+            .suspect("P3", unnumbered),
+        ]
+        let centre = try StoryCentre(.asWritten, cards)
+        try centre.decide("P1", "P2", areSame: false)
+        try centre.decide("P1", "P3", areSame: true)
+        try centre.send(.search("W1", unnumbered, in: "75-2"))
+        for namesake in ["P1", "P2"] {
+            let searches = try centre.fixture.store.subjects.openSearches(about: centre.fixture.subject(of: namesake))
+            #expect(searches.own.isEmpty && searches.perhaps.count == 1, "\(namesake)")
+        }
+    }
+
+    @Test func theDeskSaysThatItHasComparedOnlySomeOfManySoughtPersons() throws {
+        let centre = try StoryCentre(.asWritten, [])
+        func isPartial() throws -> Bool? {
+            try centre.fixture.send(centre.almaty)
+            return try centre.fixture.store.waiting(upTo: 99, except: []).searchPairs()?.isPartial
+        }
+        for place in 0...CentreSubjects.comparedSearches.desk {
+            if place == 1 { #expect(try isPartial() == false) }
+            let card = StoryCard.search("W\(place)", StatedPerson("", birth: nil, paper: "N\(1_234_500 + place)"))
+            centre.almaty.register(card.kind, card.name, card.fields)
+        }
+        #expect(try isPartial() == true)
+    }
+
     // MARK: An ending reaches every account of its matter
 
     private static func accused(_ name: String, in number: String, on day: String, of article: String) -> StoryCard {
@@ -165,6 +197,20 @@ struct MatterTests {
         let cards: [StoryCard] = [
             Self.accused("P1", in: "75-1", on: "2025-02-05", of: "CC-191"), .search("W1", Self.citizen),
             Self.accused("P2", in: "75-2", on: "2025-03-10", of: "CC-188"), .decision("D2", Self.citizen, in: "75-2"),
+        ]
+        let centre = try StoryCentre(.asWritten, cards)
+        #expect(try centre.says("1", of: "P1") == "SUSP" && centre.says("3", of: "W1") == "WANTED")
+    }
+
+    @Test func aThiefIsNotClearedWithHisSecondTheftOfTheSameDay() throws {
+        func theft(_ name: String, in number: String, on day: String) -> StoryCard {
+            var card = Self.accused(name, in: number, on: day, of: "CC-188")
+            card.fields.append(("offence", .text("MVD/O" + number)))
+            return card
+        }
+        let cards: [StoryCard] = [
+            theft("P1", in: "75-1", on: "2025-02-05"), .search("W1", Self.citizen),
+            theft("P2", in: "75-2", on: "2025-03-10"), .decision("D2", Self.citizen, in: "75-2"),
         ]
         let centre = try StoryCentre(.asWritten, cards)
         #expect(try centre.says("1", of: "P1") == "SUSP" && centre.says("3", of: "W1") == "WANTED")

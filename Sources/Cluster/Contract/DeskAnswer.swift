@@ -72,7 +72,7 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         package var work: String
         /// Number of waiting cases, at most `most`.
         package var count: UInt64
-        /// True if more cases wait than were counted.
+        /// True if more cases wait than were counted, or if the node has examined only a part.
         package var isMore: Bool
         /// Day since which the oldest case waits, such as `2026-03-03`; null if it is not known.
         package var since: String?
@@ -81,10 +81,10 @@ package struct DeskAnswer: PlainAnswer, DescribedValue {
         package static let most = 1_000
 
         /// - Parameter count: number of cases. Above `most`, it only says that there are more.
-        package init(_ work: Work, count: Int, since: String?) {
+        package init(_ work: Work, count: Int, since: String?, isPartial: Bool = false) {
             self.work = work.rawValue
             self.count = UInt64(min(count, Self.most))
-            isMore = count > Self.most
+            isMore = isPartial || count > Self.most
             self.since = since
         }
     }

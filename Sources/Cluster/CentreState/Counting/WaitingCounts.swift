@@ -16,6 +16,8 @@ package struct WaitingCounts {
         package var number: Int
         /// Day since which the oldest case waits; nil if it is not known.
         package var since: Day?
+        /// True if only a part was examined, so that more cases can wait.
+        package var isPartial = false
 
         package init(number: Int, since: Day? = nil) {
             self.number = number
@@ -125,8 +127,11 @@ package struct WaitingCounts {
     /// persons are derived.
     package func searchPairs() throws(StorageError) -> Count? {
         guard try store.file.read({ try PersonRules.areInForce($0) }) else { return nil }
-        let pairs = try store.subjects.waitingPairs(limit: limit, comparing: CentreSubjects.comparedSearches.desk)
-        return count(pairs.sought)
+        let compared = CentreSubjects.comparedSearches.desk
+        let pairs = try store.subjects.waitingPairs(limit: limit, comparing: compared)
+        var count = count(pairs.sought)
+        count.isPartial = store.catalogue.level >= 5 && pairs.searches > compared
+        return count
     }
 
     private func count(_ pairs: [CentreSubjects.Conflict]) -> Count {

@@ -11,7 +11,7 @@ struct WaitingList {
 
     var panel: HTML {
         guard let desk else { return "<div class=\"panel part\"><p>\(visit(Self.unknown))</p></div>" }
-        let lines = desk.lines.filter { $0.count > 0 }.sorted {
+        let lines = desk.lines.filter { $0.count > 0 || $0.isMore }.sorted {
             ($0.since ?? Self.noDay, $0.work) < ($1.since ?? Self.noDay, $1.work)
         }
         let rows = lines.compactMap(row)

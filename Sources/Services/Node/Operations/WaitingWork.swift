@@ -23,7 +23,8 @@ struct WaitingWork {
         var lines: [DeskAnswer.Line] = []
         for work in DeskAnswer.Work.allCases where work.isWork(of: caller.role) {
             guard let found = try await waiting(work, caller, territory, except: blocked) else { continue }
-            lines.append(DeskAnswer.Line(work, count: found.number, since: found.since?.text))
+            lines.append(
+                DeskAnswer.Line(work, count: found.number, since: found.since?.text, isPartial: found.isPartial))
         }
         return DeskAnswer(lines: lines)
     }
