@@ -92,10 +92,8 @@ package struct RecordQueries {
         throw NodeError(
             .notFound,
             "The centre has lost the document with the number \(number), and \(lost.territory) has not sent it again.",
-            remedy: """
-                If the node \(lost.name) was replaced, run `esep node adopt` at the new one with the directory of the \
-                former one. If that is lost, too, ask the sender to submit the document again.
-                """,
+            remedy: "Tell the operator of the node \(lost.name). If that does not bring the document back, ask the "
+                + "sender to submit it again.",
             field: "number", words: .lostDocument(number))
     }
 
