@@ -1,5 +1,7 @@
 import Accounts
+import Foundation
 import Law
+import TestSupport
 import Testing
 
 /// Tests of the search for persons with bad input, and of the facts that it reads.
@@ -22,6 +24,52 @@ struct PersonLookupTests {
         let register = try SearchedRegister(names.map { (PartyIdentity($0), true) })
         let found = try register.persons(for: PartyIdentity("Ким - - 1880-05-07")).all
         #expect(found.filter(\.isUrgent).map(\.number).sorted() == Array(register.subjects.prefix(3)))
+    }
+
+    /// Few names, dates and numbers, so that cards often join and part persons.
+    private static func card(_ dice: inout Dice, iins: [String?]) -> PartyIdentity {
+        func pick<Value>(_ values: [Value]) -> Value { values[dice.below(values.count)] }
+        let words = [
+            pick(["Ахметов", "Ахметов", "Ахметав", "Омаров"]), pick(["Ерлан", "Ерлан", "Ержан", "Болат", "-"]),
+            pick(["Серікұлы", "Серікұлы", "Маратұлы", "-", "-"]),
+            pick(["1880-05-07", "1880-05-07", "1880-05-08", "1880-01-01", "1893-11-21", "-"]),
+        ]
+        return PartyIdentity(
+            words.joined(separator: " "), iin: pick(iins), papers: pick([[], [], [], ["N1234567"], ["N7654321"]]),
+            country: pick([nil, nil, "KZ", "UZ"]))
+    }
+
+    /// Returns the places of the searches that the first line has.
+    private static func shown(_ question: PartyIdentity, in register: SearchedRegister, searches: Int) throws -> Set<
+        Int
+    > {
+        let sought = try #require(SoughtPerson(question, hash: PersonRegister.hash))
+        var lookup = PersonLookup(register, hash: PersonRegister.hash)
+        var persons: Set<SubjectNumber> = []
+        for person in try lookup.persons(for: sought).all where person.fit > .none {
+            persons.insert(person.number)
+            guard sought.isMet(by: person) else { continue }
+            persons.formUnion(try lookup.others(like: person.number, for: sought).all.map(\.number))
+        }
+        return Set((0..<searches).filter { persons.contains(register.person(of: register.subjects[$0])[0]) })
+    }
+
+    @Test func noFurtherCardOfAnybodyTakesASearchOutOfAnAnswer() throws {
+        let worlds: UInt64 = ProcessInfo.processInfo.environment["ESEP_LONG"] == nil ? 12 : 600
+        let iins = ["800507100014", "800507100025", "800507100036", nil, nil, nil]
+        for seed in 1...worlds {
+            var dice = Dice(seed: seed)
+            var cards = (0..<3).map { _ in (party: Self.card(&dice, iins: iins), isSearch: true) }
+            let questions = (0..<3).map { _ in Self.card(&dice, iins: [iins[0], nil]) }
+            var before: [Set<Int>] = [[], [], []]
+            for _ in 0..<8 {
+                let register = try SearchedRegister(cards)
+                let after = try questions.map { try Self.shown($0, in: register, searches: 3) }
+                #expect(zip(before, after).allSatisfy { $0.isSubset(of: $1) }, "\(seed): \(before), then \(after)")
+                before = after
+                cards.append((Self.card(&dice, iins: iins), false))
+            }
+        }
     }
 
     /// Fields about a person that say something else than who the person is, or that rules of intake read.

@@ -183,7 +183,7 @@ struct PersonStoreTests {
             for (surname, name) in [("Suharjono", "-"), ("-", "Suharjono")] {
                 // Without `canBeSought`, a certificate would deny his conviction.
                 let found = try find(surname, name, birth: "1881-09-14")
-                #expect(found.map(\.facts.canBeSought) == [true], "\(surname) \(name)")
+                #expect(found.map(\.canBeSought) == [true], "\(surname) \(name)")
             }
         }
     }

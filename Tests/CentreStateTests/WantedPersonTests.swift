@@ -62,8 +62,8 @@ struct WantedPersonTests {
         var accounts: [StoredAccount] = []
         for subject in try fixture.store.subjects.find(query) where subject.canBeSought {
             accounts += subject.accounts
-            guard subject.facts.isCertain else { continue }
-            accounts += try fixture.store.subjects.perhaps(subject.number).shown.flatMap(\.accounts)
+            guard !subject.isApproximate else { continue }
+            accounts += try fixture.store.subjects.perhaps(subject.number, for: query).shown.flatMap(\.accounts)
         }
         return Set(accounts.filter { $0.isOpenSearch || $0.state == "CONV" }.map(\.number.text))
     }
@@ -128,6 +128,39 @@ struct WantedPersonTests {
             before = after
         }
         #expect(before.allSatisfy { !$0.isEmpty })
+    }
+
+    /// The search lacks the father's name, so only the fine fits a question with another birth date.
+    @Test func aNamesakeWhoPartsASearchFromItsFineDoesNotHideIt() throws {
+        try want("W1", StatedPerson("Жақыпбеков Бауыржан"))
+        try note("P1", Self.man)
+        let question = Self.question(StatedPerson(Self.name, birth: "1893-11-21"))
+        #expect(try shown(question).count == 1 && fixture.persons().count == 1)
+        try note("P2", StatedPerson("Жақыпбеков Бауыржан Маратұлы", iin: Self.otherIIN))
+        #expect(try shown(question).count == 1 && fixture.persons().count == 3)
+    }
+
+    /// A card without an IIN has the only tie to the old surname, until a namesake makes it ambiguous.
+    @Test func aSearchUnderAnOldSurnameStaysWhenItsOnlyTieBecomesDoubtful() throws {
+        try want("W1", StatedPerson("Омаров Бауыржан", paper: "N1234567"))
+        try note("P1", StatedPerson("Жақыпбеков Бауыржан", paper: "N1234567"))
+        try note("P2", Self.man)
+        #expect(try shown(.iin(Self.iin)).count == 1)
+        try note("P3", StatedPerson("Жақыпбеков Бауыржан Маратұлы", iin: Self.otherIIN))
+        #expect(try shown(.iin(Self.iin)).count == 1 && shown(.iin(Self.otherIIN)).count == 1)
+    }
+
+    @Test func aServedSentenceWithAWrongDateStaysWhenAFineGivesItAnotherIIN() throws {
+        let mistyped = StatedPerson(Self.name, birth: "1880-05-08")
+        try convict("1", mistyped)
+        let served: [(String, Value)] = [
+            ("case_no", .text("75-1")), ("event", .text("SERVED")), ("date", .day(Day(20_510))),
+        ]
+        almaty.register("CT-2", "S1", served + mistyped.fields)
+        try note("P1", Self.man)
+        try note("P2", StatedPerson(Self.name, birth: mistyped.birth, iin: Self.otherIIN))
+        let others = try fixture.store.subjects.perhaps(fixture.subject(of: "P1")).shown
+        #expect(others.flatMap(\.accounts).contains { $0.state == "SERVED" })
     }
 
     // MARK: The name as in the passport

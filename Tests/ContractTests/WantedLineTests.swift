@@ -99,6 +99,22 @@ struct WantedLineTests {
         #expect(try Self.lines(answer, mayDecide: true).contains { $0.contains("esep person link") })
     }
 
+    @Test func aSearchThatOnlyResemblesALooseMatchIsCountedUntilTheReaderPicksThatPerson() throws {
+        var person = Self.person([])
+        (person.isCertain, person.isApproximate) = (false, true)
+        person.perhaps = [.init(subject: "18", facts: ComparedFacts(same: ["name"]), accounts: [Self.search()])]
+        let answer = Self.answer([person]).answeringFirst()
+        #expect(answer.wanted?.searches == [] && answer.wanted?.wantedNamesakes == 1)
+        #expect(WantedAnswer(answer, about: person).state == .perhaps)
+    }
+
+    @Test(arguments: [Language.kk, .ru]) func theNumberOfOtherCardsIsMarkedInTheReadersLanguage(language: Language) {
+        let subject = WantedWords.subject("Ким Олег", numberOfOtherCards: "850707100017")
+        let entry = AccountAnswer(type: "3", number: "3/2026/00000052", state: "WANTED", subject: subject, basis: [])
+        let text = WantedWords.subject(of: entry, in: language)
+        #expect(text.hasSuffix(": 850707100017)") && !text.contains("other cards"), "\(text)")
+    }
+
     @Test func aWantedPersonMovesToTheTopOfAListAndIsMarked() throws {
         var (clean, wanted) = (Self.person([]), Self.person([Self.search()]))
         (clean.isCertain, wanted.isCertain, wanted.subject) = (false, false, "18")

@@ -1,3 +1,4 @@
+import Accounts
 import Law
 import Testing
 
@@ -16,13 +17,17 @@ struct AskedPersonTests {
         return person
     }
 
+    /// Returns true if the question means the person of these cards. One more card has only the IIN of the question.
+    private static func means(_ asked: PartyIdentity, _ cards: [PartyIdentity]) -> Bool {
+        AskedPerson(party: asked).isMeant(by: PersonComparison([asked], cards + [person("", iin: asked.iin)]), cards)
+    }
+
     @Test(arguments: [
         ("Смағұлова", true), ("Smagulova", true), ("Ахметова", true), ("Оспанова", false), ("", true),
     ])
     func aNumberFindsOnlyAPersonWithTheSurname(surname: String, isPossible: Bool) {
         let known = Self.person("Смағұлова", "Айгүл", formerly: "Ахметова")
-        let asked = AskedPerson(party: Self.person(surname, iin: "850707100017"))
-        #expect(asked.canBe([known]) == isPossible)
+        #expect(Self.means(Self.person(surname, iin: "850707100017"), [known]) == isPossible)
     }
 
     /// Otherwise a married woman gets no certificate, and no body learns that she is wanted.
@@ -31,15 +36,14 @@ struct AskedPersonTests {
         ("Сәдуақасова-Ким", "Пак", false), ("Аль-Хасан", "Аль-Рашид", false),
     ])
     func halfOfAJointSurnameIsEnoughBesideTheNumber(known: String, asked: String, isPossible: Bool) {
-        let asked = AskedPerson(party: Self.person(asked, iin: "900521200222"))
-        #expect(asked.canBe([Self.person(known, "Жанель")]) == isPossible)
+        #expect(Self.means(Self.person(asked, iin: "900521200222"), [Self.person(known, "Жанель")]) == isPossible)
     }
 
     @Test func aNumberAloneFindsItsPerson() {
         var asked = PartyIdentity(slot: 1, isEntity: false)
         asked.iin = "850707100017"
-        #expect(AskedPerson(party: asked).canBe([Self.person("Смағұлова", "Айгүл")]))
-        #expect(AskedPerson(party: Self.person("Смағұлова", iin: "850707100017")).canBe([]), "no record has a name")
+        #expect(Self.means(asked, [Self.person("Смағұлова", "Айгүл")]))
+        #expect(Self.means(Self.person("Смағұлова", iin: "850707100017"), []), "no record has a name")
     }
 
     /// A clerk has written the IIN of the question on the card of a brother.
@@ -47,7 +51,7 @@ struct AskedPersonTests {
     func aNumberDoesNotLeadToARelativeWithAnotherBirthDate(birth: String?, isOwner: Bool) {
         var known = Self.person("Смағұлов", "Ерлан")
         known.birthDay = birth.flatMap { Day(text: $0) }
-        #expect(AskedPerson(party: Self.person("Смағұлов", iin: "850707100017")).canOwn([known]) == isOwner)
+        #expect(Self.means(Self.person("Смағұлов", iin: "850707100017"), [known]) == isOwner)
     }
 
     /// Only the first name tells twins apart.
@@ -57,14 +61,17 @@ struct AskedPersonTests {
         known.birthDay = Day(year: 1985, month: 7, day: 7)
         // Some cards state only the surname.
         let cards = [Self.person("Смағұлов"), known]
-        #expect(AskedPerson(party: Self.person("Смағұлов", name, iin: "850707100017")).canOwn(cards) == isOwner)
+        #expect(Self.means(Self.person("Смағұлов", name, iin: "850707100017"), cards) == isOwner)
     }
 
     @Test(arguments: [("Маратқызы", true), ("", true), ("Болатқызы", false)])
     func aNamesakeWithAnotherPatronymicIsAnotherPerson(patronymic: String, isPossible: Bool) {
-        let known = Self.person("Смағұлова", "Айгүл", "Маратқызы")
-        let asked = AskedPerson(party: Self.person("Смағұлова", "Айгүл", patronymic))
-        #expect(asked.canBe([known]) == isPossible)
+        var known = Self.person("Смағұлова", "Айгүл", "Маратқызы")
+        var asked = Self.person("Смағұлова", "Айгүл", patronymic)
+        #expect(!Self.means(asked, [known]), "a name alone identifies nobody")
+        (known.birthDay, asked.birthDay) = (Day(year: 1985, month: 7, day: 7), Day(year: 1985, month: 7, day: 7))
+        #expect(Self.means(asked, [known]) == isPossible)
+        #expect(AskedPerson(party: asked).isDescribed(by: known) == isPossible)
     }
 
     @Test(arguments: [

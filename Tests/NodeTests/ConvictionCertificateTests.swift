@@ -87,7 +87,7 @@ struct ConvictionCertificateTests {
         for (surname, name) in [("Suharjono", "-"), ("-", "Suharjono")] {
             let names = try ConvictionCertificate.names(of: Self.request(surname, name))
             #expect(names == ["Suharjono"])
-            #expect(ConvictionCertificate.isNamed(names, iin: "850707100017", in: [known]) == isPossible)
+            #expect(ConvictionCertificate.isNamed(names, in: [known]) == isPossible)
         }
     }
 

@@ -152,13 +152,16 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var isCertain: Bool = false
     /// True if the person shares only a part of the question, and contradicts the rest.
     @OptionalMember package var isSomebodyElse: Bool = false
+    /// True if the person fits the question only with a mistake. Searches in `perhaps` then count only for a reader who
+    /// picks this person.
+    @OptionalMember package var isApproximate: Bool = false
     /// True if too many others are like this person to compare all of them.
     @OptionalMember package var isPartlyCompared: Bool = false
 
     private enum CodingKeys: String, CodingKey {
         case subject, linked, iin, bin, names, isOtherSpelling = "is_other_spelling", birth, records, accounts, bonds
         case foundBy = "found_by", perhaps, hasTooManyNamesakes = "has_too_many_namesakes", searchesLeftOut
-        case isCertain, isSomebodyElse, isPartlyCompared
+        case isCertain, isSomebodyElse, isApproximate, isPartlyCompared
     }
 
     package init(

@@ -103,7 +103,7 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     /// Number of persons with an open search who fit and are not in the answer. There can be more.
     @OptionalMember package var leftOut: UInt64 = 0
     @OptionalMember package var gaps: [Gap] = []
-    /// Number of listed persons with an open search who contradict the question.
+    /// Number of listed persons with an open search who do not fit the question.
     @OptionalMember package var wantedNamesakes: UInt64 = 0
     /// Number of territories that the centre has not heard from in the last hour.
     @OptionalMember package var silentTerritories: UInt64 = 0
@@ -115,7 +115,11 @@ extension WantedAnswer {
     /// - Parameter chosen: the found person whom the reader has picked from the list; nil for the whole answer.
     package init(_ answer: PersonFindAnswer, about chosen: SubjectAnswer? = nil) {
         let fitting = answer.subjects.filter { !$0.isSomebodyElse }
-        let subjects = chosen.map { [$0] } ?? fitting
+        var subjects = chosen.map { [$0] } ?? fitting
+        // A search that only resembles such a person would leave the first line when somebody fits better.
+        for place in subjects.indices where chosen == nil && subjects[place].isApproximate {
+            (subjects[place].perhaps, subjects[place].searchesLeftOut) = ([], 0)
+        }
         // Two holders of one IIN, or namesakes of one birthday: the question does not say which of them is meant.
         let isOnePerson = answer.subjects.count(where: answer.isCertain) == 1
         let all = subjects.flatMap {
@@ -143,8 +147,8 @@ extension WantedAnswer {
             searches: searches)
         self.leftOut = leftOut
         self.gaps = open
-        let others = chosen == nil ? answer.subjects.filter(\.isSomebodyElse) : []
-        wantedNamesakes = UInt64(others.count { $0.accounts.contains(where: \.isOpenSearch) })
+        let listed = chosen == nil ? answer.subjects.flatMap { Self.searches(of: $0, isMeant: false) } : []
+        wantedNamesakes = UInt64(Set(listed.map(\.subject)).subtracting(searches.map(\.subject)).count)
         silentTerritories = UInt64(answer.freshness.count(where: \.isSilent))
     }
 

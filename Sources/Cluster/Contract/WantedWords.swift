@@ -114,6 +114,16 @@ package struct WantedWords {
         "\(otherCards[language]): \(person)"
     }
 
+    /// Returns `subject` of an account entry with a number that only other cards of the person state.
+    package static func subject(_ line: String, numberOfOtherCards number: String) -> String {
+        "\(line) (\(ofOtherCards.en): \(number))"
+    }
+
+    /// Returns `subject` of an account entry in the reader's language.
+    package static func subject(of entry: AccountAnswer, in language: Language) -> String {
+        entry.subject.replacing("(\(ofOtherCards.en): ", with: "(\(ofOtherCards[language]): ")
+    }
+
     // MARK: Parts
 
     /// A missing person has done nothing, so the card has no measure.
@@ -220,6 +230,7 @@ extension WantedWords {
         en: "in this and the person's other cards", kk: "адамның басқа карточкаларымен",
         ru: "с другими карточками лица")
 
+    private static let ofOtherCards = Labels(en: "other cards", kk: "басқа карточкаларда", ru: "в других карточках")
     private static let otherCards = Labels(
         en: "The person's other cards state", kk: "Адамның басқа карточкаларында", ru: "В других карточках лица")
 

@@ -1,6 +1,7 @@
 package import Accounts
 import Law
 package import Storage
+import Vault
 
 /// Person who is perhaps the same as another one. Only an official can decide it.
 package struct PossiblePerson: Hashable, Sendable {
@@ -52,10 +53,15 @@ extension CentreSubjects {
     static let comparedMembers = 64
 
     /// Returns persons who are perhaps the same as this one: those whom a search for its own cards finds.
-    package func perhaps(_ person: SubjectNumber) throws(StorageError) -> PossiblePersons {
+    ///
+    /// - Parameter query: the question of an officer that has found the person.
+    package func perhaps(_ person: SubjectNumber, for query: SubjectQuery? = nil) throws(StorageError)
+        -> PossiblePersons
+    {
         try store.file.read { connection in
             var lookup = SearchRows(store, connection).lookup
-            let found = try lookup.others(like: person)
+            let question = query.flatMap { SoughtPerson($0.party, hash: store.blind.short) }
+            let found = try lookup.others(like: person, for: question)
             let choice = found.choice(of: FoundPerson.maxShown)
             var shown = try possible(choice.shown, like: person, &lookup, connection)
             let persons = try store.persons(connection)

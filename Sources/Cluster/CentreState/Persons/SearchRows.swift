@@ -86,24 +86,27 @@ struct SearchRows: SearchSource {
     }
 
     func openEntry(of person: SubjectNumber) throws -> OpenEntry {
-        let entries: [OpenEntry] = try connection.rows(
+        try connection.rows(
             "SELECT DISTINCT type, state, is_ended FROM account WHERE subject = ? AND subject > 0", Int64(person.number)
-        ) { row in
-            if convicted[row.text(0)]?.contains(row.text(1)) ?? false { return .conviction }
-            guard row.integer(2) == 0 else { return OpenEntry.none }
-            return row.text(1) == StoredAccount.wanted ? .search : .other
-        }
-        return entries.max() ?? OpenEntry.none
+        ) { entry($0) }.max() ?? OpenEntry.none
     }
 
     func hasOpenEntry(_ subject: SubjectNumber, of person: SubjectNumber) throws -> Bool {
-        try connection.holds(
+        try connection.rows(
             """
-            SELECT 1 FROM account
+            SELECT DISTINCT account.type, account.state, is_ended FROM account
             CROSS JOIN account_event AS event ON event.type = account.type AND event.scope = account.scope
             CROSS JOIN link ON link.record = event.record
-            WHERE account.subject = ? AND account.subject > 0 AND is_ended = 0 AND link.subject = ? LIMIT 1
-            """, Int64(person.number), Int64(subject.number))
+            WHERE account.subject = ? AND account.subject > 0 AND link.subject = ?
+            """, Int64(person.number), Int64(subject.number)
+        ) { entry($0) }.contains { $0 > OpenEntry.none }
+    }
+
+    /// Reads type, state and `is_ended`. A conviction stays in force after the sentence is served.
+    private func entry(_ row: Statement) -> OpenEntry {
+        if convicted[row.text(0)]?.contains(row.text(1)) ?? false { return .conviction }
+        guard row.integer(2) == 0 else { return .none }
+        return row.text(1) == StoredAccount.wanted ? .search : .other
     }
 
     /// True if a subject is only what cards said before their corrections, and an act has destroyed former data there.

@@ -45,6 +45,8 @@ package struct StoredSubject: Sendable {
     package var facts = PersonComparison()
     /// False if a search lists the subject only because nobody fits better, such as a namesake of another age.
     package var canBeSought = true
+    /// True if the subject fits with a mistake, so that a person who fits better can take its place in the answer.
+    package var isApproximate = false
 
     package var hasOpenSearch: Bool { accounts.contains(where: \.isOpenSearch) }
 

@@ -36,6 +36,7 @@ extension CentreSubjects {
         let subjects = try choice.shown.map { person in
             var subject = try subject(person.number, persons)
             subject.canBeSought = person.fit > .none
+            subject.isApproximate = sought?.isMet(by: person) == false
             subject.facts = try sought?.comparison(with: lookup.group(person.number)) ?? .init(same: [.number])
             subject.hasUnknownBirth = query.party.birthDay != nil && !subject.facts.states(.birth)
             return subject

@@ -89,7 +89,7 @@ package struct PersonFinder<Source: SubjectSource> {
     // MARK: Ties
 
     /// Returns the subject and all that are tied to it, directly or through others.
-    private mutating func tied(to first: SubjectNumber) throws -> [KnownSubject] {
+    mutating func tied(to first: SubjectNumber) throws -> [KnownSubject] {
         guard let first = try subject(first) else { return [] }
         var (found, waiting): (Set<SubjectNumber>, [KnownSubject]) = ([first.number], [first])
         var tied: [KnownSubject] = []

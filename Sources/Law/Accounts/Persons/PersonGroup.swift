@@ -72,13 +72,6 @@ package struct PersonGroup: Sendable {
         subjects.sort()
     }
 
-    /// Creates a person from a question, to compare the question with the persons that it finds. Returns nil for an
-    /// organisation.
-    package init?(asked party: PartyIdentity, hash: ([UInt8]) -> UInt64) {
-        guard let facts = PersonFacts(party) else { return nil }
-        self.init([KnownSubject(number: SubjectNumber(0), said: StatedIdentity(facts, hash: hash))])
-    }
-
     /// True if a card states the death of the person.
     package var hasDied: Bool { death != nil }
 

@@ -21,15 +21,21 @@ package protocol SearchSource: SubjectSource {
 
 /// The one search for persons. It answers a question, and it finds who is perhaps the same as a known person: then the
 /// cards of that person are the questions. It is used for one answer.
+///
+/// A further card can part a person, but only adds ties (`PersonFinder`). So the search follows ties and not persons,
+/// and a further card takes no open entry out of its result.
 package struct PersonLookup<Source: SearchSource> {
     private let source: Source
     private let hash: ([UInt8]) -> UInt64
     private var finder: PersonFinder<Source>
     private var isPartlyCompared = false
+    /// Subjects that fit so far, with their persons.
+    private var fitting: [SubjectNumber: (person: SubjectNumber, fit: PersonFit)] = [:]
 
     /// Subjects that one search compares, so that no name delays other requests for long.
     package static var maxCompared: Int { 20_000 }
-    /// Subjects that are compared although they cannot fit, if nobody agrees in everything.
+    /// Subjects that are compared although they cannot fit, if nobody agrees in everything. Also the number of fitting
+    /// subjects whose ties a question follows.
     private static var maxUnlikely: Int { 1_000 }
     /// Subjects of one person that are read, and different statements among them that are sought.
     private static var maxMembers: Int { 2_000 }
@@ -45,29 +51,46 @@ package struct PersonLookup<Source: SearchSource> {
     // MARK: Perhaps the same
 
     /// Returns the others who may be this person, unless an official has decided about them.
-    package mutating func others(like person: SubjectNumber) throws -> FoundPersons {
+    ///
+    /// - Parameter question: the question that has found the person. Then only its IIN excludes others, because a
+    ///   further card can give the person any IIN.
+    package mutating func others(like person: SubjectNumber, for question: SoughtPerson? = nil) throws -> FoundPersons {
         let members = try source.person(of: person)
         let own = try finder.person(Array(members.prefix(Self.maxMembers)))
+        var numbers = own.numbers
+        if let question, !(question.said.number.map(numbers.contains) ?? false) {
+            numbers = question.said.number.map { [$0] } ?? []
+        }
+        fitting = own.subjects.first.map { [$0: (person, .close)] } ?? [:]
+        let tied = try finder.tied(to: own.subjects.first ?? person).map(\.number).filter { card in
+            try !members.contains(card) && source.lead(from: card) != nil && !isParted(card, from: own)
+        }
         var found: [SubjectNumber: FoundPerson] = [:]
-        let statements = try statements(of: members)
-        let sought = statements.map { SoughtPerson(card: $0, hash: hash) }
+        let sought = try statements(of: members + tied.sorted(), numbers).map { SoughtPerson(card: $0, hash: hash) }
         for subject in try bearers(of: sought.flatMap(\.keys)).subtracting(members).sorted() {
             guard let said = try source.statement(of: subject) else { continue }
-            let fit = sought.map { $0.fit(said) }.max() ?? PersonFit.none
-            guard let one = try candidate(subject, said, fit, numbers: own.numbers), !members.contains(one.number),
-                one.fit == .close || one.open > .none, try !isParted(one.number, from: own)
+            let fit =
+                sought.map { own in
+                    let fit = own.fit(said)
+                    return fit == .loose && said.hasOther(than: own.said.number.map { [$0] } ?? []) ? .none : fit
+                }.max() ?? PersonFit.none
+            guard let one = try candidate(subject, said, fit, numbers: numbers), one.fit == .close || one.open > .none
             else { continue }
             found[one.number] = one.best(with: found[one.number])
         }
-        return FoundPersons(others: Array(found.values), isPartlyCompared: isPartlyCompared)
+        try addTied(to: &found, numbers, limit: Self.maxCompared) { _ in 0 }
+        let others = try found.values.filter { try !members.contains($0.number) && !isParted($0.number, from: own) }
+        return FoundPersons(others: others, isPartlyCompared: isPartlyCompared)
     }
 
     /// Returns the different statements of a person's cards. Those that differ only in their papers become one.
-    private mutating func statements(of members: [SubjectNumber]) throws -> [StatedIdentity] {
+    private mutating func statements(of members: [SubjectNumber], _ numbers: [UInt64]) throws -> [StatedIdentity] {
         var statements: [StatedIdentity] = []
         if members.count > Self.maxMembers { isPartlyCompared = true }
         for member in members.prefix(Self.maxMembers) {
-            guard let own = try finder.subject(member)?.said, !own.isOfAnother else { continue }
+            guard let own = try finder.subject(member)?.said, !own.isOfAnother, !own.hasOther(than: numbers) else {
+                continue
+            }
             let names = try source.documentNames(of: member).map { name in
                 var name = name
                 name.number = own.number
@@ -91,25 +114,29 @@ package struct PersonLookup<Source: SearchSource> {
     /// Returns the persons whom a question finds.
     package mutating func persons(for sought: SoughtPerson) throws -> FoundPersons {
         let holders = try holders(of: sought)
-        // A number with the name of somebody else can be borrowed or mistyped, so it excludes nobody.
+        fitting = [:]
         let owners = holders.filter { !sought.comparison(with: $0.group).different.contains(.name) }.map(\.group)
-        let numbers = owners.isEmpty && !holders.isEmpty ? [] : sought.said.number.map { [$0] } ?? []
+        let numbers = try isNumberDoubted(in: sought) ? [] : sought.said.number.map { [$0] } ?? []
         var found: [SubjectNumber: FoundPerson] = [:]
         let keys = sought.keys
         let likely = try bearers(of: keys.filter(\.isListed))
         let compared = likely.union(try bearers(of: keys.filter { !$0.isListed }))
         for subject in compared.sorted() {
             let listing = likely.contains(subject) ? Listing.likely : .never
-            try add(subject, listing, sought, numbers, owners, to: &found)
+            try add(subject, listing, sought, numbers, to: &found)
         }
-        var isCut = false
+        var isCut = fitting.count > Self.maxUnlikely
+        try addTied(to: &found, numbers, limit: Self.maxUnlikely, points: sought.points)
+        func isKept(_ one: FoundPerson) throws -> Bool { try !owners.contains { try isParted(one.number, from: $0) } }
+        found = try found.filter { try isKept($0.value) }
         if sought.said.hasBirth || sought.hasYear, !found.values.contains(where: { sought.isFound(with: $0.points) }) {
             let lists = try source.bearers(of: sought.said.wordKeys, limit: Self.maxUnlikely + 1)
             let unlikely = Self.union(of: lists, limit: Self.maxUnlikely)
-            isCut = unlikely.isCut
+            isCut = isCut || unlikely.isCut
             for subject in unlikely.subjects.sorted() {
-                try add(subject, .unlikely, sought, numbers, owners, to: &found)
+                try add(subject, .unlikely, sought, numbers, to: &found)
             }
+            found = try found.filter { try isKept($0.value) }
         }
         for holder in holders {
             var one = try found[holder.person] ?? FoundPerson(holder.person, open: source.openEntry(of: holder.person))
@@ -130,13 +157,13 @@ package struct PersonLookup<Source: SearchSource> {
 
     private mutating func add(
         _ subject: SubjectNumber, _ listing: Listing, _ sought: SoughtPerson, _ numbers: [UInt64],
-        _ owners: [PersonGroup], to found: inout [SubjectNumber: FoundPerson]
+        to found: inout [SubjectNumber: FoundPerson]
     ) throws {
         guard let said = try source.statement(of: subject) else { return }
-        let fitting = try candidate(subject, said, sought.fit(said), numbers: numbers, orFormer: true)
+        let fit = try candidate(subject, said, sought.fit(said), numbers: numbers, orFormer: true)
         var one: FoundPerson
-        if let fitting, fitting.open > .none || listing != .never {
-            one = fitting
+        if let fit, fit.open > .none || listing != .never {
+            one = fit
         } else {
             // An initial is compared with all bearers of a surname, and only the initial tells them apart.
             guard listing != .never, sought.said.wordCount > 1 || !sought.hasOtherInitial(than: said),
@@ -145,7 +172,6 @@ package struct PersonLookup<Source: SearchSource> {
             else { return }
             one = FoundPerson(person, open: try source.openEntry(of: person))
         }
-        for owner in owners where try isParted(one.number, from: owner) { return }
         // Another card of this person states a birth date, and the keys of that date would have found it.
         if !one.isUrgent, listing == .likely, sought.said.hasBirth, !said.hasBirth, one.fit < .close,
             try !group(one.number).births.isEmpty
@@ -166,7 +192,48 @@ package struct PersonLookup<Source: SearchSource> {
         return try persons.sorted().map { ($0, try group($0)) }
     }
 
+    /// True if a card has the IIN of the question with another first name. The number can then be borrowed or
+    /// mistyped, so it excludes nobody.
+    private mutating func isNumberDoubted(in sought: SoughtPerson) throws -> Bool {
+        guard let number = sought.said.number else { return false }
+        return try bearers(of: [SearchKeySet([.number(number)])]).contains { subject in
+            guard let card = try source.subject(subject), try source.lead(from: subject) != nil else { return false }
+            return sought.comparison(with: PersonGroup([card])).different.contains(.name)
+        }
+    }
+
     // MARK: Both
+
+    /// Adds the persons with an open entry who are tied to a subject that fits. They can have been its person, until a
+    /// further card fitted two persons.
+    ///
+    /// - Parameter limit: the largest number of fitting subjects whose ties are followed.
+    private mutating func addTied(
+        to found: inout [SubjectNumber: FoundPerson], _ numbers: [UInt64], limit: Int, points: (StatedIdentity) -> Int
+    ) throws {
+        var seen: Set<SubjectNumber> = []
+        for (subject, lead) in fitting.sorted(by: { ($1.value.fit, $0.key) < ($0.value.fit, $1.key) }).prefix(limit) {
+            // No card describes a former name, or a name as in the identity document.
+            let first = try finder.subject(subject) == nil ? lead.person : subject
+            guard !seen.contains(first) else { continue }
+            let tied = try finder.tied(to: first)
+            seen.formUnion(tied.map(\.number))
+            guard tied.count > 1 else { continue }
+            var open: [FoundPerson] = []
+            // An entry without an IIN can be joined to a namesake by its name alone, and be about the sought person.
+            var canBeSought = lead.fit == .close || numbers.isEmpty
+            for card in tied {
+                guard let person = try source.lead(from: card.number)?.person else { continue }
+                let entry = try found[person]?.open ?? source.openEntry(of: person)
+                guard entry > .none else { continue }
+                open.append(FoundPerson(person, open: entry, points: points(card.said), fit: .loose))
+                if !canBeSought, !card.said.hasOther(than: numbers) {
+                    canBeSought = try source.hasOpenEntry(card.number, of: person)
+                }
+            }
+            for one in open where canBeSought { found[one.number] = one.best(with: found[one.number]) }
+        }
+    }
 
     /// Returns the person of a subject that fits; nil if it does not fit, or if the IINs show that it is somebody else.
     ///
@@ -176,18 +243,13 @@ package struct PersonLookup<Source: SearchSource> {
     private mutating func candidate(
         _ subject: SubjectNumber, _ said: StatedIdentity, _ fit: PersonFit, numbers: [UInt64], orFormer: Bool = false
     ) throws -> FoundPerson? {
-        guard fit > .none else { return nil }
-        if fit == .loose, let number = said.number, !numbers.isEmpty, !numbers.contains(number) { return nil }
+        guard fit == .close || fit == .loose && !said.hasOther(than: numbers) else { return nil }
         guard let lead = try source.lead(from: subject), orFormer || !lead.isFormer else { return nil }
         let isNumber = said.number.map(numbers.contains) ?? false
         // A number that a correction has removed belongs to somebody else.
         if lead.isFormer, isNumber { return nil }
-        // A search without an IIN can be joined to a namesake by its name alone, and still be about the sought person.
-        if fit == .loose, !isNumber, try hasOtherNumber(lead.person, than: numbers),
-            try !source.hasOpenEntry(subject, of: lead.person)
-        {
-            return nil
-        }
+        fitting[subject] = (lead.person, fit)
+        if fit == .loose, !isNumber, try hasOtherNumber(lead.person, than: numbers) { return nil }
         var found = FoundPerson(lead.person, open: try source.openEntry(of: lead.person))
         found.fit = fit
         return found
@@ -249,6 +311,11 @@ package struct PersonLookup<Source: SearchSource> {
 }
 
 extension StatedIdentity {
+    /// True if the card states an IIN, and the sought person has only others.
+    fileprivate func hasOther(than numbers: [UInt64]) -> Bool {
+        !numbers.isEmpty && !(number.map(numbers.contains) ?? true)
+    }
+
     /// True if the two state the same about everything that `PersonFit` compares, except for papers.
     fileprivate func isAlike(_ other: StatedIdentity) -> Bool {
         number == other.number && sex == other.sex && births == other.births && surnames == other.surnames

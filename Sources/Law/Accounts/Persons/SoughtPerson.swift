@@ -140,6 +140,11 @@ package struct SoughtPerson: Sendable {
         return points + (isNear ? 1 : -3)
     }
 
+    /// True if a found person stays in the answer whatever cards follow. Others are listed while nobody fits better.
+    package func isMet(by person: FoundPerson) -> Bool {
+        person.fit == .close || person.fit == .loose && said.number == nil && isFound(with: person.points)
+    }
+
     /// True if somebody with these points agrees in almost everything. Then persons who only share two words of the
     /// name are not worth listing.
     package func isFound(with points: Int) -> Bool {
@@ -156,17 +161,4 @@ extension StatedIdentity {
 extension PersonComparison {
     /// True if both sides state the fact.
     package func states(_ fact: PersonFact) -> Bool { (same + similar + different).contains(fact) }
-
-    /// True if somebody whom a search has found can be the person of the question. A search also finds, for example,
-    /// people with another first name who have the same surname and birthday.
-    package var canBeSought: Bool {
-        func agrees(_ fact: PersonFact) -> Bool { same.contains(fact) || similar.contains(fact) }
-        if agrees(.number) || agrees(.paper) { return true }
-        guard !different.contains(.name) else { return false }
-        let (surname, father) = (agrees(.surname), agrees(.patronymic))
-        if surname && father { return true }
-        // A person's only name can stand in either field.
-        let hasOnlyName = !states(.surname) && agrees(.name)
-        return (surname || father || hasOnlyName) && !different.contains(.birth)
-    }
 }

@@ -91,7 +91,7 @@ package struct PersonOperations {
         let (found, perhaps) = try NodeError.translating { () throws(StorageError) in
             let found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
             let perhaps = try found.subjects.map { subject throws(StorageError) in
-                try store.subjects.perhaps(subject.number)
+                try store.subjects.perhaps(subject.number, for: showsSearches ? asked : nil)
             }
             return (found, perhaps)
         }
@@ -107,6 +107,7 @@ package struct PersonOperations {
             answer.foundBy = ComparedFacts(subject.facts)
             answer.isCertain = subject.facts.isCertain
             answer.isSomebodyElse = !subject.canBeSought
+            answer.isApproximate = subject.isApproximate
             subjects.append(answer)
         }
         var answer = PersonFindAnswer(
@@ -429,7 +430,7 @@ package struct PersonOperations {
         let name = hasName ? nil : known.lazy.compactMap(\.fullName).first
         let line = [name ?? "", cards.nameAndNumber].filter { !$0.isEmpty }.joined(separator: ", ")
         guard !hasNumber, let number = known.lazy.compactMap({ $0.iin ?? $0.bin }).first else { return line }
-        return "\(line) (other cards: \(number))"
+        return WantedWords.subject(line, numberOfOtherCards: number)
     }
 
     /// Returns name and number of a person, from any of the person's cards.

@@ -72,11 +72,3 @@ extension ComparedFacts {
             differs: facts.different.map(\.rawValue))
     }
 }
-
-extension PersonComparison {
-    init(_ facts: ComparedFacts) {
-        self.init(
-            same: facts.same.compactMap(PersonFact.init), similar: facts.similar.compactMap(PersonFact.init),
-            different: facts.differs.compactMap(PersonFact.init))
-    }
-}

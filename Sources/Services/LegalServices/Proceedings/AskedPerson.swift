@@ -15,57 +15,19 @@ struct AskedPerson: Hashable {
     /// False if the asker can ask about persons of no case of their own.
     var needsCase = true
 
-    /// Returns true unless the records give a known person another name than the question.
+    /// Returns true if the facts that a search has compared leave no doubt that the question is about this person.
     ///
-    /// - Parameter identities: identities that the records state. The search has found them by the IIN, or by surname,
-    ///   name and birth date.
-    func canBe(_ identities: [PartyIdentity]) -> Bool {
-        guard let asked = party.name else { return true }
-        let names = identities.flatMap(\.allNames)
-        // A mistyped IIN can be that of a stranger. Names of one person can differ, so the surname is enough.
-        guard party.iin == nil else {
-            let surnames = names.map(\.surname).filter { !$0.isEmpty }
-            return asked.surname.isEmpty || surnames.isEmpty
-                || surnames.contains { !Self.keys(of: $0).isDisjoint(with: Self.keys(of: asked.surname)) }
-        }
-        let key = Names.key(surname: asked.surname, name: asked.name)
-        return names.contains { name in
-            Names.key(surname: name.surname, name: name.name) == key
-                && (asked.patronymic.isEmpty || name.patronymic.isEmpty
-                    || Names.fold(name.patronymic) == Names.fold(asked.patronymic))
-        }
+    /// A released answer cannot be taken back, and a mistyped IIN can be that of a stranger or a brother. So a question
+    /// with an IIN means only its holder, and neither surname nor birth date may speak against that.
+    func isMeant(by facts: PersonComparison, _ identities: [PartyIdentity]) -> Bool {
+        guard facts.isCertain, !facts.different.contains(.surname) else { return false }
+        return party.iin.map { facts.same.contains(.number) && identities.fit($0) } ?? true
     }
 
-    /// Returns false if the records contradict the IIN of the question. A clerk can have written it on the card of
-    /// somebody else, such as a brother.
-    func canOwn(_ identities: [PartyIdentity]) -> Bool {
-        party.iin.map { identities.fit($0) && !hasOtherFirstName(than: identities) } ?? true
-    }
-
-    /// Returns true if the records state only first names that the person of the question cannot have. Twins have the
-    /// same surname and birth date. Other spellings and a wrong letter make no other name.
-    func hasOtherFirstName(than identities: [PartyIdentity]) -> Bool {
-        let known = identities.compactMap { PersonFacts($0) }.map { facts in
-            KnownSubject(number: SubjectNumber(0), said: StatedIdentity(facts, hash: Self.hashed))
-        }
-        let asked = PersonGroup(asked: party, hash: Self.hashed)
-        return asked?.comparison(with: PersonGroup(known)).different.contains(.name) ?? false
-    }
-
-    /// Returns the FNV-1a hash. The hashes are compared with each other and not with stored ones, so they need no key.
-    private static func hashed(_ bytes: [UInt8]) -> UInt64 {
-        bytes.reduce(14_695_981_039_346_656_037) { ($0 ^ UInt64($1)) &* 1_099_511_628_211 }
-    }
-
-    /// Returns true if a description has the number of the question, or without one its name and birth date.
+    /// Returns true if a description is certainly about the person of the question.
     func isDescribed(by other: PartyIdentity) -> Bool {
-        if let iin = party.iin, let number = other.iin { return iin == number && canBe([other]) }
-        guard party.name != nil, other.name != nil, let birth = party.birthDay, birth == other.birthDay else {
-            return false
-        }
-        var named = party
-        named.iin = nil
-        return AskedPerson(party: named).canBe([other])
+        let facts = PersonComparison([party], [other])
+        return facts.isCertain && !facts.different.contains(.surname)
     }
 
     /// Returns true if a card's case number is that of the question, and if the bodies agree where both cards name one.
@@ -80,15 +42,6 @@ struct AskedPerson: Hashable {
     }
 
     private static func key(ofBody name: String) -> String { Names.fold(name) + name.filter(\.isNumber) }
-
-    /// Returns the search keys of all spellings of a surname, such as Әбдірахманов and Абдрахманов, and those of the
-    /// halves of a joint one.
-    private static func keys(of surname: String) -> Set<String> {
-        var party = PartyIdentity(slot: 0, isEntity: false)
-        party.name = PartyIdentity.Name(surname: surname, name: "", patronymic: "")
-        let known = [Names.key(surname: surname, name: "")] + Names.otherKeys(surname: surname, name: "")
-        return Set(known + (PersonFacts(party)?.surnames ?? []))
-    }
 }
 
 extension ReadRecord {

@@ -37,7 +37,7 @@ package struct ConvictionCertificate {
         let (persons, acts, law) = (disclosure.persons, disclosure.acts, disclosure.law)
         let (position, term) = try await acts.leaderPosition()
         let subject = try disclosure.subject(iin, chosen: request.subject)
-        guard Self.isNamed(names, iin: iin, in: subject?.identities ?? []) else {
+        guard Self.isNamed(names, in: subject?.identities ?? []) else {
             throw NodeError(
                 .refused, "The cards with this IIN have another surname. Nothing was shown.",
                 remedy: "Compare the request with the identity document. If it is right, correct the IIN on the cards: "
@@ -101,20 +101,18 @@ package struct ConvictionCertificate {
     /// number.
     ///
     /// - Parameter names: surname and first name, or an only name. Cards can have an only name in either field.
-    static func isNamed(_ names: [String], iin: String, in identities: [PartyIdentity]) -> Bool {
-        var party = party(names)
-        party.iin = iin
+    static func isNamed(_ names: [String], in identities: [PartyIdentity]) -> Bool {
         var known = identities
         for position in known.indices where names.count == 1 {
             guard let name = known[position].name, Names.isMissing(name.surname) else { continue }
             known[position].name?.surname = name.name
         }
-        return AskedPerson(party: party).canBe(known)
+        return !PersonComparison([party(names)], known).different.contains(.surname)
     }
 
     /// Throws if the cards can be about a twin, whose surname and birth date are the same.
     private static func requireFirstName(_ names: [String], in identities: [PartyIdentity]) throws(NodeError) {
-        guard AskedPerson(party: party(names)).hasOtherFirstName(than: identities) else { return }
+        guard PersonComparison([party(names)], identities).different.contains(.name) else { return }
         throw NodeError(
             .conflict,
             "The cards with this IIN state another first name. They can be about somebody else. Nothing was shown.",

@@ -138,13 +138,11 @@ package struct ReleaseGate {
                 throw NodeError(
                     .refused, "The question names no person.", remedy: "Hand in a question with the person.")
             }
-            var request = PersonFindRequest(basis: caller.basis, purpose: caller.purpose)
-            if let iin = party.iin {
-                request.iin = iin
-            } else {
-                (request.surname, request.name) = (party.name?.surname, party.name?.name)
-                request.birth = party.birthDay?.text
-            }
+            func stated(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
+            let request = PersonFindRequest(
+                iin: party.iin, surname: stated(party.name?.surname), name: stated(party.name?.name),
+                patronymic: stated(party.name?.patronymic), birth: party.birthDay?.text, basis: caller.basis,
+                purpose: caller.purpose)
             let lists = opening.kind.fields.filter {
                 $0.isSet && $0.codeList == Self.accountTypes && $0.number >= 100
             }
@@ -204,16 +202,15 @@ package struct ReleaseGate {
                 content: .members(["accounts": .values(none), "freshness": .values(answer.freshness)]))
         }
         var known: [SubjectAnswer] = []
-        for subject in answer.subjects where subject.canBeSought {
+        for subject in answer.subjects where !subject.isSomebodyElse {
             if try isInCase(subject, of: person) { known.append(subject) }
         }
         // The search reached its limit, so it can have missed the person.
         guard !known.isEmpty else { return nothing(answer.isCut ? Self.uncertain : Self.stranger) }
-        let noEntry = answer.isCut ? Self.uncertain : Self.nothing
         var possible: [SubjectAnswer] = []
-        for subject in known where !subject.isOtherSpelling {
+        for subject in known {
             let identities = try self.subject(subject)?.identities ?? []
-            if person.canBe(identities), person.canOwn(identities) { possible.append(subject) }
+            if person.isMeant(by: PersonComparison(subject), identities) { possible.append(subject) }
         }
         let one = possible.count == 1 ? possible.first : nil
         var blocks = known.flatMap(\.blocks)
@@ -240,11 +237,11 @@ package struct ReleaseGate {
             !held.contains { $0.type == other.type }
         }
         if isUndecided { return nothing(Self.undecided) }
-        // The accounts can be those of a subject whose name is spelled differently, or whose birth date is unknown.
-        let isSpelledDifferently = known.contains(where: \.isOtherSpelling)
         guard !held.isEmpty else {
             if possible[0].hasTooManyNamesakes { return nothing(Self.crowded) }
-            return nothing(isSpelledDifferently ? Self.uncertain : noEntry)
+            // Without an IIN, the entry of anybody who fits the question can be meant.
+            let isOpen = answer.subjects.contains { !$0.isSomebodyElse && !open($0.accounts).isEmpty }
+            return nothing(person.party.iin == nil && (answer.isCut || isOpen) ? Self.uncertain : Self.nothing)
         }
         let lines = try held.map { account throws(NodeError) in try line(of: account, accountTypes, language) }
         return ReleaseAnswer(
@@ -363,7 +360,10 @@ package struct ReleaseGate {
         ru: "В запрошенных учётах действующих записей об этом лице нет.")
 }
 
-extension SubjectAnswer {
-    /// False for somebody whom the search has found for a part of the question only, such as a brother.
-    var canBeSought: Bool { foundBy.map { PersonComparison($0).canBeSought } ?? true }
+extension PersonComparison {
+    /// Reads the facts by which a search has found a person.
+    fileprivate init(_ subject: SubjectAnswer) {
+        let (same, different) = (subject.foundBy?.same ?? [], subject.foundBy?.differs ?? [])
+        self.init(same: same.compactMap(PersonFact.init), different: different.compactMap(PersonFact.init))
+    }
 }
