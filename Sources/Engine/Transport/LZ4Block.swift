@@ -15,8 +15,9 @@ package final class LZ4Dictionary: Sendable {
 
     package init(_ dictionary: [UInt8]) {
         let used = dictionary.suffix(Self.limit)
-        bytes = .allocate(capacity: max(1, used.count))
-        _ = bytes.initialize(from: used.lazy.map { CChar(bitPattern: $0) })
+        let copy = UnsafeMutableBufferPointer<CChar>.allocate(capacity: max(1, used.count))
+        used.withUnsafeBytes { UnsafeMutableRawBufferPointer(copy).copyMemory(from: $0) }
+        bytes = copy
         prepared = .allocate(capacity: 1)
         LZ4_initStream(prepared, MemoryLayout<LZ4_stream_t>.size)
         count = Int32(used.count)

@@ -203,7 +203,9 @@ extension FactColumn {
     var quotedName: String { SQLText.name(columnName) }
 
     /// SQLite ignores letter case in column names.
-    fileprivate func isSame(as other: FactColumn) -> Bool { name.asciiLowercased == other.name.asciiLowercased }
+    fileprivate func isSame(as other: FactColumn) -> Bool {
+        name.utf8.count == other.name.utf8.count && name.asciiLowercased == other.name.asciiLowercased
+    }
 
     var isNumber: Bool {
         switch storage {

@@ -119,7 +119,7 @@ package struct NationLaw: Sendable {
         DispatchQueue.concurrentPerform(iterations: texts.count) { place in
             let (source, kept) = Self.source(of: texts[place], at: level)
             // A defect is reported when the decision is applied.
-            guard let edition = try? source.load() else { return }
+            guard let edition = try? RecentEditions.load(source) else { return }
             loaded.withLock { $0.append(PreparedEdition(text: texts[place], kept: kept, edition: edition)) }
         }
         prepared = loaded.withLock { $0 }
@@ -253,7 +253,7 @@ package struct NationLaw: Sendable {
         let isProven = proven || EditionSource(text).level < level.number
         do throws(CatalogueDefect) {
             if !isProven { try EditionProof(source: source, base: catalogue, today: today).requireSound() }
-            return (kept, try source.load())
+            return (kept, try RecentEditions.load(source))
         } catch {
             throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
         }
