@@ -2,7 +2,7 @@
 /// (design, "Centre behind"). It precedes the welcome, and names the last positions that the recovered centre still
 /// has.
 package struct RecoveryNotice: Hashable, Sendable {
-    /// Number of recoveries of the centre.
+    /// Generation of the recovered centre.
     package var generation: UInt32
     package var author: UInt32
     /// Last entry of the author that the centre still has. The node sends later ones again.

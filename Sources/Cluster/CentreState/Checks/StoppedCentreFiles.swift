@@ -86,7 +86,7 @@ package struct StoppedCentreFiles {
         log.stored(applied: try file.read { try CentreStore.applied($0) })
     }
 
-    /// Returns the number of recoveries, including those in the Raft log that are not applied.
+    /// Returns the generation of the last recovery, even if that is not applied yet.
     package func generation() throws(StorageError) -> UInt32 {
         var (generation, applied) = try file.read { (try CentreStore.generation($0), try CentreStore.applied($0)) }
         for case .recovered(let recovery) in try log.controls(after: applied) {

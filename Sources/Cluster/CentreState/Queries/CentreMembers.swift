@@ -44,7 +44,7 @@ extension CentreStore {
 
 /// Recoveries of the centre from one node's store after a lost quorum.
 extension CentreStore {
-    /// Returns the number of recoveries that this store has applied.
+    /// Returns the generation of the last recovery that this store has applied.
     package func generation() throws(StorageError) -> UInt32 {
         try file.read { try Self.generation($0) }
     }

@@ -43,7 +43,7 @@ package struct CentreTree {
         try store.file.read { try Self.root(of: size, $0) }
     }
 
-    /// Returns the number of recoveries of the centre after a lost quorum. Each one renames the tree.
+    /// Returns the generation of the centre. Each recovery renames the tree.
     package func recoveries() throws(StorageError) -> UInt32 {
         try store.file.read { connection in
             let select = try connection.statement("SELECT MAX(generation) FROM recovery")

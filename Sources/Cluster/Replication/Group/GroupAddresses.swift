@@ -39,7 +39,7 @@ package final class GroupAddresses: Sendable {
         state = Mutex(State(recovery: recovery, next: peers.own.address))
     }
 
-    /// Number of recoveries after a lost quorum, as far as this node has applied the log.
+    /// Generation of the centre, as far as this node has applied the log.
     var generation: UInt32 { state.withLock { $0.recovery?.generation ?? 0 } }
 
     /// Address at which this node listens after its next start; empty if it stays the same.

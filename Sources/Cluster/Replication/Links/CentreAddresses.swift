@@ -86,7 +86,7 @@ package final class CentreAddresses: Sendable {
     /// Returns true if the sender belongs to a recovery of the centre of which this node has not heard yet.
     func isLater(_ map: CentreMap) -> Bool { state.withLock { map.generation > $0.generation } }
 
-    /// Stores the number of recoveries and the addresses that the centre sent. After a failure, the next message of the
+    /// Stores the centre's generation and the addresses that the centre sent. After a failure, the next message of the
     /// centre stores them.
     ///
     /// - Parameter address: address at which the sender was dialled.

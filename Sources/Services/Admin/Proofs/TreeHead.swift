@@ -6,7 +6,7 @@ import Vault
 package struct TreeName: Hashable, Sendable {
     /// Cluster in hexadecimal digits.
     var cluster: String
-    /// Number of recoveries.
+    /// Generation of the centre.
     var recovery: UInt32
 
     private static let prefix = "esep/"
