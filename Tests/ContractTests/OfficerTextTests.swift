@@ -96,6 +96,10 @@ import esep
         let decision = PersonDecisionRequest(first: 17, second: 204, decision: "link", basis: "b")
         let answers: [Contract.Operation: (answer: JSONValue, text: String)] = [
             .changeOfficer: (OfficerSecretsAnswer(officer: officer(), password: "p").json, "password: p"),
+            .changeOfficers: (
+                OfficerListAnswer(officers: [OfficerSecretsAnswer(officer: officer(), password: "p")]).json,
+                "password: p"
+            ),
             .changeConfig: (
                 ConfigAnswer(takesUnregisteredSenders: true, answersLooksWithoutBasis: true).json, "officers:"
             ),

@@ -161,18 +161,15 @@ struct APICertificateTests {
     @Test func aStoppedCentreIssuesACertificateForAnotherNode() async throws {
         let centre = try await StoppedCentre(http: nil)
         let options = OpenOptions(directory: centre.directory.root.path)
-        let folder = centre.folder.path("stick")
-        let issued = try await centre.house.issueCertificate(
-            options, names: ["kz-75.example.kz", "10.0.75.1"], to: folder)
-        #expect(issued.daysLeft > 400)
-        let authority = try #require(
-            NodeCertificates.certificates(String(decoding: try TestFile.bytes(issued.authority), as: UTF8.self)).first)
-        let certificate = try centre.read(issued.certificate, authority: authority)
+        let issued = try await centre.house.issueCertificate(options, names: ["kz-75.example.kz", "10.0.75.1"])
+        #expect(issued.days > 400)
+        let file = centre.folder.path("cert.pem")
+        try TestFile.write(issued.certificate.utf8, to: file)
+        let authority = try #require(NodeCertificates.certificates(issued.authority).first)
+        let certificate = try centre.read(file, authority: authority)
         #expect(certificate.hosts.map(\.description).sorted() == ["10.0.75.1", "kz-75.example.kz"])
-        let mode = try FileManager.default.attributesOfItem(atPath: issued.key)[.posixPermissions] as? Int
-        #expect(mode == 0o600)
         let refusal = await #expect(throws: NodeError.self) {
-            try await centre.house.issueCertificate(options, names: ["https://a.kz"], to: folder)
+            try await centre.house.issueCertificate(options, names: ["https://a.kz"])
         }
         #expect(refusal?.code == .invalid)
     }

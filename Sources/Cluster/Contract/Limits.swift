@@ -7,6 +7,10 @@ package enum Limits {
     package static let requestBytes = 64 * 1024
     /// Bytes of a request that enacts an edition. The request contains all files of the edition.
     package static let editionBytes = 6 * 1024 * 1024
+    /// Request with a list of officers.
+    package static let officerListBytes = 1024 * 1024
+    /// Time for which a node waits for the leader's answer to a list of officers, or to a consent.
+    package static let longAnswerSeconds: Int64 = 540
     /// Bytes of one frame of a bundle.
     package static let bundleBytes = 5 * 1024 * 1024
     /// Bytes of all header fields of a request.

@@ -32,6 +32,8 @@ package struct OfficerAnswer: PlainAnswer, DescribedValue {
     package var isDisabled: Bool
     package var hasPassword: Bool
     package var hasCertificate: Bool
+    /// True if the officer was not reset since the authority was replaced, so a thief may have hash and secret.
+    @OptionalMember package var isExposed = false
     package var tokens: [Token]
     /// Act of the last change.
     package var act: ActFields

@@ -48,6 +48,8 @@ package struct ProblemAnswer: ContractValue, Error {
     package var problems: [DocumentProblemAnswer]
     /// The same for the web pages; nil if the pages have no own words for this case.
     package var words: ProblemWords?
+    /// Officers of a list that waits for consent. Each `password` is a first half.
+    package var firstHalves: [OfficerSecretsAnswer] = []
 
     package init(
         code: String, status: Int, title: String, detail: Sentence, remedy: Sentence = "", field: String = "",
@@ -91,6 +93,7 @@ package struct ProblemAnswer: ContractValue, Error {
         isDefinite = try fields.flag("definite")
         problems = try fields.values("problems")
         words = try fields.optionalValue("words")
+        firstHalves = try fields.values("first_halves")
     }
 
     package var json: JSONValue {
@@ -106,6 +109,7 @@ package struct ProblemAnswer: ContractValue, Error {
         if !field.isEmpty { members.append(.init("field", .string(field))) }
         if !problems.isEmpty { members.append(.init("problems", .values(problems))) }
         if let words { members.append(.init("words", words.json)) }
+        if !firstHalves.isEmpty { members.append(.init("first_halves", .values(firstHalves))) }
         return .object(members)
     }
 }
@@ -121,5 +125,6 @@ extension ProblemAnswer: DescribedValue {
             optional: [
                 "field": .string, "problems": .list(.reference(DocumentProblemAnswer.self)),
                 "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
+                "first_halves": .list(.reference(OfficerSecretsAnswer.self)),
             ]))
 }

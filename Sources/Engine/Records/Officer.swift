@@ -80,6 +80,9 @@ package struct OfficerChange: Hashable, Sendable {
         case token
     }
 
+    /// Number of the act by which an officer replaces the own password. The one-time secret stays.
+    package static let ownPasswordAct = "own password"
+
     package var verb: Verb
     package var officer: Officer
 
@@ -99,6 +102,10 @@ package struct OfficerRegister: Hashable, Sendable {
     private var persons: [String: String] = [:]
     /// Last days of client certificates by login.
     private var certificateEnds: [String: Day] = [:]
+    /// Logins by their spelling in small letters.
+    private var spellings: [String: String] = [:]
+    /// Logins whose password hash or one-time secret is older than the last replacement of the authority.
+    private var exposed: Set<String> = []
     /// True if every caller must be an officer. Until a decision says so, the system account on a node's own socket may
     /// use every operation.
     package private(set) var areRequired = false
@@ -109,6 +116,11 @@ package struct OfficerRegister: Hashable, Sendable {
     package var list: [Officer] { officers.values.sorted { $0.login < $1.login } }
 
     package func officer(_ login: String) -> Officer? { officers[login] }
+
+    package func officer(inAnyCase login: String) -> Officer? { spellings[login.lowercased()].flatMap { officers[$0] } }
+
+    /// True if the thief of a node of the centre may have the officer's password hash and one-time secret.
+    package func isExposed(_ login: String) -> Bool { exposed.contains(login) }
 
     /// Returns the officer whom the journal or a card names, such as `officer:a.serikova`.
     package func officer(named name: String) -> Officer? { JournalName(name).login.flatMap { officers[$0] } }
@@ -188,6 +200,11 @@ package struct OfficerRegister: Hashable, Sendable {
         case .officer(let change):
             officers[change.officer.login] = change.officer
             acts[change.officer.login] = decision.act
+            spellings[change.officer.login.lowercased()] = change.officer.login
+            if change.verb != .token, decision.act.number != OfficerChange.ownPasswordAct {
+                exposed.remove(change.officer.login)
+            }
+        case .authorityReplaced: exposed = Set(officers.values.filter { !$0.credential.isEmpty }.map(\.login))
         case .officerPerson(let login, let mark): persons[login] = mark
         case .officerCertificate(let login, let until): certificateEnds[login] = until
         case .setting(.requiresOfficers, let isOn): areRequired = isOn

@@ -6,9 +6,11 @@ extension NodeError {
     /// RFC 9457 problem for this error.
     package var problem: ProblemAnswer {
         let (status, title) = code.answer
-        return ProblemAnswer(
+        var problem = ProblemAnswer(
             code: code.rawValue, status: status, title: title, detail: sentence, remedy: remedy, field: field,
             isDefinite: isDefinite, words: words)
+        problem.firstHalves = firstHalves
+        return problem
     }
 }
 

@@ -28,10 +28,10 @@ package enum Separator {
         separators.map { rows(of: text, $0) }.max { $0.flatMap(\.cells).count < $1.flatMap(\.cells).count } ?? []
     }
 
-    private static let separators = [UInt8(ascii: ";"), UInt8(ascii: ","), 0x09, UInt8(ascii: "|")]
+    static let separators = [UInt8(ascii: ";"), UInt8(ascii: ","), 0x09, UInt8(ascii: "|")]
 
     /// Returns the first rows, up to a broken one. With another separator the same row can be valid.
-    private static func rows(of text: [UInt8], _ separator: UInt8) -> [SheetRow] {
+    static func rows(of text: [UInt8], _ separator: UInt8) -> [SheetRow] {
         var reader = DelimitedReader(separator: separator)
         var rows: [SheetRow] = []
         var start = 0

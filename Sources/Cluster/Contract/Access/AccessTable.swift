@@ -101,6 +101,7 @@ package enum AccessTable {
         listBundles         -         -          -       -         -   S       S        -
         listOfficers        -         -          -       -         N   N       N        -
         changeOfficer       -         -          -       -         -   -       Sa?      -
+        changeOfficers      -         -          -       -         -   -       Sa?      -
         resetOwnPassword    O         O          O       O         O   O       O        -
         signIn              O         O          O       O         O   O       O        O
         signOut             O         O          O       O         O   O       O        O

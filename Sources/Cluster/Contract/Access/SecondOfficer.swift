@@ -16,7 +16,7 @@ package enum SecondOfficer {
         // An operator sees no person, but learns the password or token that the request creates. If an operator
         // disabled all others, nobody could agree afterwards. The centre exempts the disabling of officers of other
         // roles: it demands the operator's password instead.
-        case .changeOfficer: true
+        case .changeOfficer, .changeOfficers: true
         // Destroyed data cannot be restored.
         case .changePersonal: text("verb") == "destroy"
         default: false

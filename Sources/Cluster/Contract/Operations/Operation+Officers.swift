@@ -33,6 +33,13 @@ extension Operation {
                 verb: "add", login: "a.serikova", name: "Серикова Айгуль", post: "registrar",
                 body: "Almaty city office", role: OfficerRole.registrar.rawValue, territory: "KZ-75",
                 from: "2026-04-01", act: exampleAct), answer: .one(OfficerSecretsAnswer.self)))
+    package static let changeOfficers = Operation(
+        "changeOfficers",
+        .post(
+            "/v1/officer-lists", .operatorCentre,
+            "Add a list of officers, or issue new passwords to them. At the centre only.",
+            example: OfficerListRequest(verb: "reset", officers: [.init(login: "a.serikova")], act: exampleAct),
+            answer: .one(OfficerListAnswer.self), requestBytes: Limits.officerListBytes))
     package static let listApprovals = Operation(
         "listApprovals",
         .get(
@@ -58,7 +65,8 @@ extension Operation {
             traits: [.needsNoLeader], answer: .one(DeskAnswer.self)))
 
     static let officers = [
-        signIn, signOut, resetOwnPassword, listOfficers, changeOfficer, listApprovals, decideApproval, showTerritory,
+        signIn, signOut, resetOwnPassword, listOfficers, changeOfficer, changeOfficers, listApprovals, decideApproval,
+        showTerritory,
         showDesk,
     ]
 }

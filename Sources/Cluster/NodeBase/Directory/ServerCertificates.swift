@@ -1,6 +1,4 @@
 package import Contract
-import Foundation
-import Storage
 package import Transport
 
 /// Signs certificates for the network API of this node and of others.
@@ -44,37 +42,6 @@ package struct ServerCertificates: Sendable {
                 authority: text([web.signer.certificate]), days: UInt64(max(0, certificate.life.daysLeft(at: now))))
         } catch {
             throw NodeError(.inner, "The certificate could not be signed: \(error).")
-        }
-    }
-}
-
-/// Files of a certificate for the network API of another node.
-package struct IssuedCertificate: Hashable, Sendable {
-    /// Certificate of the API, followed by that of the authority.
-    package var certificate: String
-    package var key: String
-    /// Certificate of the authority, for the clients.
-    package var authority: String
-    package var daysLeft: Int
-}
-
-extension ServerCertificateAnswer {
-    /// Writes the certificate and its key to a folder. Only the present user can read the files.
-    package func write(to folder: String) throws(NodeError) -> IssuedCertificate {
-        let files = IssuedCertificate(
-            certificate: folder + "/cert.pem", key: folder + "/key.pem", authority: folder + "/authority.pem",
-            daysLeft: Int(days))
-        do {
-            try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-            for (path, text) in [(files.key, key), (files.certificate, certificate), (files.authority, authority)] {
-                try SmallFile.replace(path, with: Array(text.utf8))
-            }
-            return files
-        } catch {
-            throw NodeError(
-                .refused, "The certificate could not be written to \(folder): \(error).",
-                remedy: "Give a folder that this user can write, then repeat the command.", field: "out")
         }
     }
 }

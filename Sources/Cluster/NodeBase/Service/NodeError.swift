@@ -57,6 +57,8 @@ package struct NodeError: Error, Hashable, Sendable {
     package var isDefinite: Bool
     /// The same for the web pages, in all languages; nil for errors that clerks hardly meet.
     package var words: ProblemWords?
+    /// Officers of a list that waits for consent. Each `password` is a first half.
+    package var firstHalves: [OfficerSecretsAnswer] = []
 
     package init(
         _ code: Code, _ sentence: Sentence, remedy: Sentence = "", field: String = "", isDefinite: Bool = true,

@@ -44,7 +44,11 @@ package struct NodeReporting: Sendable {
                 connection.post(.nodeReport(report), .control)
                 last = report
             }
-            do { try await Task.sleep(for: Self.pause) } catch { return }
+            // An operator who has made a backup waits for the centre's warning to end, so that is reported at once.
+            let end = ContinuousClock.now + Self.pause
+            repeat {
+                do { try await Task.sleep(for: .seconds(2)) } catch { return }
+            } while .now < end && LastBackup.load(files.directory).data?.moment ?? 0 == report.backup.milliseconds
         }
     }
 

@@ -107,7 +107,7 @@ struct ApprovalsPage: Page {
             """
         let number = LookForm.hidden("number", String(approval.number))
         let mayAgree = !isOwn && approval.request != .null
-        let needsPassword = mayAgree && approval.operation == Contract.Operation.changeOfficer.id
+        let needsPassword = mayAgree && approval.known?.changesOfficers == true
         let password = OwnPassword.rows(form, hint: Self.onlyToAgree)
         let content: HTML = """
             \(number)\(password, if: needsPassword)<p class="take">\(approve, if: mayAgree) \

@@ -30,43 +30,43 @@ struct ApproveRequest: NodeCommand {
             a change of an officer, the command asks for your password and an unused one-time code.
 
               esep approve request 7 --data centre
+
+            For a certificate or a list of officers, give --out. The folder gets cert.pem, key.pem and authority.pem, \
+            or one file of passwords for each territory.
             """)
 
     @Argument(help: "The request's number in `esep approve list`.") var number: UInt32
+    @Option(help: ArgumentHelp("Write keys and passwords to this folder, for your account alone.", valueName: "dir"))
+    var out: String?
     @OptionGroup var own: OwnPassword
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        let (approval, answer) = try await approved()
-        let value = try JSONReader.read(answer)
-        guard !json else { return Console.say(value) }
-        Console.say(ApprovedText.text(value, of: approval?.operation ?? "", approval?.request ?? .null))
-        if approval?.operation == Contract.Operation.changeOfficer.id,
-            let secrets = try? OfficerSecretsAnswer(json: value)
-        {
-            QRCode.show(secrets)
-        }
-    }
-
-    /// Returns the request, and the answer to it. Only the node knows whether it needs the password of the officer.
-    private func approved() async throws -> (ApprovalAnswer?, [UInt8]) {
-        do {
-            return try await send(ApprovalRequest(verb: "approve"))
-        } catch let problem as ProblemAnswer where problem.code == "invalid" && problem.field == "password" {
-            let (password, code) = try own.given()
-            return try await send(ApprovalRequest(verb: "approve", password: password, code: code))
-        }
-    }
-
-    private func send(_ consent: ApprovalRequest) async throws -> (ApprovalAnswer?, [UInt8]) {
-        try await connection.withClient { client -> (ApprovalAnswer?, [UInt8]) in
-            // Read before the approval, because the centre then deletes the request.
-            let waiting: [ApprovalAnswer] = (try? await client.list(.listApprovals)) ?? []
+        // Read before the approval, because the centre then deletes the request.
+        let waiting: [ApprovalAnswer] = try await connection.withClient { try await $0.list(.listApprovals) }
+        let approval = waiting.first { $0.number == number }
+        let operation = approval?.known
+        // A consent cannot be repeated, so the folder comes first.
+        let folder = try out.map { try SecretFolder($0, mustBeEmpty: operation == .changeOfficers) }
+        let answer = try await own.proving { password, code in
+            let consent = ApprovalRequest(verb: "approve", password: password, code: code)
             // Before a destruction, the centre searches its whole journal.
-            let answer = try await client.waiting(atMost: 3_600).bytes(
-                .decideApproval, of: ["approval": String(number)], body: consent.bytes)
-            return (waiting.first { $0.number == number }, answer)
+            return try await connection.withClient {
+                try await $0.waiting(atMost: 3_600).bytes(
+                    .decideApproval, of: ["approval": String(number)], body: consent.bytes)
+            }
         }
+        let value = try JSONReader.read(answer)
+        let text = ApprovedText.text(value, of: approval?.operation ?? "", approval?.request ?? .null)
+        if operation == .issueCertificate || operation?.changesOfficers == true { SecretFolder.protectOutput() }
+        if let folder {
+            let files = ApprovedText.files(value, of: operation) ?? [("request-\(number).txt", text + "\n")]
+            try folder.write(files, isQuiet: json)
+        }
+        guard !json else { return Console.say(value) }
+        guard folder == nil else { return }
+        Console.say(text)
+        if operation == .changeOfficer, let secrets = try? OfficerSecretsAnswer(json: value) { QRCode.show(secrets) }
     }
 }
 
@@ -117,8 +117,18 @@ struct ApproveList: NodeCommand {
         guard case .object(let members) = approval.request else {
             return "Request \(approval.number): \(FieldText.text(approval.request))"
         }
-        let lines = members.map { "  \($0.name): \(DisplayText.printable(FieldText.text($0.value)))" }
+        let isList = approval.known == .changeOfficers
+        let lines = members.flatMap { member -> [String] in
+            guard isList, case .array(let officers) = member.value else {
+                return ["  \(member.name): \(DisplayText.printable(FieldText.text(member.value)))"]
+            }
+            return ["  \(member.name): \(officers.count)"]
+                + officers.map { "    " + DisplayText.printable(FieldText.text($0)) }
+        }
         var note: [String] = []
+        if isList || approval.known == .issueCertificate {
+            note = ["  The answer has secrets: `esep approve \(approval.number) --out FOLDER` writes them to files."]
+        }
         if approval.operation == Contract.Operation.changePersonal.id {
             let data = approval.request["matter"].map { "--matter \($0.line)" } ?? "--record NUMBER"
             note = ["  Destroyed data cannot be restored. `esep personal plan \(data)` shows whose they are."]

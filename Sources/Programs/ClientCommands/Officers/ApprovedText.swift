@@ -10,9 +10,17 @@ enum ApprovedText {
         (try? known(answer, of: operation, request)) ?? String(decoding: answer.bytes(pretty: true), as: UTF8.self)
     }
 
+    /// Returns the files for `--out`; nil if the answer has no form of its own.
+    static func files(_ answer: JSONValue, of operation: Operation?) -> [SecretFolder.File]? {
+        if operation == .issueCertificate { return (try? ServerCertificateAnswer(json: answer))?.files }
+        guard operation == .changeOfficers, let list = try? OfficerListAnswer(json: answer) else { return nil }
+        return PasswordSlips(list).files
+    }
+
     private static func known(_ answer: JSONValue, of operation: String, _ request: JSONValue) throws -> String? {
         switch operation {
         case Operation.changeOfficer.id: return OfficerText.text(try OfficerSecretsAnswer(json: answer))
+        case Operation.changeOfficers.id: return PasswordSlips(try OfficerListAnswer(json: answer)).text
         case Operation.changeConfig.id: return ConfigText.text(try ConfigAnswer(json: answer))
         case Operation.changeBody.id:
             return BodyOptions.text(try BodyAnswer(json: answer), successor: text("successor", request))

@@ -14,7 +14,7 @@ package struct OfficerCommands: AsyncParsableCommand {
             """,
         subcommands: [
             OfficerAdd.self, OfficerList.self, OfficerDisable.self, OfficerReset.self, OfficerToken.self,
-            OfficerPassword.self,
+            OfficerPassword.self, OfficerAddList.self, OfficerResetList.self,
         ])
 
     package init() {}
@@ -27,23 +27,26 @@ struct OfficerOptions: ParsableArguments {
     @OptionGroup var connection: Connection
     @Flag(help: "JSON for programs.") var json = false
 
-    /// Sends the request. Only the node knows whether it needs the password of the officer who asks.
     func send(_ request: OfficerChangeRequest) async throws {
-        let answer: OfficerSecretsAnswer
-        do {
-            answer = try await ask(request)
-        } catch let problem as ProblemAnswer where problem.code == "invalid" && problem.field == "password" {
-            let (password, code) = try own.given()
-            var proven = request
-            proven.password = password
-            proven.code = code
-            answer = try await ask(proven)
+        let answer: OfficerSecretsAnswer = try await own.proving { password, code in
+            var request = request
+            (request.password, request.code) = (password, code)
+            return try await connection.withClient { try await $0.ask(.changeOfficer, request) }
         }
         if json { Console.say(answer.json) } else { OfficerText.say(answer) }
     }
+}
 
-    private func ask(_ request: OfficerChangeRequest) async throws -> OfficerSecretsAnswer {
-        try await connection.withClient { try await $0.ask(.changeOfficer, request) }
+extension OwnPassword {
+    /// Sends a request, and again with password and code if the node asks for them. Only the node knows whether it
+    /// needs them.
+    func proving<Answer>(_ send: (_ password: String?, _ code: String?) async throws -> Answer) async throws -> Answer {
+        do {
+            return try await send(nil, nil)
+        } catch let problem as ProblemAnswer where problem.code == "invalid" && problem.field == "password" {
+            let (password, code) = try given()
+            return try await send(password, code)
+        }
     }
 }
 

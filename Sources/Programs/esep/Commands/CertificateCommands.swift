@@ -23,7 +23,7 @@ struct CertificateIssue: Command {
                 --data /var/lib/esep/centre-1
 
             The node can run or be stopped. If officers are required, a second operator must agree at a running node, \
-            and `esep approve` prints key and certificate for one file.
+            and `esep approve N --out FOLDER` writes the files.
 
             Copy the folder to the territory and start its node with the files. To replace them before they end, \
             repeat the command and copy the new files over the old ones. The node uses them without a restart.
@@ -50,33 +50,37 @@ struct CertificateIssue: Command {
     func execute() async throws {
         Secrecy.begin()
         let issued = if let signed = try await signedOffline() { signed } else { try await signedByNode() }
+        try SecretFolder(out).write(issued.files, isQuiet: true)
+        let folder = absolute(out)
         Console.say(
             """
-            The certificate for \(name.joined(separator: ", ")) is valid for \(issued.daysLeft) days: \
-            \(issued.certificate)
-            Its private key, which only the node may have: \(issued.key)
-            The authority that clients must trust: \(issued.authority)
+            The certificate for \(name.joined(separator: ", ")) is valid for \(issued.days) days: \(folder)/cert.pem
+            Its private key, which only the node may have: \(folder)/key.pem
+            The authority that clients must trust: \(folder)/authority.pem
             """)
     }
 
     /// Signs with the keys of a stopped node. Returns nil if the node runs, or is on another machine.
-    private func signedOffline() async throws -> IssuedCertificate? {
+    private func signedOffline() async throws -> ServerCertificateAnswer? {
         guard let data = connection.data else { return nil }
         do throws(NodeError) {
             return try await Wiring.house.issueCertificate(
-                OpenOptions(directory: absolute(data), secretFile: secretFile.map(absolute)), names: name,
-                to: absolute(out))
+                OpenOptions(directory: absolute(data), secretFile: secretFile.map(absolute)), names: name)
         } catch {
             guard error.code == .conflict else { throw error }
             return nil
         }
     }
 
-    private func signedByNode() async throws -> IssuedCertificate {
-        let answer: ServerCertificateAnswer = try await connection.withClient {
-            try await $0.ask(.issueCertificate, CertificateIssueRequest(names: name))
+    private func signedByNode() async throws -> ServerCertificateAnswer {
+        do {
+            return try await connection.withClient {
+                try await $0.ask(.issueCertificate, CertificateIssueRequest(names: name))
+            }
+        } catch var problem as ProblemAnswer where problem.code == NodeError.Code.needsSecondOfficer.rawValue {
+            problem.remedy += " With --out \(out), it writes the three files."
+            throw problem
         }
-        return try answer.write(to: absolute(out))
     }
 }
 

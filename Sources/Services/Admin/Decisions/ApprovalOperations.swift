@@ -58,30 +58,28 @@ package struct ApprovalOperations {
         let request = StoredRequest(call)
         if let same = try waiting(like: request.bytes, of: call.caller) {
             try await requirePassword(for: call)
-            throw try needsSecondOfficer(same, request)
+            throw try needsSecondOfficer(same, call)
         }
         try rules.checkAsker(call.caller, of: request, role: role)
         try await checkPossible(call)
         let id = try await secrets.keep(request: request.bytes)
         let approval = try await ask(call, role, request: id)
-        throw try needsSecondOfficer(approval, request)
+        throw try needsSecondOfficer(approval, call)
     }
 
     private func requirePassword(for call: ServiceCall) async throws(NodeError) {
-        guard call.operation == .changeOfficer else { return }
-        try await officers.requirePassword(of: call.caller, in: try call.request())
+        if call.operation.changesOfficers { try await officers.requirePassword(in: call) }
     }
 
-    private func needsSecondOfficer(
-        _ approval: Approval, _ request: StoredRequest
-    ) throws(NodeError) -> NodeError {
-        let (rules, asker) = (rules, Caller(officer: approval.officer))
+    private func needsSecondOfficer(_ approval: Approval, _ call: ServiceCall) throws(NodeError) -> NodeError {
+        let (rules, asker, request) = (rules, Caller(officer: approval.officer), StoredRequest(call))
         let end = rules.operatorOpenToObjection(in: request, of: asker).map { _ in rules.objectionEnd(of: approval) }
-        var half: String?
-        if let change = request.officerChange, rules.halvesSecret(request, approval) {
-            half = try officers.firstHalf(for: approval, in: change)
-        }
-        return .needsSecondOfficer(approval, firstHalf: half, consentEnds: end)
+        let halves = try rules.halvesSecret(request, approval) ? officers.firstHalves(in: call, of: approval) : []
+        let isList = call.operation == .changeOfficers
+        var error = NodeError.needsSecondOfficer(
+            approval, firstHalf: isList ? nil : halves.first?.password, consentEnds: end)
+        if isList { error.firstHalves = halves }
+        return error
     }
 
     /// Returns the waiting request of this officer with the same content. The officer has repeated the command.
@@ -95,7 +93,7 @@ package struct ApprovalOperations {
     /// Throws if the request would be refused even with consent, as far as this can be known before.
     private func checkPossible(_ call: ServiceCall) async throws(NodeError) {
         switch call.operation {
-        case .changeOfficer: try await requirePassword(for: call)
+        case .changeOfficer, .changeOfficers: try await requirePassword(for: call)
         case .changeConfig:
             let request: ConfigRequest = try call.request()
             try decisions.check(request, call.caller)
@@ -158,7 +156,11 @@ package struct ApprovalOperations {
                 .notFound, "This node does not hold the content of request \(approval.number). Nothing was changed.",
                 remedy: "Withdraw it with `esep approve withdraw \(approval.number)`, and repeat the original command.")
         }
-        if request.operation == .changeOfficer { try await officers.requirePassword(of: caller, agreeingBy: consent) }
+        let call = request.call(of: approval.officer, approvedBy: caller)
+        if request.operation.changesOfficers {
+            _ = try officers.planned(OfficerChanges(call), by: [call.caller, caller])
+            try await officers.requirePassword(of: caller, agreeingBy: consent)
+        }
         // Committed first, so that two officers who agree at the same moment do not carry out the request twice.
         do throws(NodeError) {
             try await decide(.given(number: approval.number), approval, caller)
@@ -166,9 +168,8 @@ package struct ApprovalOperations {
             throw error.isDefinite ? error : .unknownApproval(approval)
         }
         do throws(NodeError) {
-            let call = request.call(of: approval.officer, approvedBy: caller)
             guard rules.halvesSecret(request, approval) else { return try await carryOut(call) }
-            return .value(try await officers.change(call, halving: approval))
+            return try await officers.change(call, halving: approval)
         } catch {
             var error = error
             let note: Sentence =

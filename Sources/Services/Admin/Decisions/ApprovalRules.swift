@@ -169,6 +169,7 @@ package struct ApprovalRules {
     /// Returns true if the request gives an officer a password or a token of which the asker and the one who agrees get
     /// one half each. Without an objection in time, one officer carries out the request alone and gets the whole one.
     package func halvesSecret(_ request: StoredRequest, _ approval: Approval) -> Bool {
+        if request.operation == .changeOfficers { return true }
         switch request.officerChange.flatMap({ OfficerRules.Verb(rawValue: $0.verb) }) {
         case .add, .reset, .token: break
         case .disable, nil: return false

@@ -18,7 +18,7 @@ extension LawInForce {
     var officerAnswers: [OfficerAnswer] {
         let register = current.officers
         return register.list.compactMap { officer in
-            register.acts[officer.login].map { OfficerAnswer(officer, $0) }
+            register.acts[officer.login].map { OfficerAnswer(officer, $0, in: register) }
         }
     }
 

@@ -40,9 +40,8 @@ package struct OfficerOperations {
     }
 
     package func add(to handlers: inout Handlers) {
-        handlers[.changeOfficer] = { call throws(NodeError) in
-            .value(try await change(call))
-        }
+        handlers[.changeOfficer] = { call throws(NodeError) in try await change(call) }
+        handlers[.changeOfficers] = { call throws(NodeError) in try await change(call) }
         handlers[.resetOwnPassword] = { call throws(NodeError) in
             // Programs of earlier releases send no body.
             guard !call.body.isEmpty else { throw NodeError.lacksPresentPassword }
@@ -52,11 +51,12 @@ package struct OfficerOperations {
 
     /// Throws if the change would be refused, or unless the caller proves the password again. A session alone neither
     /// changes an officer nor asks for it. The system account has no password.
-    func requirePassword(of caller: Caller, in request: OfficerChangeRequest) async throws(NodeError) {
-        try check(request)
-        guard let login = caller.login else { return }
-        guard let password = request.password else { throw .lacksPassword }
-        _ = try await desk.officer(login, proving: OwnPasswordRequest(password: password, code: request.code))
+    func requirePassword(in call: ServiceCall) async throws(NodeError) {
+        let request = try OfficerChanges(call)
+        _ = try planned(request, by: [call.caller])
+        guard let login = call.caller.login else { return }
+        guard let proof = request.proof else { throw .lacksPassword }
+        _ = try await desk.officer(login, proving: proof)
     }
 
     /// Throws unless the caller proves the password again to agree to a change of an officer. Otherwise one operator
@@ -67,58 +67,130 @@ package struct OfficerOperations {
         _ = try await desk.officer(login, proving: OwnPasswordRequest(password: password, code: consent.code))
     }
 
-    /// Throws if the change would be refused. Changes nothing.
-    func check(_ request: OfficerChangeRequest) throws(NodeError) {
-        try decisions.check(ActRequest(request.act))
-        try requireNode(of: try changed(request))
-        _ = try person(in: request)
-    }
-
-    /// Carries out a change of an officer.
+    /// Returns the officers after the changes, or throws if one change would be refused. Changes nothing.
     ///
-    /// - Parameter approval: request whose two officers get one half of the new password or token each; nil if the
-    ///   caller gets all of it.
-    func change(
-        _ call: ServiceCall, halving approval: Approval? = nil
-    ) async throws(NodeError) -> OfficerSecretsAnswer {
-        let request: OfficerChangeRequest = try call.request()
-        let act = try ActRequest(request.act)
-        // No secret is drawn and spread for a change that is refused afterwards.
-        try decisions.check(act)
-        var officer = try changed(request)
-        try requireNode(of: officer)
-        let person = try person(in: request)
-        let verb: OfficerRules.Verb = try ServiceCall.verb(request.verb)
-        var half: String?
-        if let approval { half = try firstHalf(for: approval, in: request) }
-        var issued: IssuedCredential?
-        var token: String?
-        switch verb {
-        case .add, .reset:
-            issued = try await secrets.issue(to: officer.login, after: half)
-            officer.credential = issued?.id ?? []
-        case .token:
-            let drawn = Base64URL.encode(SystemRandom.bytes(32))
-            token = drawn
-            officer.tokens[officer.tokens.count - 1].hash = OfficerSessions.hash(of: (half ?? "") + drawn).bytes
-        case .disable: break
-        }
-        let change = Decision.Matter.officer(OfficerChange(verb.decided, officer))
-        let end = try certificateEnd(in: request)
-        try await decisions.decide([change] + [person, end].compactMap(\.self), act, call.caller)
-        var result = try answer(officer.login, issued, token: token)
-        result.firstHalfWith = approval.map { Caller(officer: $0.officer).login ?? $0.officer }
-        return result
+    /// - Parameter deciders: the caller who asks, and the one who agrees, if this is known.
+    func planned(_ request: OfficerChanges, by deciders: [Caller]) throws(NodeError) -> [PlannedOfficer] {
+        try decisions.check(ActRequest(request.act))
+        guard request.isList else { return [try plan(rules(), request.changes[0])] }
+        return try rules().planned(list: request.changes, deciders: deciders.compactMap(\.login), plan: plan)
     }
 
-    /// Returns the first half of the password or token that a request gives an officer. Only the operator who asks gets
-    /// it, with the answer to the own password. Only the one who agrees gets the second half. So neither of them can
-    /// act as this officer.
-    func firstHalf(for approval: Approval, in request: OfficerChangeRequest) throws(NodeError) -> String {
-        let secret = try searchKey().token("password", bytes: approval.request)
-        // Decisions have a plain hash of each token, so both halves must be long. Nobody types them.
-        guard request.verb != OfficerRules.Verb.token.rawValue else { return secret.hex }
-        return DrawnPassword.firstHalf(from: secret.bytes)
+    private func plan(_ rules: OfficerRules, _ request: OfficerChangeRequest) throws(NodeError) -> PlannedOfficer {
+        let key = try certificate(in: request).map { Digest.of($0.key).bytes }
+        let officer = try rules.changed(request, certificateKey: key) { code throws(NodeError) in
+            try tokens.knownSpelling(of: code)
+        }
+        try requireNode(of: officer)
+        let others = [try person(in: request), try certificateEnd(in: request)]
+        return PlannedOfficer(
+            verb: try ServiceCall.verb(request.verb), officer: officer, others: others.compactMap(\.self))
+    }
+
+    /// Secret that was drawn for one officer; nothing for an officer who is disabled.
+    private struct Drawn: Sendable {
+        var issued: IssuedCredential?
+        var token: (shown: String, hash: [UInt8])?
+    }
+
+    /// Carries out a change of one officer or of a list, with one proposal.
+    ///
+    /// - Parameter approval: request whose two officers get one half of each new password or token; nil if the caller
+    ///   gets all of it.
+    func change(_ call: ServiceCall, halving approval: Approval? = nil) async throws(NodeError) -> Answer {
+        let request = try OfficerChanges(call)
+        // No secret is drawn and spread for a change that is refused afterwards.
+        let before = try planned(request, by: [call.caller])
+        let drawn = try await draw(for: before, halves: try firstHalves(of: before, request, approval))
+        // The passwords of a list take a minute, in which an officer can have been disabled.
+        var officers = try planned(request, by: [call.caller])
+        for place in officers.indices {
+            if let issued = drawn[place].issued { officers[place].officer.credential = issued.id }
+            guard let token = drawn[place].token else { continue }
+            officers[place].officer.tokens[officers[place].officer.tokens.count - 1].hash = token.hash
+        }
+        do throws(NodeError) {
+            try await decisions.decide(officers.flatMap(\.matters), try ActRequest(request.act), call.caller)
+        } catch var error {
+            // Each decision is applied by itself, so another operator's change can refuse a part of a list.
+            let register = law.current.officers
+            let isBegun = officers.contains { register.officer($0.officer.login) == $0.officer }
+            if request.isList, isBegun { error.isDefinite = false }
+            throw error
+        }
+        var answers: [OfficerSecretsAnswer] = []
+        for (one, secret) in zip(officers, drawn) {
+            var result = try answer(one.officer.login, secret.issued, token: secret.token?.shown)
+            result.firstHalfWith = approval.map { Caller(officer: $0.officer).login ?? $0.officer }
+            answers.append(result)
+        }
+        return request.isList ? .value(OfficerListAnswer(officers: answers)) : .value(answers[0])
+    }
+
+    /// Time for the passwords of a list. It ends before the caller stops waiting, and before nodes delete secrets that
+    /// no decision names.
+    private static let drawingTime = Duration.seconds(Contract.Limits.longAnswerSeconds - 60)
+
+    /// Draws the secrets two at a time, as `PasswordThreads` can hash them. So a sign-in waits for one hash at most.
+    private func draw(for officers: [PlannedOfficer], halves: [String]?) async throws(NodeError) -> [Drawn] {
+        let (secrets, end) = (secrets, ContinuousClock.now + Self.drawingTime)
+        let draw: @Sendable (Int) async -> Result<Drawn, NodeError>? = { place in
+            guard place < officers.count else { return nil }
+            do throws(NodeError) {
+                return .success(try await Self.draw(for: officers[place], after: halves?[place], secrets))
+            } catch {
+                return .failure(error)
+            }
+        }
+        var drawn: [Drawn] = []
+        for place in stride(from: 0, to: officers.count, by: 2) {
+            async let second = draw(place + 1)
+            for result in await [draw(place), second] { if let result { drawn.append(try result.get()) } }
+            guard ContinuousClock.now < end else {
+                throw NodeError(
+                    .timedOut, "The leader has made only \(drawn.count) passwords in time. Nothing was changed.",
+                    remedy: "Divide the list.")
+            }
+        }
+        return drawn
+    }
+
+    private static func draw(
+        for one: PlannedOfficer, after half: String?, _ secrets: OfficerSecrets
+    ) async throws(NodeError) -> Drawn {
+        switch one.verb {
+        case .add, .reset: return Drawn(issued: try await secrets.issue(to: one.officer.login, after: half))
+        case .token:
+            let token = Base64URL.encode(SystemRandom.bytes(32))
+            return Drawn(token: (token, OfficerSessions.hash(of: (half ?? "") + token).bytes))
+        case .disable: return Drawn()
+        }
+    }
+
+    /// Returns the officers of a request with the first halves of their passwords or tokens, each as `password`.
+    func firstHalves(in call: ServiceCall, of approval: Approval) throws(NodeError) -> [OfficerSecretsAnswer] {
+        let request = try OfficerChanges(call)
+        let (officers, register) = (try planned(request, by: [call.caller]), law.current.officers)
+        let given = try ActRequest(request.act)
+        let act = Decision.Act(number: given.number, date: given.date, basis: given.basis, officer: approval.officer)
+        return zip(officers, try firstHalves(of: officers, request, approval) ?? []).map { one, half in
+            OfficerSecretsAnswer(officer: OfficerAnswer(one.officer, act, in: register), password: half)
+        }
+    }
+
+    /// Returns the first half of each password or token that a request gives. Only the operator who asks gets it, with
+    /// the answer to the own password. Only the one who agrees gets the second half. So neither of them can act as this
+    /// officer.
+    private func firstHalves(
+        of officers: [PlannedOfficer], _ request: OfficerChanges, _ approval: Approval?
+    ) throws(NodeError) -> [String]? {
+        guard let approval else { return nil }
+        let key = try searchKey()
+        return officers.map { one in
+            let secret = key.token("password", bytes: approval.request + (request.isList ? one.officer.login : "").utf8)
+            // Decisions have a plain hash of each token, so both halves must be long. Nobody types them.
+            return one.verb == .token ? secret.hex : DrawnPassword.firstHalf(from: secret.bytes)
+        }
     }
 
     private func searchKey() throws(NodeError) -> BlindIndexKey {
@@ -158,13 +230,6 @@ package struct OfficerOperations {
         }
     }
 
-    private func changed(_ request: OfficerChangeRequest) throws(NodeError) -> Officer {
-        let key = try certificate(in: request).map { Digest.of($0.key).bytes }
-        return try rules().changed(request, certificateKey: key) { code throws(NodeError) in
-            try tokens.knownSpelling(of: code)
-        }
-    }
-
     /// Throws if the officer's territory has a node that cannot sign officers in. The release of a node without a line
     /// is not known.
     private func requireNode(of officer: Officer) throws(NodeError) {
@@ -195,7 +260,8 @@ package struct OfficerOperations {
         let issued = try await secrets.issue(to: login, keeping: kept)
         officer.credential = issued.id
         officer.revision += 1
-        let act = ActRequest(number: "own password", date: SystemClock.today, basis: "request of the officer")
+        let act = ActRequest(
+            number: OfficerChange.ownPasswordAct, date: SystemClock.today, basis: "request of the officer")
         try await decisions.decide([.officer(OfficerChange(.reset, officer))], act, caller)
         desk.keepLastCode(of: login, for: issued.id)
         return try answer(login, issued)
@@ -211,7 +277,7 @@ package struct OfficerOperations {
         // A registrar signs in with the password alone.
         let needsCode = officer.role != OfficerRole.registrar.rawValue
         return OfficerSecretsAnswer(
-            officer: OfficerAnswer(officer, act), password: issued?.password,
+            officer: OfficerAnswer(officer, act, in: register), password: issued?.password,
             oneTimeSecret: needsCode ? issued?.oneTimeSecret : nil, token: token)
     }
 }
@@ -233,17 +299,6 @@ extension NodeError {
             + "`esep approve` of the present release asks for both.", field: "password")
 }
 
-extension OfficerRules.Verb {
-    fileprivate var decided: OfficerChange.Verb {
-        switch self {
-        case .add: .added
-        case .disable: .disabled
-        case .reset: .reset
-        case .token: .token
-        }
-    }
-}
-
 extension Caller {
     /// Login of the officer who asks; nil for the system account and for callers who have not signed in.
     package var login: String? {
@@ -253,7 +308,7 @@ extension Caller {
 }
 
 extension OfficerAnswer {
-    init(_ officer: Officer, _ act: Decision.Act) {
+    init(_ officer: Officer, _ act: Decision.Act, in register: OfficerRegister) {
         self.init(
             login: officer.login, name: officer.name, post: officer.post, body: officer.body, role: officer.role,
             territory: officer.territory, deputyFor: officer.deputyFor, from: officer.from.text,
@@ -261,5 +316,6 @@ extension OfficerAnswer {
             hasCertificate: !officer.certificateKey.isEmpty,
             tokens: officer.tokens.map { Token(sender: $0.sender, to: $0.to.text) },
             act: ActFields(number: act.number, date: act.date.text, basis: act.basis))
+        isExposed = register.isExposed(officer.login)
     }
 }

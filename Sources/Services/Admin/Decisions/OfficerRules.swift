@@ -6,7 +6,7 @@ package import Records
 /// Rules for changes of officers. They only use the law in force, so that they can be tested without a node.
 package struct OfficerRules {
     /// Kind of change, as requests name it.
-    package enum Verb: String, CaseIterable {
+    package enum Verb: String, CaseIterable, Sendable {
         case add
         case disable
         case reset
@@ -191,7 +191,7 @@ package struct OfficerRules {
                 field: "login")
         }
         // Logins that differ only in case would be confused in the journal.
-        guard let taken = officers.list.first(where: { $0.login.lowercased() == login.lowercased() }) else { return }
+        guard let taken = officers.officer(inAnyCase: login) else { return }
         throw NodeError(
             .conflict, "There is an officer \(taken.login) already. Nothing was changed.",
             remedy: """

@@ -16,7 +16,7 @@ package struct StoredRequest: Hashable, Sendable {
         operation = call.operation
         names = call.names
         query = call.query
-        body = call.operation == .changeOfficer ? Self.withoutPassword(call.body) : call.body
+        body = call.operation.changesOfficers ? Self.withoutPassword(call.body) : call.body
         basis = call.caller.basis
         purpose = call.caller.purpose
     }

@@ -20,7 +20,7 @@ struct IssuedCredential: Sendable {
 
 /// Passwords, one-time secrets, and requests that wait for a second officer. They are secrets of the keyring and never
 /// part of a log. A quorum stores each one before a decision names its id.
-package struct OfficerSecrets {
+package struct OfficerSecrets: Sendable {
     let keys: CentreKeys
     let law: LawInForce
     let node: CentreNode

@@ -62,10 +62,11 @@ package struct BackupRehearsal {
         defer { try? FileManager.default.removeItem(atPath: folder) }
         var outcome = Outcome(seconds: 0, checks: [], fault: nil, warnings: [])
         do throws(NodeError) {
-            _ = try restore.run(to: folder, secretFile: nil, progress: progress)
-            outcome.checks = try await house.verify(OpenOptions(directory: folder), accountsOnly: false) { _, _ in }
-                .checks
-            outcome.checks.append(try position(in: NodeDirectory(folder)))
+            // The secret lies beside the directory, as it should at a real node. Otherwise the check advises to move it.
+            let options = OpenOptions(directory: folder + "/node", secretFile: folder + "/secret")
+            _ = try restore.run(to: options.directory, secretFile: options.secretFile, progress: progress)
+            outcome.checks = try await house.verify(options, accountsOnly: false) { _, _ in }.checks
+            outcome.checks.append(try position(in: NodeDirectory(options.directory)))
             let failed = outcome.checks.first { $0.verdict == .damaged }
             outcome.fault = failed.map { "\($0.name): \($0.finding)" }
         } catch let error where error.code == .damaged {

@@ -1,4 +1,4 @@
-import Contract
+package import Contract
 import Foundation
 package import NodeBase
 import Storage
@@ -43,17 +43,15 @@ extension LocalNodeFactory {
     /// Signs a certificate for the network API of another node, with the keys of a stopped node of the centre. Throws
     /// `.conflict` if the node runs.
     ///
-    /// - Parameters:
-    ///   - names: names by which clients reach the other node.
-    ///   - folder: folder for the certificate, its private key, and the certificate of the authority.
+    /// - Parameter names: names by which clients reach the other node.
     package func issueCertificate(
-        _ options: OpenOptions, names: [String], to folder: String
-    ) async throws(NodeError) -> IssuedCertificate {
+        _ options: OpenOptions, names: [String]
+    ) async throws(NodeError) -> ServerCertificateAnswer {
         let hosts = try ServerCertificates.hosts(names)
         let files = try Self.signing(options, for: .another)
         defer { try? files.keyring.close() }
         let authority = try Authority.held(by: files, NodeCertificates.identity(files))
-        return try ServerCertificates(authority, files.configuration).issue(to: hosts).write(to: folder)
+        return try ServerCertificates(authority, files.configuration).issue(to: hosts)
     }
 
     /// Purpose of opening a node that can sign. The advice in a refusal depends on it.
