@@ -47,7 +47,7 @@ extension ProcessTests {
             }
 
             /// Reads Base32 (RFC 4648).
-            private static func decoded(_ text: String) -> [UInt8] {
+            static func decoded(_ text: String) -> [UInt8] {
                 let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567")
                 let bits = text.compactMap { letters.firstIndex(of: $0) }.flatMap { value in
                     (0..<5).map { UInt8(value >> (4 - $0) & 1) }
