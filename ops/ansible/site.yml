@@ -46,11 +46,11 @@
           | map(attribute='node.cluster')) | map('join', ' of cluster ') | join(', ') or 'none' }}.
         quiet: true
       vars:
-        first_secret: "{{ esep_saved }}/{{ groups.centre[0] }}/secret"
+        first_secret: "{{ esep_saved }}/{{ voter_names[0] }}/secret"
 
     - name: Choose the voter that admits the others
       ansible.builtin.set_fact:
-        first_voter: "{{ (members + groups.centre) | first }}"
+        first_voter: "{{ (members + voter_names) | first }}"
 
     - name: Install
       when: installed == ''
@@ -94,14 +94,15 @@
 
     - name: Add the nodes and give them a vote
       ansible.builtin.command: >-
-        esep centre member {{ item }} {{ groups.centre | join(' ') }} --json --data {{ node_data }}
+        esep centre member {{ item }} {{ (groups.centre if item == 'add' else voter_names) | join(' ') }}
+        --json --data {{ node_data }}
       loop: [add, promote]
       when: inventory_hostname == first_voter
       register: change
       until: change.rc == 0
       retries: 10
       delay: 3
-      changed_when: change.rc == 0 and (change.stdout | from_json).changed | default(true)
+      changed_when: change.rc == 0 and (change.stdout | from_json).changed
 
     - name: Wait for the authority of the web pages
       ansible.builtin.wait_for:

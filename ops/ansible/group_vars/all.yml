@@ -14,6 +14,9 @@ node_package: /var/cache/esep.deb
 # Seconds for which a task waits for the other voters.
 node_patience: "{{ esep_patience | default(600) | int }}"
 
+voter_names: >-
+  {{ groups.centre | reject('in', groups.learners | default([])) | list }}
+
 join_command: >-
   esep node join --token - --name {{ inventory_hostname }} --http {{ node_http | quote }} --data {{ node_data }}
   --secret-file {{ node_files }}.secret {{ '--listen ' ~ node_listen | quote if 'centre' in group_names else '' }}

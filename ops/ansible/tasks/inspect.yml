@@ -9,7 +9,7 @@
 - name: Read the node's configuration, options and state
   ansible.builtin.shell: |
     cat {{ node_data }}/node.json 2>/dev/null || echo '{}'
-    echo '--'; find /var/lib/esep -mindepth 2 -maxdepth 2 -name node.json -printf '%h\n' 2>/dev/null
+    echo; echo '--'; find /var/lib/esep -mindepth 2 -maxdepth 2 -name node.json -printf '%h\n' 2>/dev/null
     echo '--'; (ESEP_OPTIONS=; [ ! -e {{ node_files }}.conf ] || . {{ node_files }}.conf; echo "$ESEP_OPTIONS")
     echo '--'; dpkg-query --show --showformat '${db:Status-Status} ${Version}\n' esep 2>/dev/null
     echo '--'; systemctl show {{ node_unit }} --property ActiveState --value
@@ -32,25 +32,19 @@
       {{ groups.all | map('extract', hostvars) | selectattr('esep_address', 'eq', esep_address)
          | map(attribute='inventory_hostname') | list }}
     place: "{{ esep_territory | default('') }}"
+    checks:
+      - holds: "{{ twins | length == 1 }}"
+        fault: "{{ twins | join(' and ') }} have the same address, {{ esep_address }}."
+      - holds: "{{ esep_address in addresses.stdout.split() }}"
+        fault: "{{ esep_address }} is no address of the machine, which has {{ addresses.stdout | trim }}."
+      - holds: "{{ other_nodes | length == 0 or node | length > 0 }}"
+        fault: "the machine at {{ esep_address }} has another node: {{ other_nodes | join(', ') }}."
+      - holds: "{{ node | length == 0 or (node.role == 'centre') == ('centre' in group_names) }}"
+        fault: "its role is {{ node.role | default('') }}."
+      - holds: "{{ 'centre' in group_names or (place != '' and node.place | default(place) == place) }}"
+        fault: "esep_territory is '{{ place }}', and the node's territory is '{{ node.place | default('') }}'."
+    faults: "{{ checks | rejectattr('holds') | map(attribute='fault') | list }}"
   ansible.builtin.assert:
-    that: item.holds
-    fail_msg: "{{ inventory_hostname }}: {{ item.fault }} Nothing was changed there. Correct the inventory."
+    that: faults | length == 0
+    fail_msg: "{{ inventory_hostname }}: {{ faults | join(' ') }} Nothing was changed there. Correct the inventory."
     quiet: true
-  loop_control:
-    label: "{{ item.name }}"
-  loop:
-    - name: one machine for each node
-      holds: "{{ twins | length == 1 }}"
-      fault: "{{ twins | join(' and ') }} have the same address, {{ esep_address }}."
-    - name: address of the machine
-      holds: "{{ esep_address in addresses.stdout.split() }}"
-      fault: "{{ esep_address }} is no address of the machine, which has {{ addresses.stdout | trim }}."
-    - name: no other node
-      holds: "{{ other_nodes | length == 0 or node | length > 0 }}"
-      fault: "the machine at {{ esep_address }} has another node: {{ other_nodes | join(', ') }}."
-    - name: role of the node
-      holds: "{{ node | length == 0 or (node.role == 'centre') == ('centre' in group_names) }}"
-      fault: "its role is {{ node.role | default('') }}."
-    - name: territory of the node
-      holds: "{{ 'centre' in group_names or (place != '' and node.place | default(place) == place) }}"
-      fault: "esep_territory is '{{ place }}', and the node's territory is '{{ node.place | default('') }}'."

@@ -6,5 +6,5 @@
 
 - name: Wait until each voter can be spared again
   ansible.builtin.command: esep cluster check --wait {{ node_patience }}s --data {{ node_data }}
-  when: "'centre' in group_names and groups.centre | length > 2"
+  when: "'centre' in group_names and voter_names | length > 2"
   changed_when: false

@@ -1,7 +1,7 @@
 ---
 # Stops a node. A voter first waits until the others can continue without it. Fewer than three voters never can.
 - name: Prepare the stop of a voter
-  when: is_running and 'centre' in group_names and groups.centre | length > 2
+  when: is_running and 'centre' in group_names and voter_names | length > 2
   block:
     # The installed program can be too old for --wait.
     - name: Wait until the centre can do without the node

@@ -25,8 +25,9 @@ struct CertificateIssue: Command {
             The node can run or be stopped. If officers are required, a second operator must agree at a running node, \
             and `esep approve N --out FOLDER` writes the files.
 
-            Copy the folder to the territory and start its node with the files. To replace them before they end, \
-            repeat the command and copy the new files over the old ones. The node uses them without a restart.
+            Copy the folder to the territory and start its node with the files. The centre renews the certificate \
+            over the line. Without a line, repeat the command within 403 days and copy the new files over the old \
+            ones. The node uses them without a restart.
 
               esep node start --http-cert cert.pem --http-key key.pem \\
                 --data /var/lib/esep/kz-75-1
