@@ -77,6 +77,24 @@ struct KnownReportsTests {
         #expect(try refused("2026-Q3") == ["P 9 0"] && refused("2026-11", of: "KZ-10") == ["P 9 0"])
     }
 
+    @Test func theLastContactOfEachNodeReachesAFollowerAndOutlivesItsRestart() throws {
+        let nodes = ["kz-75-1", "kz-75-2", "kz-75-3"].enumerated().map { age, name in
+            let peer = CentrePeer(name: name, territory: "KZ-75")
+            _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: peer, Self.new)
+            return TerritoryAnswer(
+                territory: "KZ-75", node: name, state: "away", frontier: 1, backlog: nil,
+                lastContactSeconds: UInt64(age))
+        }
+        reports.keep(Array(nodes.prefix(2)), isLeader: true, now: 50_000)
+        let directory = NodeDirectory(folder.path("centre-2"))
+        try directory.create()
+        let follower = KnownReports(directory)
+        follower.learn(reports.bytes)
+        try follower.save()
+        let restarted = KnownReports(directory)
+        #expect(nodes.map { restarted.line(of: $0.node, in: "KZ-75")?.heard } == [50_000, 49_000, nil])
+    }
+
     @Test func aFollowerKeepsTheNewerReportAlsoAfterARestart() throws {
         _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: Self.peer, Self.new)
         let follower = NodeDirectory(folder.path("centre-2"))

@@ -106,7 +106,7 @@ extension ProcessTests {
 }
 
 /// Period that has ended.
-private struct Ended {
+struct Ended {
     var name: String
     var first: String
     var last: String

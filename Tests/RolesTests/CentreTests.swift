@@ -135,15 +135,6 @@ struct CentreTests {
         #expect(!bench.isClosed(known))
     }
 
-    @Test func aNewSessionOfANodeEndsItsOlderOne() throws {
-        var bench = try leading()
-        bench.link(session, drawn: 1)
-        let second = Session(2)
-        bench.link(second, pass: Array(repeating: 1, count: 16), drawn: 2)
-        #expect(bench.isClosed(session))
-        #expect(!bench.isClosed(second))
-    }
-
     @Test func aNodeBehindTheCentreIsComparedAtItsLastEntry() throws {
         var bench = try leading()
         bench.link(session)

@@ -221,7 +221,7 @@ struct Link {
             case .send(let message): toTerritory.append(message)
             case .readDownlink(let first, let maximumBytes): downlinkReads.append((first, maximumBytes))
             case .refused(let refusal): refusals.append(refusal)
-            case .downlinkTaken, .backlogReported, .question, .close, .reseat, .readFormer, .sendNotice,
+            case .downlinkTaken, .backlogReported, .question, .close, .reseat, .readFormer, .waits, .sendNotice,
                 .numbersReported:
                 continue
             }

@@ -11,6 +11,8 @@ package struct BodyChangeRequest: PlainRequest, DescribedValue {
     /// Body that receives the records of a closed body; nil if only the centre keeps them.
     package var successor: String?
     package var name: String?
+    /// For `reseat`: the only node to close. Without it, all nodes of the territory are closed.
+    @OptionalMember package var node: String?
     /// Limits of a cap: bytes a second (0 for no limit), and the minutes of the day (UTC+5) between which data is sent.
     @OptionalMember package var rate: UInt64?
     @OptionalMember package var from: UInt64?

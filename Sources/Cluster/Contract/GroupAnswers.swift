@@ -191,9 +191,11 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var level: UInt64?
     /// Sentences about work that the operators should do soon.
     @OptionalMember package var warnings: [String] = []
+    /// Sentence with the number of territories whose cards do not arrive; absent if all arrive.
+    @OptionalMember package var arrivals: String?
 
     private enum CodingKeys: String, CodingKey {
-        case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings
+        case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
     }
 
     package init(

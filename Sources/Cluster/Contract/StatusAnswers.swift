@@ -1,4 +1,4 @@
-/// Element of `GET /v1/territories` and of the centre's status.
+/// Element of `GET /v1/territories` and of the centre's status: one node in use. A territory can have several.
 package struct TerritoryAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Territory", Self.self)
 
@@ -15,9 +15,14 @@ package struct TerritoryAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var cap: LineCapAnswer?
     /// Last known condition of the node; nil if it never had a line.
     @OptionalMember package var report: NodeReportAnswer?
+    /// Number of the node's seat in its territory.
+    @OptionalMember package var seat: UInt64?
+    /// Seconds for which entries have waited on the line without one arriving; absent while they arrive.
+    @OptionalMember package var stalledSeconds: UInt64?
 
     private enum CodingKeys: String, CodingKey {
-        case territory, node, state, frontier, backlog, lastContactSeconds, seating, cap = "line_cap", report
+        case territory, node, state, frontier, backlog, lastContactSeconds, seating, cap = "line_cap", report, seat,
+            stalledSeconds
     }
 
     package init(

@@ -6,7 +6,7 @@ package struct TerritoryAct: Hashable, Sendable {
         case added = 1
         /// Closes a body. The centre ignores its nodes, and its records go to the successor.
         case retired = 2
-        /// Gives a body another node. The centre ignores its earlier nodes.
+        /// Gives a body another node. The centre ignores its earlier nodes, or the one node that `name` names.
         case reseated = 3
         /// Transfers the next part of a closed body's records to its successor. The centre determines the records when
         /// it applies the act.
@@ -30,7 +30,7 @@ package struct TerritoryAct: Hashable, Sendable {
     package var territory: String
     /// The territory that gets the records of a closed body; empty if none does.
     package var successor: String
-    /// The name of a new body.
+    /// The name of a new body. For `reseated`, from level 5 on: the only node to close; empty for all.
     package var name: String
     /// The limit of `capped` in bytes per second; 0 for no limit.
     package var rate: UInt32

@@ -15,6 +15,8 @@ package struct AuthorKnowledge: Hashable, Sendable {
     package var successor: UInt32?
     /// False if no node has connected under the successor's seat yet.
     package var isSuccessorInUse = true
+    /// True if another session of this log is open.
+    package var isConnected = false
     /// Reason why the author is closed; nil otherwise.
     package var closed: String?
     /// Request for received numbers that must precede the welcome; nil if none is needed.

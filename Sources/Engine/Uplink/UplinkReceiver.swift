@@ -42,6 +42,8 @@ package struct UplinkReceiver: Sendable {
         case question(number: UInt64, bytes: [UInt8])
         /// Assign a new seat to the node, or call `refuseSeat`.
         case reseat(Reseat)
+        /// Call `resume` if the other session of the claim's log has ended. Refuse the node if that session lives on.
+        case waits(SeatClaim)
         /// Read entries of a former log of the same territory, and call `formerRead`.
         case readFormer(FormerLogRequest)
         /// Show the refusal to the operator. `close` follows.
@@ -65,6 +67,8 @@ package struct UplinkReceiver: Sendable {
     private var pass: PassRecord?
     private var downlink = DownlinkWindow()
     private var isReadingFormer = false
+    private var claim: SeatClaim?
+    private var lastKeepAlive: LifeSign?
     private var lastHeard: UInt64
     private var lastSent: UInt64
 
@@ -127,6 +131,7 @@ package struct UplinkReceiver: Sendable {
                 stopped one has
                 """)
         }
+        guard !knowledge.isConnected else { return wait(now: now) }
         state = .streaming
         author = hello.author
         received = knowledge.frontier
@@ -162,6 +167,31 @@ package struct UplinkReceiver: Sendable {
         named = reseat.author
         return [.reseat(reseat)]
     }
+
+    /// Holds the hello or the request for a new seat back, because another session of the same log is open.
+    package mutating func wait(now: UInt64) -> [Action] {
+        switch state {
+        case .judging(let hello):
+            claim = SeatClaim(author: hello.author, sign: LifeSign(sentWall: hello.wallMilliseconds, arrived: now))
+        case .reseating(let reseat):
+            claim = SeatClaim(author: reseat.author, sign: LifeSign(sentWall: reseat.wallMilliseconds, arrived: now))
+        case .awaitingHello, .streaming, .refused: break
+        }
+        return []
+    }
+
+    /// Repeats the request that was held back.
+    package mutating func resume() -> [Action] {
+        claim = nil
+        switch state {
+        case .judging(let hello): return [.judge(hello)]
+        case .reseating(let reseat): return [.reseat(reseat)]
+        case .awaitingHello, .streaming, .refused: return []
+        }
+    }
+
+    /// True if this session has proved that the claim comes from another node than its own.
+    package func refutes(_ claim: SeatClaim) -> Bool { lastKeepAlive.map(claim.isRefuted) ?? false }
 
     /// Refuses the request for a new seat.
     package mutating func refuseSeat(_ code: Refusal.Code, _ reason: String) -> [Action] {
@@ -257,7 +287,8 @@ package struct UplinkReceiver: Sendable {
             return usePass() + received(batch, digests)
         case (.streaming, .downlinkTaken(let position)):
             return usePass() + taken(position, now: now)
-        case (.streaming, .keepAlive(_, let backlog, let isRestoring)):
+        case (.streaming, .keepAlive(let wall, let backlog, let isRestoring)):
+            lastKeepAlive = LifeSign(sentWall: wall, arrived: now)
             return usePass() + [.backlogReported(min(backlog, UplinkLimits.backlog), isRestoring: isRestoring)]
         case (.streaming, .question(let number, let bytes)):
             return [.question(number: number, bytes: bytes)]
@@ -358,7 +389,7 @@ package struct UplinkReceiver: Sendable {
         if now >= lastHeard + UplinkLimits.deadMilliseconds {
             return [.close(reason: "the node has sent nothing for \(now - lastHeard) ms")]
         }
-        guard case .streaming = state else { return [] }
+        guard case .streaming = state else { return claim.map { [.waits($0)] } ?? [] }
         let held = downlink.pass(now: now, wallMilliseconds: wallMilliseconds)
         guard now >= lastSent + UplinkLimits.keepAliveMilliseconds else { return held }
         lastSent = now

@@ -19,6 +19,7 @@ package struct JoinRequest: Hashable, Sendable {
     /// node.
     package var isRebuild: Bool
     /// Names of the nodes that a rebuild may replace even if they are connected, separated by commas; empty for none.
+    /// Without a rebuild, from level 5 on: the only node to replace.
     package var replaces: String
 
     package init(
@@ -54,8 +55,11 @@ package struct JoinAnswer: Hashable, Sendable {
     /// Cards with which the cluster began (`ReleasedLaw.Beginning`), in one byte; empty for those of release 0.1.0.
     package var catalogue: [UInt8]
     package var peers: [Peer]
-    /// Logs of the territory's former seats. If the node restores the shard, their keys follow in the next message.
+    /// Logs that the node continues. Their keys follow in the next message. Below level 5, a node that replaces none
+    /// finds the other logs here, and no keys follow.
     package var formers: [FormerLog]
+    /// From level 5 on: the territory's logs that other nodes continue.
+    package var others: [FormerLog] = []
 
     package struct Peer: Hashable, Sendable {
         package var name: String
@@ -159,6 +163,7 @@ extension JoinAnswer: WireMessage {
         try coder.value(8, &catalogue, "catalogue")
         try coder.list(9, &peers, "peers")
         try coder.list(10, &formers, "former logs")
+        try coder.list(11, &others, "other logs")
     }
 }
 

@@ -11,10 +11,12 @@ struct BodyOptions: ParsableArguments {
     @Flag(help: "JSON for programs.") var json = false
 
     func change(
-        _ verb: BodyChangeRequest.Verb, _ territory: String, successor: String? = nil, name: String? = nil
+        _ verb: BodyChangeRequest.Verb, _ territory: String, successor: String? = nil, name: String? = nil,
+        node: String? = nil
     ) async throws {
-        let request = BodyChangeRequest(
+        var request = BodyChangeRequest(
             verb: verb, territory: territory, successor: successor, name: name, isDryRun: dryRun, act: act.fields)
+        request.node = node
         try await Self.send(request, connection, json: json)
     }
 
@@ -89,14 +91,16 @@ struct TerritoryReseat: Command {
         abstract: "Replace a body's nodes by a new one. The centre refuses the old ones. At the centre; journaled.",
         discussion: """
             Prints a token for the new node, valid for a week. Numbers of the new node contain its seat, so no number \
-            is assigned twice.
+            is assigned twice. With --node, only that node is closed, and the others continue.
 
               esep territory reseat KZ-75 --act 3-o --basis "new building" --data centre-1
             """)
 
     @Argument(help: "The territory's code.") var territory: String
+    @Option(help: "Close only this node: its name or seat in `esep territory list`. Default: all nodes.") var node:
+        String?
     @OptionGroup var options: BodyOptions
-    func execute() async throws { try await options.change(.reseat, territory) }
+    func execute() async throws { try await options.change(.reseat, territory, node: node) }
 }
 
 struct RecordTransferCommand: NodeCommand {

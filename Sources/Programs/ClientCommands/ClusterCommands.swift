@@ -161,6 +161,7 @@ struct ClusterCheckCommand: Command {
             Console.say(
                 "\(check.leader) leads; voters connected: \(check.live), needed for a quorum: \(check.quorum), "
                     + "can still fail: \(check.spare)")
+            if let arrivals = check.arrivals { Console.say(arrivals) }
             for warning in check.warnings { Console.say("warning: \(warning)") }
         }
         if check.verdicts.contains(where: { !$0.isSafe }) { throw ExitCode(1) }

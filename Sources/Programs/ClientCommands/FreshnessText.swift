@@ -15,7 +15,7 @@ package enum FreshnessText {
         territories.compactMap { one in
             let waits = one.backlog.flatMap { $0 > 0 ? "\(DisplayText.grouped($0)) entries still to come" : nil }
             let parts = [waits, one.cap.map(text)].compactMap(\.self)
-            return parts.isEmpty ? nil : "\(one.territory): \(parts.joined(separator: "; "))"
+            return parts.isEmpty ? nil : "\(territories.title(of: one)): \(parts.joined(separator: "; "))"
         }
     }
 
@@ -46,10 +46,8 @@ extension Client {
     func freshness() async -> String {
         do {
             let territories: [TerritoryAnswer] = try await list(.listTerritories)
-            let heard = territories.map {
-                FreshnessAnswer(territory: $0.territory, frontier: $0.frontier, ageSeconds: $0.lastContactSeconds)
-            }
-            return ([FreshnessText.heard(heard)] + FreshnessText.heldBack(territories)).joined(separator: "\n")
+            return ([FreshnessText.heard(territories.freshness)] + FreshnessText.heldBack(territories)).joined(
+                separator: "\n")
         } catch {
             return "It is not known how recent the data is: see `esep territory list`."
         }

@@ -98,7 +98,8 @@ struct TerritoryList: NodeCommand {
 
     /// Returns the lines of all territories, and the last known condition of their nodes.
     static func text(_ territories: [TerritoryAnswer]) -> String {
-        let lines = ([table(territories)] + FreshnessText.heldBack(territories)).joined(separator: "\n")
+        let head = [Arrivals(territories).heading, table(territories)].compactMap(\.self)
+        let lines = (head + FreshnessText.heldBack(territories)).joined(separator: "\n")
         let reports = NodeReportText.table(territories)
         return reports.isEmpty ? lines : "\(lines)\n\n\(reports)"
     }
@@ -108,8 +109,9 @@ struct TerritoryList: NodeCommand {
             .text("territory"), .text("node"), .text("state"), .number("frontier"), .number("backlog"),
             .text("last contact"))
         for one in territories {
+            let node = one.node + (territories.hasSibling(of: one) ? ", seat \(one.seat ?? 0)" : "")
             table.add(
-                one.territory, one.node, one.state, DisplayText.grouped(one.frontier),
+                one.territory, node, one.shownState, DisplayText.grouped(one.frontier),
                 one.backlog.map(DisplayText.grouped) ?? "?", DisplayText.age(one.lastContactSeconds))
         }
         return table.text

@@ -3,7 +3,7 @@ import Terminal
 
 /// Text about the last known condition of territories' nodes.
 enum NodeReportText {
-    /// Returns a table with a row for each territory, and the last errors below it. Empty if no node has reported.
+    /// Returns a table with a row for each node, and the last errors below it. Empty if no node has reported.
     static func table(_ territories: [TerritoryAnswer]) -> String {
         var table = Table(
             .text("territory"), .text("release"), .number("highest level"), .number("disk free"),
@@ -12,11 +12,11 @@ enum NodeReportText {
         for one in territories {
             guard let report = one.report else { continue }
             let rows = Self.rows(report)
-            table.add([one.territory] + rows.dropLast().map { $0.value } + [LocalTime.text(report.at)])
+            table.add([territories.title(of: one)] + rows.dropLast().map { $0.value } + [LocalTime.text(report.at)])
         }
         guard !table.isEmpty else { return "" }
         let errors = territories.compactMap { one in
-            one.report?.lastError.map { "\(one.territory): last error \(text($0))" }
+            one.report?.lastError.map { "\(territories.title(of: one)): last error \(text($0))" }
         }
         return ([table.text] + errors).joined(separator: "\n")
     }

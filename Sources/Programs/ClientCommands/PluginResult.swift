@@ -46,8 +46,6 @@ package struct PluginResult: Hashable {
 extension PluginResult {
     /// Free space below which an operator should act, in bytes.
     private static let littleSpace: UInt64 = 1 << 30
-    /// Days without a line after which somebody should look at it. Shorter times are normal.
-    private static let silentDays: UInt64 = 7
     /// Difference from other clocks that the node itself reports, in milliseconds.
     private static let wrongClock: Int64 = 5 * 60_000
 
@@ -59,8 +57,11 @@ extension PluginResult {
         if node.diskFreeBytes < Self.littleSpace {
             concerns.append("Only \(DisplayText.bytes(node.diskFreeBytes)) of the disk are free.")
         }
-        if let days = health?.lastContactSeconds.map({ $0 / 86_400 }), days >= Self.silentDays {
+        if let days = health?.lastContactSeconds.map({ $0 / 86_400 }), days >= Arrivals.silentDays {
             concerns.append("There was no line to the centre for \(days) days.")
+        }
+        if let seconds = health?.stalledSeconds {
+            concerns.append("There is a line, but no waiting entry has reached the centre for \(seconds) s.")
         }
         if let ahead = health?.clockAheadMilliseconds, ahead.magnitude > Self.wrongClock {
             concerns.append("The clock is \(ahead.magnitude / 60_000) minutes \(ahead > 0 ? "fast" : "slow").")
@@ -95,7 +96,7 @@ extension PluginResult {
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
         self.init(
-            "CENTRE", state, ([text] + check.warnings).joined(separator: " "),
+            "CENTRE", state, ([text, check.arrivals].compactMap(\.self) + check.warnings).joined(separator: " "),
             figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.spare)"])
     }
 }

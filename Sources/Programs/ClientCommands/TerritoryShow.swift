@@ -8,7 +8,7 @@ struct TerritoryShow: NodeCommand {
         commandName: "show", abstract: "Show your own territory, or at the centre any other one.",
         discussion: """
             Your own territory is shown with its line, waiting documents and owed cards. With a code, the centre shows \
-            the last known condition of the territory's node.
+            the last known condition of each of the territory's nodes.
 
               esep territory show --data kz-75
               esep territory show KZ-75 --data centre-1
@@ -25,16 +25,18 @@ struct TerritoryShow: NodeCommand {
 
     private func showOther(_ code: String) async throws {
         let all: [TerritoryAnswer] = try await connection.withClient { try await $0.list(.listTerritories) }
-        guard let one = all.first(where: { $0.territory.lowercased() == code.lowercased() }) else {
+        let nodes = all.filter { $0.territory.lowercased() == code.lowercased() }
+        guard let first = nodes.max(by: { $0.flow < $1.flow }) else {
             throw Failure("\(code) has no node.", remedy: "`esep territory list` shows the territories.")
         }
-        if json { Console.say(one.json) } else { Console.say(Self.text(one)) }
+        // Programs expect one object. They get the node that needs an operator first.
+        if json { Console.say(first.json) } else { Console.say(nodes.map(Self.text).joined(separator: "\n\n")) }
     }
 
     static func text(_ territory: TerritoryAnswer) -> String {
         var table = Table(.text("territory"), .text(territory.territory))
         table.add("node", territory.node)
-        table.add("state", territory.state)
+        table.add("state", territory.shownState)
         table.add("last contact", DisplayText.age(territory.lastContactSeconds))
         table.add("entries at the centre", DisplayText.grouped(territory.frontier))
         table.add("entries that wait for the line", territory.backlog.map(DisplayText.grouped) ?? "?")

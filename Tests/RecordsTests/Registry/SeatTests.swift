@@ -92,13 +92,29 @@ struct SeatTests {
         #expect(try reseat(registry(), .diverged) == .new(replacing: [Self.former]))
     }
 
-    @Test func aNewSeatReplacesEveryAuthorOfTheTerritoryThatHasNoSuccessor() throws {
+    @Test func aNewSeatEndsOnlyTheLogThatAsked() throws {
+        var registry = registry([2: "KZ-75", 4: "KZ-75", 5: "KZ-75"])
+        registry.keepsSeatsApart = true
+        let all = [2, 4, 5].map { AuthorNumber($0) }
+        for author in all {
+            #expect(try reseat(registry, former: author) == .new(replacing: [author]))
+            #expect(try reseat(registry, former: author, .rebuilt, token()) == .new(replacing: [author]))
+        }
+        #expect(try reseat(registry, former: AuthorNumber(0), .rebuilt, token()) == .new(replacing: all))
+        registry.authors[all[0]]?.successor = all[2]
+        registry.authors[all[1]]?.closed = "by an act"
+        #expect(refusal(registry, former: all[0])?.code == "succeeded")
+        #expect(refusal(registry, former: all[1])?.code == "closed")
+        #expect(registry.orphans(of: "KZ-75") == [all[1]])
+    }
+
+    @Test func belowLevelFiveANewSeatReplacesEveryAuthorOfTheTerritoryThatHasNoSuccessor() throws {
         var registry = registry([2: "KZ-75", 3: "KZ-10", 4: "KZ-75", 5: "KZ-75"])
         registry.authors[AuthorNumber(2)]?.successor = AuthorNumber(4)
         #expect(try reseat(registry, former: AuthorNumber(5)) == .new(replacing: [AuthorNumber(4), AuthorNumber(5)]))
     }
 
-    @Test func anOlderCopyOfANodeGetsNoSeatOnceANewerAuthorExists() {
+    @Test func belowLevelFiveAnOlderCopyOfANodeGetsNoSeatOnceANewerAuthorExists() {
         let registry = registry([2: "KZ-75", 4: "KZ-75"])
         #expect(
             refusal(registry)

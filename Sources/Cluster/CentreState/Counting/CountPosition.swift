@@ -1,5 +1,6 @@
 package import Consensus
 package import Records
+import Roles
 import Storage
 
 /// Position in the Raft log at which a count was made, with the frontiers there. The log up to `index` determines all
@@ -7,7 +8,9 @@ import Storage
 package struct CountPosition: Hashable, Sendable {
     package struct Frontier: Hashable, Sendable {
         package var territory: String
-        /// Newest author of the territory, and the number of its entries that the centre holds.
+        /// Name of the node, if its territory has several in use.
+        package var node: String?
+        /// Author of a seat in use, and the number of its entries that the centre holds.
         package var author: AuthorNumber
         package var last: UInt64
         /// Unix milliseconds at which the last entry was accepted. Nil without an entry, or if the clock was wrong.
@@ -37,7 +40,7 @@ package struct CountPosition: Hashable, Sendable {
     package var index: LogIndex
     /// Leader's time in the last applied proposal, in Unix milliseconds. Nil before the first proposal.
     package var milliseconds: UInt64?
-    /// Frontiers, ascending by territory.
+    /// Frontiers of the watched seats, ascending by territory.
     package var frontiers: [Frontier]
     /// Questions to officials whether two persons are one.
     package var openQuestions = 0
@@ -47,24 +50,19 @@ extension CentreStore {
     /// Returns the position of a snapshot.
     func position(_ connection: Connection) throws -> CountPosition {
         let leader = try Self.leaderMilliseconds(connection)
-        let rows = try connection.statement(
-            """
-            SELECT territory, number, last, MAX(seat),
-                territory IN (SELECT code FROM body WHERE closed_by IS NOT NULL), number IN (SELECT author FROM reseat),
-                (SELECT MIN(other.number) FROM author AS other
-                    WHERE other.role = 'territory' AND other.territory = author.territory AND other.last > 0)
-            FROM author WHERE role = 'territory'
-            GROUP BY territory ORDER BY territory
-            """)
-        var frontiers: [CountPosition.Frontier] = []
-        var firstAuthors: [String: AuthorNumber] = [:]
-        while try rows.next() {
-            firstAuthors[rows.text(0)] = rows.optionalInteger(6).map { AuthorNumber(UInt32($0)) }
-            frontiers.append(
-                CountPosition.Frontier(
-                    territory: rows.text(0), author: AuthorNumber(UInt32(rows.integer(1))),
-                    last: EntryIndex(rows.integer(2)), isClosed: rows.integer(4) != 0,
-                    isRestoring: rows.integer(5) != 0))
+        let seats = try CentreSeats(connection: connection).all()
+        let closed = Set(try Self.bodies(connection).filter { $0.closedBy != nil }.map(\.code))
+        let restored = Set(try connection.rows("SELECT author FROM reseat") { AuthorNumber(UInt32($0.integer(0))) })
+        let firstAuthors = Dictionary(seats.filter { $0.frontier > 0 }.map { ($0.territory, $0.author) }) {
+            min($0, $1)
+        }
+        let watched = seats.watched
+        let frontiers = watched.map { seat in
+            var frontier = CountPosition.Frontier(
+                territory: seat.territory, author: seat.author, last: seat.frontier,
+                isClosed: closed.contains(seat.territory), isRestoring: restored.contains(seat.author))
+            if watched.count(where: { $0.territory == seat.territory }) > 1 { frontier.node = seat.name }
+            return frontier
         }
         let reading = CentreReading(store: self, connection: connection)
         let questions = try connection.statement("SELECT COUNT(*) FROM question")

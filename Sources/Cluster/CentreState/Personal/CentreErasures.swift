@@ -1,5 +1,6 @@
 package import Consensus
 package import Records
+import Roles
 package import Storage
 
 /// Keys of destroyed blocks, which every node of the centre deletes.
@@ -66,15 +67,16 @@ package struct CentreErasures {
     /// Returns the territories that have confirmed the destruction of a matter's data.
     package func territories(confirming matter: UInt32) throws(StorageError) -> Set<String> {
         try store.file.read { connection in
-            let select = try connection.statement(
-                """
-                SELECT author.territory FROM confirmed_erasure AS own JOIN author ON author.number = own.author
-                WHERE own.matter = ?
-                """)
-            select.bind(Int64(matter))
-            var territories: Set<String> = []
-            while try select.next() { territories.insert(select.text(0)) }
-            return territories
+            let authors = try connection.rows("SELECT author FROM confirmed_erasure WHERE matter = ?", Int64(matter)) {
+                AuthorNumber(UInt32($0.integer(0)))
+            }
+            let all = try CentreSeats(connection: connection).all()
+            let confirming = all.filter { authors.contains($0.author) }
+            // Each node in use has keys of its own. It needs no confirmation if a seat that it continues gave one.
+            let waiting = all.filter { seat in
+                seat.isInUse && !([seat] + all.succeeded(by: seat.author)).contains(where: confirming.contains)
+            }
+            return Set(confirming.map(\.territory)).subtracting(waiting.map(\.territory))
         }
     }
 
@@ -83,14 +85,7 @@ package struct CentreErasures {
     ///
     /// This follows from the log alone: a new leader has not heard of any territory yet.
     package func holders(of matter: PersonalRegister.Matter) throws(StorageError) -> [String: Bool] {
-        let bodies = try store.file.read { connection in
-            // The newest seat of a territory is the last.
-            let select = try connection.statement(
-                "SELECT territory, IFNULL(closed, '') = '' FROM author WHERE role = 'territory' ORDER BY number")
-            var bodies: [String: Bool] = [:]
-            while try select.next() { bodies[select.text(0)] = select.integer(1) != 0 }
-            return bodies
-        }
+        let bodies = Dictionary(try store.seats().map { ($0.territory, $0.isInUse) }) { $0 || $1 }
         let confirmed = try territories(confirming: matter.number)
         let had = bodies.values.contains(false) ? try store.personalData.territories(thatHad: matter.parts) : []
         var holders: [String: Bool] = [:]

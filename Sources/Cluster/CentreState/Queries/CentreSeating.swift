@@ -11,7 +11,7 @@ package struct CentreSeating {
         package var cause: ReseatCause
         /// Author whose seat was replaced. 0 if all earlier logs were lost with their disk.
         package var former: AuthorNumber
-        /// Earlier authors of the territory.
+        /// Authors whose logs the seat continues.
         package var formers: Set<AuthorNumber>
         package var movedCount: UInt64 = 0
         package var moved: [(from: LogAddress, to: LogAddress)] = []
@@ -34,9 +34,7 @@ package struct CentreSeating {
             }
             let former = AuthorNumber(UInt32(clamping: select.integer(0)))
             select.reset()
-            let past = try CentreSeats(connection: connection).all().filter {
-                $0.territory == seat.territory && $0.author < seat.author
-            }
+            let past = try CentreSeats(connection: connection).all().succeeded(by: seat.author)
             var seating = Report(cause: cause, former: former, formers: Set(past.map(\.author)))
             try addMovedEntries(to: &seating, of: seat.author, limit: limit, connection)
             let gap = past.reduce(UInt64(0)) { $0 + ($1.told - min($1.told, $1.frontier)) }
@@ -46,13 +44,17 @@ package struct CentreSeating {
         }
     }
 
-    /// Returns the logs of a territory's earlier seats. These logs have ended, so their frontiers no longer change.
+    /// Returns the logs that an author continues. These logs have ended, so their frontiers no longer change.
     package func formers(of territory: String, before author: AuthorNumber) throws(StorageError) -> [FormerLog] {
         let seats = try file.read { try CentreSeats(connection: $0).all() }
-        return seats.filter { $0.territory == territory && $0.author < author }.map { seat in
-            FormerLog(
-                author: seat.author.number, seat: seat.seat, last: seat.frontier, told: max(seat.told, seat.frontier))
-        }
+        return seats.filter { $0.territory == territory }.succeeded(by: author).map(FormerLog.init)
+    }
+
+    /// Returns the logs of a territory that an author neither writes nor continues.
+    package func others(of territory: String, beside author: AuthorNumber) throws(StorageError) -> [FormerLog] {
+        let seats = try file.read { try CentreSeats(connection: $0).all() }.filter { $0.territory == territory }
+        let own = seats.succeeded(by: author).map(\.author) + [author]
+        return seats.filter { !own.contains($0.author) }.map(FormerLog.init)
     }
 
     private func addMovedEntries(
@@ -89,5 +91,24 @@ package struct CentreSeating {
             seating.discrepancies.append(
                 Serial(year: UInt16(disputed.integer(0)), serial: UInt32(disputed.integer(1))))
         }
+    }
+}
+
+extension CentreStore {
+    /// Returns the Unix milliseconds at which a node wrote its last entry that the centre has. Nil without an entry, or
+    /// if the node's clock was wrong.
+    package func newestEntryTime(of seat: CentreSeat) throws(StorageError) -> UInt64? {
+        guard seat.frontier > 0 else { return nil }
+        let last = LogAddress(author: seat.author, index: seat.frontier)
+        return try file.read { connection in
+            let reading = CentreReading(store: self, connection: connection)
+            return try reading.isSuspect(last) ? nil : reading.entry(last).stamp.milliseconds
+        }
+    }
+}
+
+extension FormerLog {
+    fileprivate init(_ seat: CentreSeat) {
+        self.init(author: seat.author.number, seat: seat.seat, last: seat.frontier, told: max(seat.told, seat.frontier))
     }
 }

@@ -4,6 +4,7 @@ import Records
 import Roles
 import Uplink
 import Vault
+import Wire
 
 /// Applies acts about seats and bodies. `Registry` decides whether an act takes effect.
 struct RegistryActs: CentreDuty {
@@ -28,6 +29,7 @@ struct RegistryActs: CentreDuty {
             return OwnOutcome(error)
         }
         let (number, seat) = try newAuthor(name, role: role, territory: territory, seed: seed)
+        for author in registry.orphans(of: territory) { try succeed(author, by: number) }
         try rows.useToken(hash, by: number)
         if role == "territory" { try endTokens(of: territory) }
         if !registry.isSeated(territory), apply.hasDownlink(territory) { try apply.decisions.sendAll(to: territory) }
@@ -127,7 +129,10 @@ struct RegistryActs: CentreDuty {
             try closeAuthors(
                 of: territory, because: .body(territory: territory, act: basis, successor: act.successor))
         case .reseated:
-            try closeAuthors(of: territory, because: .node(territory: territory, act: basis))
+            let named = try CentreSeats(connection: connection).all().filter { $0.isCalled(act.name) }.map(\.author)
+            try closeAuthors(
+                of: territory, only: registry.keepsSeatsApart && !act.name.isEmpty ? named : nil,
+                because: .node(territory: territory, act: basis))
         case .handed:
             return try apply.sharing.handOver(act, at: at, index: index)
         case .capped:
@@ -142,10 +147,14 @@ struct RegistryActs: CentreDuty {
     }
 
     /// Ends the sessions of a territory's nodes. The centre also rejects their batches that are not applied yet.
-    private func closeAuthors(of territory: String, because closure: SeatClosure) throws {
+    private func closeAuthors(
+        of territory: String, only: [AuthorNumber]? = nil, because closure: SeatClosure
+    ) throws {
         let reason = closure.sentence
         for (number, author) in apply.authors.sorted(by: { $0.key < $1.key })
-        where author.territory == territory && author.closed == nil && number != .centre {
+        where author.territory == territory && author.closed == nil && number != .centre
+            && only?.contains(number) != false
+        {
             try rows.close(number, because: reason)
             var closed = author
             closed.closed = reason
@@ -160,8 +169,10 @@ extension CentreApply {
         let bodies = try CentreStore.bodies(connection).map {
             ($0.code, Registry.Body(isClosed: $0.closedBy != nil, successor: $0.successor))
         }
-        return Registry(
+        var registry = Registry(
             authors: authors.mapValues(\.registered), bodies: Dictionary(uniqueKeysWithValues: bodies))
+        registry.keepsSeatsApart = level >= .fifth
+        return registry
     }
 }
 

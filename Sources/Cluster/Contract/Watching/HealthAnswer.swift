@@ -37,12 +37,14 @@ package struct HealthAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var clockAheadMilliseconds: Int64?
     /// Seconds since a territory's last contact with the centre; nil at the centre.
     @OptionalMember package var lastContactSeconds: UInt64?
+    /// Seconds for which a territory's entries have waited on the line without one arriving; absent while they arrive.
+    @OptionalMember package var stalledSeconds: UInt64?
     /// Nil at a territory.
     @OptionalMember package var group: Group?
 
     private enum CodingKeys: String, CodingKey {
         case isReady, hindrance, openFiles, openFilesMost = "open_files_limit", logBytes = "wal_bytes",
-            clockAheadMilliseconds = "clock_ahead_ms", lastContactSeconds, group
+            clockAheadMilliseconds = "clock_ahead_ms", lastContactSeconds, stalledSeconds, group
     }
 
     package init(

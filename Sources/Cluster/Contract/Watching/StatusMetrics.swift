@@ -133,17 +133,21 @@ package enum StatusMetrics {
     /// Returns the state of the territories, which only the leader knows.
     private static func territories(_ centre: CentreStatusAnswer, _ node: NodeStatusAnswer) -> [MetricFamily] {
         guard node.health?.group?.isLeader == true else { return [] }
-        let open = centre.territories.filter { $0.state != "closed" }
+        let open = centre.territories.filter { $0.flow != .closed }
         func family(_ name: String, _ help: String, _ value: (TerritoryAnswer) -> UInt64?) -> MetricFamily {
             MetricFamily(
                 name, .gauge, help,
                 open.compactMap { one in
-                    value(one).map { .init([.init("territory", one.territory)], Double($0)) }
+                    value(one).map { .init(labels(one, among: open), Double($0)) }
                 })
         }
         return [
             family("esep_territory_connected", "1 if the territory has a line to the centre.") {
                 $0.state == "connected" ? 1 : 0
+            },
+            family("esep_territory_stalled_seconds", "Time for which entries have waited on a line; 0 if they arrive.")
+            {
+                $0.stalledSeconds ?? 0
             },
             family("esep_territory_fenced", "1 if the centre has fenced a copy of the territory's node.") {
                 $0.state == "fenced" || $0.seating?.state == "cloned" ? 1 : 0
@@ -160,18 +164,24 @@ package enum StatusMetrics {
         ] + reports(open)
     }
 
+    /// Returns the labels of a territory's node. The code is enough for the only node of a territory.
+    private static func labels(_ one: TerritoryAnswer, among all: [TerritoryAnswer]) -> [MetricFamily.Label] {
+        let node: [MetricFamily.Label] = [.init("node", one.node), .init("seat", "\(one.seat ?? 0)")]
+        return [.init("territory", one.territory)] + (all.hasSibling(of: one) ? node : [])
+    }
+
     /// Largest number of territories whose reports are metrics. The country has 20 regions, and some equated bodies.
     private static let reportsMost = 200
 
     /// Returns the last known condition of the territories' nodes, also of those without a line.
     private static func reports(_ territories: [TerritoryAnswer]) -> [MetricFamily] {
-        let known = territories.prefix(reportsMost).compactMap { one in one.report.map { (one.territory, $0) } }
+        let known = territories.prefix(reportsMost).compactMap { one in
+            one.report.map { (labels(one, among: territories), $0) }
+        }
         func family(_ name: String, _ help: String, _ value: (NodeReportAnswer) -> Double?) -> MetricFamily {
             MetricFamily(
                 name, .gauge, help,
-                known.compactMap { territory, report in
-                    value(report).map { .init([.init("territory", territory)], $0) }
-                })
+                known.compactMap { labels, report in value(report).map { .init(labels, $0) } })
         }
         func seconds(_ moment: String?) -> Double { Double((NodeReportAnswer.milliseconds(moment) ?? 0) / 1_000) }
         return [
@@ -205,6 +215,9 @@ package enum StatusMetrics {
             gauge("esep_log_last", "Last entry of this territory's log.", territory.last),
             gauge("esep_log_frontier", "Last entry that the centre has confirmed.", territory.frontier),
             gauge("esep_backlog", "Entries that the centre has not confirmed yet.", territory.backlog),
+            gauge(
+                "esep_line_stalled_seconds", "Time for which entries have waited on the line; 0 if they arrive.",
+                health?.stalledSeconds ?? 0),
             gauge("esep_line_connected", "1 if this territory has a line to the centre.", territory.isConnected),
             gauge(
                 "esep_line_last_contact_seconds", "Time since the last contact with the centre.",

@@ -161,7 +161,7 @@ package struct Joining {
     }
 
     /// Throws if the new node would replace a connected node of the territory that the request does not name. A token
-    /// alone must not stop a working node, and a new seat replaces all nodes of the territory.
+    /// alone must not stop a working node, and a rebuild replaces all nodes of the territory.
     private func checkReplacement(in territory: String, by request: JoinRequest) throws {
         let nodes = try nodesOfTerritory(territory)
         let named = Set(request.replaces.split { ", ".contains($0) }.map(String.init))
@@ -190,7 +190,6 @@ package struct Joining {
     private func seat(
         _ request: JoinRequest, _ hash: [UInt8], _ token: StoredToken, repeating user: StoredToken.User?
     ) async throws -> [Message] {
-        if request.isRebuild, user == nil { try checkReplacement(in: token.territory, by: request) }
         let seats = try store.seats().filter { $0.territory == token.territory }.count
         let name = user?.name ?? (request.name.isEmpty ? "\(token.territory.lowercased())-\(seats + 1)" : request.name)
         let peer = PeerName(cluster: request.cluster, role: .territory, place: token.territory, name: name)
@@ -203,26 +202,31 @@ package struct Joining {
         if let user {
             (author, seat) = (user.author, user.seat)
             try requireSameRequest(request, key: signed.keyDigest, as: author)
-        } else if request.isRebuild {
-            (author, seat) = try await rebuild(spread(request, hash), name: name, territory: token.territory)
+        } else if let former = try replaced(in: token.territory, by: request) {
+            let seed = try await spread(request, hash)
+            (author, seat) = try await seated(
+                .reseated(
+                    secretHash: seed.tokenHash, name: name, territory: token.territory, former: former, cause: .rebuilt,
+                    author: AuthorNumber(0), seat: seed.seed))
         } else {
             (author, seat) = try await spend(
                 spread(request, hash), name: name, role: token.role, territory: token.territory)
         }
         certify(author, name, signed.keyDigest)
-        // Without a rebuild, the node only notes which logs it lacks.
         let formers = try store.seating.formers(of: token.territory, before: author)
-        let answer: [Message] = [
-            // The bundle key goes first, because the joining node disconnects after it has read `joined`.
-            .bundleKey(BundleKey(number: epoch.number, key: epoch.key)),
-            .joined(
-                JoinAnswer(
-                    certificates: [certificate] + own.identity.certificates.dropFirst(),
-                    cluster: request.cluster, name: name, role: token.role, territory: token.territory,
-                    author: author.number, seat: seat,
-                    catalogue: catalogueLevel, peers: centre(), formers: formers)),
-        ]
-        guard request.isRebuild else { return answer }
+        let others = try store.seating.others(of: token.territory, beside: author)
+        var joined = JoinAnswer(
+            certificates: [certificate] + own.identity.certificates.dropFirst(), cluster: request.cluster, name: name,
+            role: token.role, territory: token.territory, author: author.number, seat: seat,
+            catalogue: catalogueLevel, peers: centre(), formers: formers)
+        if store.levelInForce.current >= .fifth {
+            joined.others = others
+        } else if formers.isEmpty {
+            joined.formers = others
+        }
+        // The bundle key goes first, because the joining node disconnects after it has read `joined`.
+        let answer: [Message] = [.bundleKey(BundleKey(number: epoch.number, key: epoch.key)), .joined(joined)]
+        guard !formers.isEmpty else { return answer }
         let parts = try keys.copy(of: Set(formers.map(\.author))).parts
         // Each part names the number of parts that follow.
         return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
@@ -232,20 +236,32 @@ package struct Joining {
     private func requireSameRequest(_ request: JoinRequest, key: Digest, as author: AuthorNumber) throws {
         guard let seat = try store.seat(of: author), seat.key ?? key == key else { throw JoinRefusal.used }
         let wasRebuild = try store.seating.report(of: seat, limit: 0) != nil
-        guard wasRebuild != request.isRebuild else { return }
+        guard wasRebuild != (request.isRebuild || !request.replaces.isEmpty) else { return }
         throw JoinRefusal(
             code: .badRequest,
-            reason: "this token has seated \(seat.name) \(wasRebuild ? "with" : "without") --rebuild: repeat it so")
+            reason:
+                "this token has seated \(seat.name) \(wasRebuild ? "with" : "without") --rebuild or --replace: repeat it so"
+        )
     }
 
-    /// Seats a node that replaces all earlier nodes of a territory. The token proves that an operator wants this.
-    private func rebuild(
-        _ seed: SeedName, name: String, territory: String
-    ) async throws -> (AuthorNumber, UInt32) {
-        try await seated(
-            .reseated(
-                secretHash: seed.tokenHash, name: name, territory: territory, former: AuthorNumber(0), cause: .rebuilt,
-                author: AuthorNumber(0), seat: seed.seed))
+    /// Returns the author whose seat the new node replaces: 0 for all of its territory, nil for none. The token proves
+    /// that an operator wants this.
+    private func replaced(in territory: String, by request: JoinRequest) throws -> AuthorNumber? {
+        if request.isRebuild {
+            try checkReplacement(in: territory, by: request)
+            return AuthorNumber(0)
+        }
+        guard !request.replaces.isEmpty else { return nil }
+        let seats = try store.seats().filter { $0.territory == territory && $0.successor == nil }
+        let named = seats.filter { $0.isCalled(request.replaces) }
+        if named.count == 1, store.levelInForce.current >= .fifth { return named[0].author }
+        let known = seats.map { "\($0.name) (seat \($0.seat))" }.joined(separator: ", ")
+        throw JoinRefusal(
+            code: .badRequest,
+            reason: """
+                \(territory) has no single node \(request.replaces). The token was not used: give `--replace` one name \
+                or seat of these: \(known.isEmpty ? "none" : known)
+                """)
     }
 
     /// Seats a new node of the centre. Its certificate contains the author number as the node's number. The node

@@ -54,7 +54,7 @@ extension Registry {
     /// Decides on a new seat for a territory's node.
     ///
     /// - Parameters:
-    ///   - former: the node's last author. Ignored after the loss of a disk, when the node knows none.
+    ///   - former: the author whose log ends. After the loss of a disk, 0 ends all logs of the territory.
     ///   - token: the token or secret of the request. Nil if the centre does not know it.
     ///   - now: the leader's clock, in milliseconds since 1970.
     package func reseat(
@@ -76,13 +76,18 @@ extension Registry {
             guard !own.isEmpty else {
                 throw Refusal("nothing-to-rebuild", "\(territory) was never seated: join without --rebuild")
             }
-        } else {
-            guard let log = own[former], log.successor == nil, own.keys.max() == former else {
-                throw succeeded(territory)
-            }
-            if let closed = log.closed { throw Refusal("closed", closed) }
         }
-        return .new(replacing: own.filter { $0.value.successor == nil }.keys.sorted())
+        let open = own.filter { $0.value.successor == nil }.keys.sorted()
+        if cause == .rebuilt, former.number == 0 || !keepsSeatsApart { return .new(replacing: open) }
+        guard open.contains(former), keepsSeatsApart || own.keys.max() == former else { throw succeeded(territory) }
+        if cause != .rebuilt, let closed = own[former]?.closed { throw Refusal("closed", closed) }
+        return .new(replacing: keepsSeatsApart ? [former] : open)
+    }
+
+    /// Returns the closed logs that a node continues if it joins without replacing another, in ascending order.
+    package func orphans(of territory: String) -> [AuthorNumber] {
+        guard keepsSeatsApart else { return [] }
+        return authors.filter { $1.territory == territory && $1.closed != nil && $1.successor == nil }.keys.sorted()
     }
 
     /// Answers a request whose token or secret has seated an author before. A node may repeat a request with the secret

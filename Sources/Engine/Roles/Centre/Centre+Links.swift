@@ -19,7 +19,6 @@ extension Centre {
         case .judge(let hello): judge(hello, session, &turn)
         case .welcome(let welcome, let record):
             guard let author = links[session]?.author else { return }
-            endOthers(than: session, of: author, &turn)
             seats.keep(record, of: author, &turn)
             seats.certify(author, links[session]?.peer, at: level, &turn)
             turn.isDurable = true
@@ -40,9 +39,11 @@ extension Centre {
             guard let author = links[session]?.author else { return }
             seats.keepTaken(position, of: author, &turn)
         case .backlogReported(let backlog, let isRestoring):
-            let frontier = links[session]?.author.flatMap { seats[$0]?.frontier } ?? 0
+            let seat = links[session]?.author.flatMap { seats[$0] }
             links.updateContact(session, seats, moment) { contact in
-                contact.report(backlog: backlog, isRestoring: isRestoring, after: frontier, moment)
+                contact.report(
+                    backlog: backlog, isRestoring: isRestoring, after: seat?.frontier ?? 0, cap: seat?.cap ?? .none,
+                    moment)
                 contact.refusal = nil
             }
             if let link = links[session], let author = link.author,
@@ -54,6 +55,7 @@ extension Centre {
             guard let peer = links[session]?.peer else { return }
             turn.immediateEffects.append(.question(session, peer, number: number, bytes: bytes))
         case .reseat(let reseat): self.reseat(reseat, session, &turn, moment)
+        case .waits(let claim): judge(claim, session, &turn, moment)
         case .readFormer(let ask): readFormer(ask, session, &turn, moment)
         case .refused(let refusal):
             links.updateContact(session, seats, moment) { $0.refusal = refusal }
@@ -134,6 +136,7 @@ extension Centre {
             hello.author == author.number, hello.last == compared.index
         else { return }
         var knowledge = seats.knowledge(of: compared, shown: hello.pass)
+        knowledge?.isConnected = !links.sessions(of: author).isEmpty
         knowledge?.windowBytes = CentreTurnLimits.window(ofEach: links.sessions.count)
         with(session, &turn, moment) {
             $0.judge(
@@ -144,11 +147,12 @@ extension Centre {
     private static let notLeader = Refusal(
         code: .notLeader, reason: "this node does not lead the centre: try the other nodes, or this one again later")
 
-    /// Closes all other sessions of this log. The newest hello has shown the newest pass.
-    private mutating func endOthers(than session: Session, of author: AuthorNumber, _ turn: inout CentreTurn) {
-        for other in links.sessions(of: author) where other != session {
-            close(other, "the node has opened a new connection", keepingBatches: true, &turn)
+    /// Decides on a hello or a request for a new seat that waits for the open session of its log.
+    private mutating func judge(_ claim: SeatClaim, _ session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
+        guard let open = links.sessions(of: AuthorNumber(claim.author)).first.flatMap({ links[$0] }) else {
+            return with(session, &turn, moment) { $0.resume() }
         }
+        if open.receiver.refutes(claim) { turnAway(session, .copyOfConnected, &turn) }
     }
 
     // MARK: End of a session
@@ -165,11 +169,9 @@ extension Centre {
         close(session, refusal.reason, &turn)
     }
 
-    mutating func close(
-        _ session: Session, _ reason: String, keepingBatches: Bool = false, _ turn: inout CentreTurn
-    ) {
+    mutating func close(_ session: Session, _ reason: String, _ turn: inout CentreTurn) {
         turn.immediateEffects.append(.close(session, reason: reason))
-        drop(session, keepingBatches: keepingBatches)
+        drop(session)
     }
 
     /// Removes a session.

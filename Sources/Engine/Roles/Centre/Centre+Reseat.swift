@@ -20,7 +20,7 @@ extension Centre {
             if refusal == .replaced { return turnAway(session, refusal, &turn) }
             return with(session, &turn, moment) { $0.refuseSeat(refusal.code, refusal.reason) }
         }
-        endSessions(of: former, "the node has requested a new seat", &turn)
+        guard !isConnected else { return with(session, &turn, moment) { $0.wait(now: moment.steadyMilliseconds) } }
         seats.keepReported(reseat.last, of: former, &turn)
         turn.immediateEffects.append(.reseat(session, link.peer, reseat))
     }

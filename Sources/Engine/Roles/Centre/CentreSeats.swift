@@ -11,7 +11,7 @@ package struct CentreSeats: Sendable {
 
     init(_ seats: [CentreSeat]) {
         self.seats = Dictionary(uniqueKeysWithValues: seats.map { ($0.author, $0) })
-        isRecoveringNumbers = seats.contains(where: \.isAwaited)
+        isRecoveringNumbers = seats.contains(where: \.holdsNumbersBack)
     }
 
     package subscript(author: AuthorNumber) -> CentreSeat? { seats[author] }
@@ -143,9 +143,9 @@ package struct CentreSeats: Sendable {
         turn.immediateEffects.append(.certify(author, name: seat.name, key: key))
     }
 
-    /// Returns why a node gets no new seat; nil if it gets one. A certificate is valid for its own territory only. If
-    /// another session of the same log is open, the pass decides: a node without the newest pass runs on a copy of the
-    /// directory.
+    /// Returns why a node gets no new seat; nil if it may get one. A certificate is valid for its own territory only. If
+    /// another session of the same log is open, a node without the newest pass runs on a copy of the directory. A node
+    /// with that pass must wait (`SeatClaim`).
     func refusal(of reseat: Reseat, by peer: CentrePeer, isConnected: Bool) -> Refusal? {
         let former = AuthorNumber(reseat.author)
         guard let seat = seats[former], seat.territory == peer.territory else {
@@ -157,15 +157,8 @@ package struct CentreSeats: Sendable {
                     """)
         }
         guard isOwnNode(peer, of: former) else { return .replaced }
-        // The open session may belong to this node's own broken line. The newest pass proves that.
-        let isOwn = !reseat.pass.isEmpty && seat.passes(shown: reseat.pass)?.current == reseat.pass
-        guard isConnected, !isOwn else { return nil }
-        return Refusal(
-            code: .cloned,
-            reason: """
-                another copy of this data directory is connected to the centre, so this one is read-only. Stop one of \
-                the two. Then run `esep node adopt` at the other, to copy the entries that only the stopped one has
-                """)
+        let hasNewestPass = !reseat.pass.isEmpty && seat.passes(shown: reseat.pass)?.current == reseat.pass
+        return isConnected && !hasNewestPass ? .copyOfConnected : nil
     }
 }
 
@@ -203,7 +196,7 @@ extension CentreSeats {
     /// Notes applied reports and entries. Returns true if the recovery has just ended.
     mutating func endRecovery() -> Bool {
         let before = isRecoveringNumbers
-        isRecoveringNumbers = seats.values.contains(where: \.isAwaited)
+        isRecoveringNumbers = seats.values.contains(where: \.holdsNumbersBack)
         return before && !isRecoveringNumbers
     }
 }

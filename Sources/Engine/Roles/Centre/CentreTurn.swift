@@ -172,7 +172,7 @@ package struct CentreSeat: Hashable, Sendable {
     /// Last position of the territory's downlink, and the position up to which the node has acknowledged it.
     package var downlinkLast: DownlinkPosition
     package var downlinkTaken: DownlinkPosition
-    /// Seat that replaces this one; nil while this seat is in use.
+    /// Seat that replaces this one; nil if none does.
     package var successor: AuthorNumber?
     /// Highest index that the node has reported. Its log has at least that many entries.
     package var told: EntryIndex = 0
@@ -184,6 +184,9 @@ package struct CentreSeat: Hashable, Sendable {
     package var cap = LineCap.none
     /// Digest of the node's public key; nil before the log contains the key.
     package var key: Digest?
+
+    /// True if no new confirmed number may be assigned until this node has sent its entries again.
+    package var holdsNumbersBack: Bool { isAwaited && gathering?.isSkipped != true }
 
     package init(
         author: AuthorNumber, name: String, territory: String, seat: UInt32, frontier: EntryIndex, digest: Digest,
@@ -205,12 +208,35 @@ package struct CentreSeat: Hashable, Sendable {
     }
 }
 
+extension [CentreSeat] {
+    /// Seats that lists show and reports wait for: all that are in use, and the newest one of a territory that has none
+    /// in use. Sorted by territory, and there the newest first.
+    package var watched: [CentreSeat] {
+        Dictionary(grouping: self, by: \.territory).sorted { $0.key < $1.key }.flatMap { _, seats in
+            let newestFirst = seats.sorted { $0.author > $1.author }
+            let inUse = newestFirst.filter(\.isInUse)
+            return inUse.isEmpty ? Array(newestFirst.prefix(1)) : inUse
+        }
+    }
+
+    /// Returns the seats whose logs an author continues, directly or through others, in ascending order.
+    package func succeeded(by author: AuthorNumber) -> [CentreSeat] {
+        var line: Set = [author]
+        // A successor has a higher number than the seat that it replaces.
+        let newestFirst = sorted { $0.author > $1.author }
+        return newestFirst.filter { $0.successor.map(line.contains) ?? false && line.insert($0.author).inserted }
+            .reversed()
+    }
+}
+
 /// Recovery of the confirmed numbers of one author after the centre has lost data.
 package struct NumberRecovery: Hashable, Sendable {
     package var generation: UInt32
     /// Last position of the territory's downlink, and last entry of the centre's own log, at the recovery.
     package var downlink: DownlinkPosition
     package var own: EntryIndex
+    /// True if the recovery has skipped all numbers that can be lost. Other nodes then need not wait for this one.
+    package var isSkipped = false
     /// Last entry for which the node had received a number; nil until the node has reported it.
     package var told: EntryIndex?
     /// True if an operator has decided not to wait for this node.
@@ -230,6 +256,9 @@ package struct NumberRecovery: Hashable, Sendable {
 extension CentreSeat {
     /// True if no other seat has replaced this one, and its body is open.
     package var isInUse: Bool { successor == nil && closed.isEmpty }
+
+    /// True if an operator means this seat by a word: the name of its node, or its number in the territory.
+    package func isCalled(_ word: String) -> Bool { word == name || word == String(seat) }
 
     /// True if the centre still waits for this node: for its report, or for the entries that the report names.
     package var isAwaited: Bool {
@@ -374,16 +403,21 @@ package struct CentreContact: Hashable, Sendable {
     package private(set) var completeMilliseconds: UInt64?
     /// True if it was restored and may still add earlier entries with their old stamps, by its last report.
     package private(set) var isRestoring = false
+    package private(set) var watch = BacklogWatch()
     /// Why its last session was refused; nil while it is admitted.
     package var refusal: Refusal?
 
     /// Notes the number of entries that the node still had to send when the centre held its log up to `frontier`.
     package mutating func report(
-        backlog: UInt64?, isRestoring: Bool = false, after frontier: EntryIndex, _ moment: Moment
+        backlog: UInt64?, isRestoring: Bool = false, after frontier: EntryIndex, cap: LineCap = .none, _ moment: Moment
     ) {
         last = backlog.map { frontier + $0 }
         // A hello has no backlog and says nothing about a restore.
-        if backlog != nil { self.isRestoring = isRestoring }
+        guard let backlog else { return }
+        self.isRestoring = isRestoring
+        watch.note(
+            backlog: backlog, frontier: frontier, cap: cap, now: moment.steadyMilliseconds,
+            wallMilliseconds: moment.wallMilliseconds)
         if backlog == 0, !isRestoring { completeMilliseconds = moment.wallMilliseconds }
     }
 

@@ -62,7 +62,9 @@ struct TerritoryLinks: Sendable {
     mutating func updateContact(
         _ session: Session, _ seats: CentreSeats, _ moment: Moment, _ change: (inout CentreContact) -> Void
     ) {
-        guard let author = links[session]?.author(in: seats) else { return }
+        // The refusal of a copy says nothing about the node that is connected.
+        guard let author = links[session]?.author(in: seats), sessions(of: author).allSatisfy({ $0 == session })
+        else { return }
         var contact = contacts[author] ?? CentreContact(isConnected: true, heardMilliseconds: 0, refusal: nil)
         contact.heardMilliseconds = moment.wallMilliseconds
         change(&contact)

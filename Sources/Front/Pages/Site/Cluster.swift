@@ -14,8 +14,9 @@ struct Cluster: Page {
         let node: NodeStatusAnswer = try await visit.node.ask(.showNode)
         let state: HTML =
             switch status {
-            case .centre(let centre): members(centre, visit) + territories(centre.territories, visit)
-            case .territory(let own): territory(own, visit)
+            case .centre(let centre):
+                arrivals(centre, visit) + members(centre, visit) + territories(centre.territories, visit)
+            case .territory(let own): territory(own, isStalled: node.health?.stalledSeconds != nil, visit)
             }
         let isOnWall = visit.query["screen"] != nil
         let content: HTML = """
@@ -30,6 +31,12 @@ struct Cluster: Page {
     }
 
     // MARK: Centre
+
+    /// Returns a heading if the cards of a territory do not arrive. A healthy group says nothing about that.
+    private func arrivals(_ centre: CentreStatusAnswer, _ visit: Visit) -> HTML {
+        let heading = ClusterWords.heading(Arrivals(centre.territories)).map { visit($0) }.joined(separator: " ")
+        return heading.isEmpty ? .empty : "<section class=\"panel\"><h2>\(heading)</h2></section>"
+    }
 
     private func members(_ centre: CentreStatusAnswer, _ visit: Visit) -> HTML {
         let voters = centre.members.filter { $0.role == "voter" }
@@ -63,17 +70,14 @@ struct Cluster: Page {
     }
 
     private func territories(_ all: [TerritoryAnswer], _ visit: Visit) -> HTML {
-        // The most urgent ones come first: those without a line, then those with the most waiting entries.
-        let sorted = all.sorted { one, other in
-            let (first, second) = (ClusterWords.urgency(one.state), ClusterWords.urgency(other.state))
-            return first != second
-                ? first > second : (one.backlog ?? 0, other.territory) > (other.backlog ?? 0, one.territory)
-        }
+        // The most urgent ones come first, then those with the most waiting entries.
+        let sorted = all.sorted { ($0.flow, $0.backlog ?? 0, $1.territory) > ($1.flow, $1.backlog ?? 0, $0.territory) }
         let rows: [HTML] = sorted.map { one in
             let waiting = one.backlog.map { visit.number(Int(clamping: $0)) } ?? "–"
             return """
                 <tr><th scope="row"><a href="\(visit.link("cluster/" + one.territory))">\
-                \(ClusterWords.place(one.territory, visit))</a></th><td>\(visit.name(of: .node, one.state))</td>\
+                \(ClusterWords.place(one.territory, visit))</a>\(all.hasSibling(of: one) ? " " + one.node : "")</th>\
+                <td>\(ClusterWords.state(one, visit))</td>\
                 <td>\(ClusterWords.age(one.lastContactSeconds, visit))</td>\
                 \(report(one.report, visit))<td class="num">\(waiting)</td></tr>
                 """
@@ -105,11 +109,11 @@ struct Cluster: Page {
 
     // MARK: Territory
 
-    private func territory(_ own: TerritoryStatusAnswer, _ visit: Visit) -> HTML {
-        let line = visit(own.isConnected ? Self.hasLine : Self.hasNoLine)
+    private func territory(_ own: TerritoryStatusAnswer, isStalled: Bool, _ visit: Visit) -> HTML {
+        let line = visit(isStalled ? Self.stalledLine : own.isConnected ? Self.hasLine : Self.hasNoLine)
         return """
             <section class="panel"><h2>\(ClusterWords.place(own.territory, visit))</h2>
-            <div class="known"><p\(" class=\"warn\"", if: !own.isConnected)>\(line)</p></div><dl class="given">
+            <div class="known"><p\(" class=\"warn\"", if: isStalled || !own.isConnected)>\(line)</p></div><dl class="given">
             <dt>\(visit(Self.waiting))</dt><dd>\(visit.number(Int(clamping: own.backlog)))</dd>
             <dt>\(visit(Self.lastEntry))</dt><dd>\(visit.number(Int(clamping: own.last)))</dd>
             <dt>\(visit(Self.address))</dt><dd>\(own.centreAddress)</dd></dl></section>
@@ -147,6 +151,10 @@ struct Cluster: Page {
     static let waiting = Labels(en: "Waiting entries", kk: "Күтіп тұрған жазбалар", ru: "Ожидают отправки")
     private static let hasLine = Labels(
         en: "Connected to the centre.", kk: "Орталықпен байланыс бар.", ru: "Связь с центром есть.")
+    private static let stalledLine = Labels(
+        en: "Connected to the centre, but the waiting cards do not arrive.",
+        kk: "Орталықпен байланыс бар, бірақ күтіп тұрған карточкалар жетпей тұр.",
+        ru: "Связь с центром есть, но ожидающие карточки не доходят.")
     private static let hasNoLine = Labels(
         en: "No connection to the centre. Registration goes on.", kk: "Орталықпен байланыс жоқ. Тіркеу жалғасуда.",
         ru: "Нет связи с центром. Регистрация продолжается.")

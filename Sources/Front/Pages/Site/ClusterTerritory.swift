@@ -9,13 +9,24 @@ struct ClusterTerritory: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let code = visit.name("territory")
         let status: ClusterStatusAnswer = try await visit.node.ask(.showStatus)
-        guard case .centre(let centre) = status, let one = centre.territories.first(where: { $0.territory == code })
-        else {
+        guard case .centre(let centre) = status, centre.territories.contains(where: { $0.territory == code }) else {
             throw .noSuchPage(visit)
         }
+        let nodes = centre.territories.filter { $0.territory == code }
         let place = ClusterWords.place(code, visit)
+        let close: HTML = "<p><a href=\"\(visit.link("cluster/\(code)/close"))\">\(visit(CloseTerritory.title))</a></p>"
+        let mayClose = visit.may(.changeBody) && nodes.contains { $0.flow != .closed }
+        let content: HTML = """
+            <div class="head wide"><p class="over"><a href="\(visit.link("cluster"))">\(visit(Cluster.title))</a> \
+            · \(code)</p>
+            <h1>\(place)</h1></div><div class="wide stack">\(nodes.map { panel($0, visit) })\(close, if: mayClose)</div>
+            """
+        return .page(title: place, content)
+    }
+
+    private func panel(_ one: TerritoryAnswer, _ visit: Visit) -> HTML {
         var rows: [(Labels, String)] = [
-            (Self.state, visit.name(of: .node, one.state)), (Self.node, one.node),
+            (Self.node, one.node),
             (Self.contact, ClusterWords.age(one.lastContactSeconds, visit)),
             (Cluster.waiting, one.backlog.map { visit.number(Int(clamping: $0)) } ?? "–"),
             (Self.received, visit.number(Int(clamping: one.frontier))),
@@ -31,15 +42,10 @@ struct ClusterTerritory: Page {
                 let next = visit.language.sentence(Sentence(seating.next))
                 return "<div class=\"known\"><p class=\"warn\">\(sentence) \(next)</p></div>"
             } ?? .empty
-        let close: HTML = "<p><a href=\"\(visit.link("cluster/\(code)/close"))\">\(visit(CloseTerritory.title))</a></p>"
-        let mayClose = visit.may(.changeBody) && one.state != "closed"
-        let content: HTML = """
-            <div class="head wide"><p class="over"><a href="\(visit.link("cluster"))">\(visit(Cluster.title))</a> \
-            · \(code)</p>
-            <h1>\(place)</h1></div><div class="wide"><section class="panel">\(seating)<dl class="given">\(shown)</dl>
-            \(close, if: mayClose)</section></div>
+        return """
+            <section class="panel">\(seating)<dl class="given">\
+            <dt>\(visit(Self.state))</dt><dd>\(ClusterWords.state(one, visit))</dd>\(shown)</dl></section>
             """
-        return .page(title: place, content)
     }
 
     private func text(_ cap: LineCapAnswer, _ visit: Visit) -> String {

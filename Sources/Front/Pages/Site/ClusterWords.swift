@@ -8,14 +8,24 @@ enum ClusterWords {
         visit.catalogue.find(on: visit.today) { $0.region(code) }.map { visit($0.labels) } ?? code
     }
 
-    /// Returns a number that is higher for a state that needs an operator sooner.
-    static func urgency(_ state: String) -> Int {
-        switch state {
-        case "fenced": 3
-        case "away": 2
-        case "never-seen": 1
-        default: 0
-        }
+    /// Returns the heading of the list of territories, such as `18 of 20 territories without a line`.
+    static func heading(_ arrivals: Arrivals) -> [Labels] {
+        let (total, away, stalled) = (arrivals.total, arrivals.withoutLine, arrivals.stalled)
+        let withoutLine = Labels(
+            en: "\(away) of \(total) territories without a line.",
+            kk: "\(total) аумақтың ішінде байланысы жоғы: \(away).",
+            ru: "Без связи территорий: \(away) из \(total).")
+        let notArriving = Labels(
+            en: "\(stalled) of \(total) territories with cards that do not arrive.",
+            kk: "\(total) аумақтың ішінде карточкалары жетпей тұрғаны: \(stalled).",
+            ru: "Карточки не доходят от территорий: \(stalled) из \(total).")
+        return (away > 0 ? [withoutLine] : []) + (stalled > 0 ? [notArriving] : [])
+    }
+
+    /// Returns the state of a territory's node, marked if its cards do not arrive.
+    static func state(_ node: TerritoryAnswer, _ visit: Visit) -> HTML {
+        let name = node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
+        return node.flow > .arriving ? "<span class=\"remark bad\">\(name)</span>" : "\(name)"
     }
 
     /// Returns the time since the last contact, such as `3 days ago`.
@@ -43,6 +53,8 @@ enum ClusterWords {
             ? visit.number(mega) + " " + visit(megabytes) : visit.number(mega / 1000) + " " + visit(gigabytes)
     }
 
+    private static let stalled = Labels(
+        en: "cards do not arrive", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")
     private static let megabytes = Labels(en: "MB", kk: "МБ", ru: "МБ")
     private static let gigabytes = Labels(en: "GB", kk: "ГБ", ru: "ГБ")
     private static let minutes = Labels(en: "min", kk: "мин", ru: "мин")

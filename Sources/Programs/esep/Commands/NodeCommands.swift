@@ -110,7 +110,8 @@ struct NodeJoin: Command {
               esep node join --rebuild --token "$token" --data /var/lib/esep/kz-75-2
 
             The new node replaces all nodes of the territory. If one of them is still connected, --rebuild is refused. \
-            To replace it anyway, name it with --replace. The centre then fences it.
+            To replace it anyway, name it with --replace. The centre then fences it. Without --rebuild, --replace \
+            replaces the named node alone, and restores only its records.
 
             A node of the centre needs a name and an address. After the join, add it at a member of the centre. It \
             then receives the group's keys.
@@ -137,7 +138,7 @@ struct NodeJoin: Command {
     var rebuild = false
     @Option(
         help: ArgumentHelp(
-            "With --rebuild: replace this node although it is connected. Separate several by commas.",
+            "Replace only this node. With --rebuild: the connected nodes to replace, separated by commas.",
             valueName: "name"))
     var replace: String?
     @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
@@ -146,7 +147,7 @@ struct NodeJoin: Command {
 
     mutating func validate() throws {
         if let listen { try checkListening(listen, "--listen") }
-        guard replace == nil || rebuild else { throw ValidationError("--replace needs --rebuild.") }
+        guard replace?.isEmpty != true else { throw ValidationError("--replace needs the name of a node.") }
         for (address, option) in [(http, "--http"), (peer, "--peer")] {
             for one in address?.split(separator: ",") ?? [] { try checkAddress(String(one), option) }
         }

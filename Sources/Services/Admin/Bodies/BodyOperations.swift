@@ -11,6 +11,7 @@ import Roles
 import Storage
 package import TerritoryShard
 package import Uplink
+import Wire
 
 /// Operations about bodies: opening, closing, a new node, a cap for the line, and the transfer of records.
 package struct BodyOperations {
@@ -64,7 +65,8 @@ package struct BodyOperations {
             case .cap: .capped
             }
         let entry = TerritoryAct(
-            verb: verb, territory: change.territory, successor: change.successor ?? "", name: change.name ?? "",
+            verb: verb, territory: change.territory, successor: change.successor ?? "",
+            name: (verb == .reseated ? change.node : change.name) ?? "",
             rate: UInt32(clamping: change.rate ?? 0), from: UInt16(clamping: change.from ?? 0),
             to: UInt16(clamping: change.to ?? 0), act: words)
         try await commit([.control(.territory(entry))])
@@ -90,11 +92,29 @@ package struct BodyOperations {
     /// Age at which a node's report of its backlog no longer counts: the node may have registered more since.
     private static let reportMilliseconds: UInt64 = 10_000
 
+    private func seatsClosed(by change: BodyChangeRequest) throws(NodeError) -> [CentreSeat] {
+        let seats = try NodeError.translated(store.seats()).filter { $0.territory == change.territory && $0.isInUse }
+        guard let node = change.node else { return seats }
+        let named = seats.filter { $0.isCalled(node) }
+        guard change.verb == .reseat, named.count == 1 else {
+            throw NodeError(
+                .invalid,
+                "\(change.territory) has no single node \(node) that this act could close. Nothing was changed.",
+                remedy: "`esep territory list` shows the nodes. If two have one name, give the number of the seat.",
+                field: "node")
+        }
+        guard store.levelInForce.current >= .fifth else {
+            throw NodeError(
+                .refused, "One node alone can be closed from level 5 on. Nothing was changed.",
+                remedy: "`esep cluster status` shows what the next level waits for.", field: "node")
+        }
+        return named
+    }
+
     /// Returns what the change would do: which nodes it closes, how many entries they still have to send, and how many
     /// records move.
     private func consequences(of change: BodyChangeRequest) throws(NodeError) -> BodyAnswer {
-        let seats = try NodeError.translated(
-            store.seats().filter { $0.territory == change.territory && $0.closed.isEmpty })
+        let seats = try seatsClosed(by: change)
         var outcome = BodyAnswer(
             territory: change.territory, isDone: false, closes: [], records: 0, warning: "", token: nil)
         guard change.verb == .retire || change.verb == .reseat else { return outcome }

@@ -9,9 +9,9 @@ import Synchronization
 import Uplink
 package import Wire
 
-/// Last report of each territory's node, as this node of the centre knows it.
+/// Last report and last contact of each territory's node, as this node of the centre knows it.
 ///
-/// Territories report to the leader. The other nodes of the centre copy the leader's reports every half minute, and
+/// Territories report to the leader. The other nodes of the centre copy the leader's reports every few seconds, and
 /// each node keeps them in a file. So the last values stay visible after a change of the leader, and while a territory
 /// is offline. They are no part of the replicated state, because no rule depends on them.
 package final class KnownReports: Sendable {
@@ -22,10 +22,26 @@ package final class KnownReports: Sendable {
         var report: NodeReportAnswer
         /// Refused cards, in the lines of `RefusedCards`.
         @OptionalMember var refused: [String] = []
+        @OptionalMember var line: Line?
+
+        fileprivate var key: String { KnownReports.key(node, territory) }
     }
 
+    /// State of a node's line, as a leader last saw it.
+    struct Line: PlainAnswer {
+        /// Time of the last contact in Unix milliseconds.
+        var heard: UInt64
+        var state: String
+        /// Seat whose line this is. Two seats can have nodes of one name.
+        @OptionalMember var seat: UInt64?
+        @OptionalMember var backlog: UInt64?
+        @OptionalMember var stalledSeconds: UInt64?
+    }
+
+    private static func key(_ node: String, _ territory: String) -> String { territory + " " + node }
+
     private struct State {
-        /// Newest report of each territory.
+        /// Newest report of each node.
         var known: [String: Known] = [:]
         var isSaved = true
     }
@@ -44,7 +60,7 @@ package final class KnownReports: Sendable {
         // Without the file, territories report again when they next have a line.
         let bytes = (try? SmallFile.read(directory.nodeReports, limit: Self.fileLimit)) ?? nil
         let known = bytes.flatMap { Self.read($0) } ?? []
-        state = Mutex(State(known: Dictionary(known.map { ($0.territory, $0) }) { $1 }))
+        state = Mutex(State(known: Dictionary(known.map { ($0.key, $0) }) { $1 }))
     }
 
     private static func read(_ bytes: [UInt8]) -> [Known]? {
@@ -54,12 +70,41 @@ package final class KnownReports: Sendable {
 
     /// JSON of all reports, for the file and for the answer to `question`.
     package var bytes: [UInt8] {
-        JSONValue.values(state.withLock { Array($0.known.values) }.sorted { $0.territory < $1.territory }).bytes()
+        JSONValue.values(state.withLock { Array($0.known.values) }.sorted { $0.key < $1.key }).bytes()
     }
 
     /// Returns the last report of a territory's node; nil if the node has not reported.
     package func report(of node: String, in territory: String) -> NodeReportAnswer? {
-        state.withLock { $0.known[territory] }.flatMap { $0.node == node ? $0.report : nil }
+        state.withLock { $0.known[Self.key(node, territory)]?.report }
+    }
+
+    /// Returns the last known state of a node's line. In a file of an earlier release, the report shows the last contact.
+    func line(of node: String, in territory: String) -> Line? {
+        guard let known = state.withLock({ $0.known[Self.key(node, territory)] }) else { return nil }
+        let reported = UInt64(clamping: NodeReportAnswer.milliseconds(known.report.at) ?? 0)
+        return known.line ?? Line(heard: reported, state: "away")
+    }
+
+    /// Forgets the nodes that are no longer watched. The leader also notes the lines of the others.
+    func keep(_ nodes: [TerritoryAnswer], isLeader: Bool, now: UInt64) {
+        state.withLock { state in
+            let watched = Set(nodes.map { Self.key($0.node, $0.territory) })
+            state.known = state.known.filter { watched.contains($0.key) }
+            for one in nodes.reversed() where isLeader {
+                let key = Self.key(one.node, one.territory)
+                guard let age = one.lastContactSeconds, let known = state.known[key] else { continue }
+                // The age is rounded, so it must not move the time of a silent node.
+                let (heard, before) = (
+                    now - min(now, age * 1_000), known.line?.seat == one.seat ? known.line?.heard ?? 0 : 0
+                )
+                let line = Line(
+                    heard: heard >= before + 1_000 ? heard : before, state: one.state, seat: one.seat,
+                    backlog: one.backlog,
+                    stalledSeconds: one.stalledSeconds)
+                state.isSaved = state.isSaved && line == known.line
+                state.known[key]?.line = line
+            }
+        }
     }
 
     /// Notes what a message of a territory's node says about the condition of the node. Returns true if the message is
@@ -89,11 +134,11 @@ package final class KnownReports: Sendable {
         state.withLock { state in
             var report = report
             // A node forgets its errors when it restarts.
-            if report.lastError == nil, let last = state.known[peer.territory], last.node == peer.name {
-                report.lastError = last.report.lastError
-            }
-            state.known[peer.territory] = Known(
-                territory: peer.territory, node: peer.name, report: report, refused: refused)
+            let key = Self.key(peer.name, peer.territory)
+            let last = state.known[key]
+            report.lastError = report.lastError ?? last?.report.lastError
+            state.known[key] = Known(
+                territory: peer.territory, node: peer.name, report: report, refused: refused, line: last?.line)
             state.isSaved = false
         }
     }
@@ -107,7 +152,7 @@ package final class KnownReports: Sendable {
         to counts: inout [PunctualityAnswer], in period: ReportPeriod, of territory: String?,
         name: (String) -> String
     ) {
-        let known = state.withLock { Array($0.known.values) }.sorted { $0.territory < $1.territory }
+        let known = state.withLock { Array($0.known.values) }.sorted { $0.key < $1.key }
         for one in known where territory == nil || territory == one.territory {
             for row in one.refused.compactMap({ NodeReport.Refused(line: $0) }) {
                 guard let month = ReportPeriod(row.month), period.firstDay <= month.firstDay,
@@ -129,10 +174,12 @@ package final class KnownReports: Sendable {
     func learn(_ bytes: [UInt8]) {
         guard let others = Self.read(bytes) else { return }
         state.withLock { state in
-            // All times are in UTC and have the same length.
-            for other in others where (state.known[other.territory]?.report.at ?? "") < other.report.at {
-                state.known[other.territory] = other
-                state.isSaved = false
+            for other in others {
+                let own = state.known[other.key] ?? other
+                // All times are in UTC and have the same length.
+                var merged = own.report.at < other.report.at ? other : own
+                merged.line = own.line?.heard ?? 0 > other.line?.heard ?? 0 ? own.line : other.line
+                if state.known.updateValue(merged, forKey: other.key) != merged { state.isSaved = false }
             }
         }
     }

@@ -17,18 +17,23 @@ package struct OwnTerritory {
 
     package func answer(_ caller: Caller) async throws(NodeError) -> OwnTerritoryAnswer {
         guard let code = caller.territory ?? caller.reach.holder, !code.isEmpty else { throw .noOwnTerritory }
-        let seat = try overview.seats().first { $0.territory == code }
-        let contact = seat.flatMap { overview.node.published.contacts[$0.author] }
+        let contacts = overview.node.published.contacts
+        let now = SystemClock.wallMilliseconds
+        let seats = try overview.seats().filter { $0.territory == code }
+        let lines = try overview.lines(now: now).filter { $0.territory == code }
+        // The node that needs an operator first speaks for its territory.
+        let worst = lines.max { $0.flow < $1.flow }
+        let seat = seats.first { UInt64($0.seat) == worst?.seat }
         // The last message of a lost line is the best sign of its end.
-        let since = contact.map { $0.connectedMilliseconds ?? $0.heardMilliseconds }
-        let frontier = seat?.frontier ?? 0
-        let last = contact?.last ?? frontier
+        let since =
+            seat.flatMap { contacts[$0.author]?.connectedMilliseconds }
+            ?? worst?.lastContactSeconds.map { now - min(now, $0 * 1_000) }
+        let waiting = seats.reduce(0) { $0 + max(contacts[$1.author]?.last ?? 0, $1.frontier) - $1.frontier }
         var answer = OwnTerritoryAnswer(
-            territory: code, isConnected: contact?.isConnected ?? false,
-            since: since.map { Moments.text(milliseconds: $0) } ?? "", waiting: last - min(last, frontier),
-            owed: try owed(by: code))
-        answer.cap = seat.flatMap { LineCapAnswer($0.cap, wallMilliseconds: SystemClock.wallMilliseconds) }
-        answer.report = seat.flatMap { overview.report(of: $0, now: SystemClock.wallMilliseconds) }?.withoutError
+            territory: code, isConnected: worst?.state == "connected",
+            since: since.map { Moments.text(milliseconds: $0) } ?? "", waiting: waiting, owed: try owed(by: code))
+        answer.cap = seat.flatMap { LineCapAnswer($0.cap, wallMilliseconds: now) }
+        answer.report = seat.flatMap { overview.report(of: $0, now: now) }?.withoutError
         return answer
     }
 

@@ -7,41 +7,46 @@ import Storage
 /// Background task that keeps the last reports of the territories at each node of the centre.
 package struct ReportCopying {
     let files: OpenedFiles
-    let node: CentreNode
+    let overview: TerritoryOverview
     let peers: Peers
-    let nodeReports: KnownReports
     let logger: Logger
 
-    package init(files: OpenedFiles, node: CentreNode, peers: Peers, nodeReports: KnownReports, logger: Logger) {
+    package init(files: OpenedFiles, overview: TerritoryOverview, peers: Peers, logger: Logger) {
         self.files = files
-        self.node = node
+        self.overview = overview
         self.peers = peers
-        self.nodeReports = nodeReports
         self.logger = logger
     }
 
     private var replica: ReplicaID { peers.own.replica }
 
-    private static let reportsPause = Duration.seconds(30)
+    private static let pause = Duration.seconds(5)
+    /// Number of pauses between two writes of the file.
+    private static let pausesPerSave = 6
 
     /// Copies the leader's reports of territories and saves them, until the task is cancelled.
     package func tendReports() async {
         var hasFailed = false
-        while true {
-            try? await Task.sleep(for: Self.reportsPause)
-            if !Task.isCancelled, let leader = node.published.standing?.leader, leader != replica, !files.awaitsKeys,
+        for round in 1... {
+            try? await Task.sleep(for: Self.pause)
+            let leader = overview.node.published.standing?.leader
+            if !Task.isCancelled, let leader, leader != replica, !files.awaitsKeys,
                 let answer = await peers.ask(leader, KnownReports.question)
             {
-                nodeReports.learn(answer)
+                overview.reports.learn(answer)
             }
-            do throws(StorageError) {
-                try nodeReports.save()
-                hasFailed = false
+            do {
+                let now = SystemClock.wallMilliseconds
+                overview.reports.keep(try overview.lines(now: now), isLeader: leader == replica, now: now)
+                // The last reports of a node that stops are saved, too.
+                if round.isMultiple(of: Self.pausesPerSave) || Task.isCancelled {
+                    try overview.reports.save()
+                    hasFailed = false
+                }
             } catch {
                 if !hasFailed { logger.warning("the last reports of the territories cannot be saved: \(error)") }
                 hasFailed = true
             }
-            // The last reports of a node that stops are saved, too.
             guard !Task.isCancelled else { return }
         }
     }

@@ -1,12 +1,13 @@
 package import CentreState
 package import Contract
 package import NodeBase
+import Consensus
 import Records
 package import Replication
 package import Roles
 import Uplink
 
-/// Territories as the centre sees them: newest seat, connection, and what is missing after a restore or a data loss.
+/// Territories as the centre sees them: seats in use, progress, and what is missing after a restore or a data loss.
 package struct TerritoryOverview {
     let store: CentreStore
     let node: CentreNode
@@ -23,23 +24,55 @@ package struct TerritoryOverview {
 
     func list() throws(NodeError) -> [TerritoryAnswer] {
         let now = SystemClock.wallMilliseconds
-        let contacts = node.published.contacts
         var views: [TerritoryAnswer] = []
         for seat in try seats() {
-            let contact = contacts[seat.author]
+            var view = try line(of: seat, now: now)
             let awaited = gathering(of: seat)
-            let seating = awaited == nil ? try seating(of: seat) : awaited
-            var state = contact.map { $0.refusal != nil ? "fenced" : $0.isConnected ? "connected" : "away" }
-            if !seat.closed.isEmpty { state = "closed" }
-            views.append(
-                TerritoryAnswer(
-                    territory: seat.territory, node: seat.name, state: state ?? "never-seen", frontier: seat.frontier,
-                    backlog: contact?.backlog(at: seat.frontier),
-                    lastContactSeconds: contact.map { (now - min(now, $0.heardMilliseconds)) / 1_000 },
-                    seating: seating, cap: LineCapAnswer(seat.cap, wallMilliseconds: now),
-                    report: report(of: seat, now: now)))
+            view.seating = awaited == nil ? try seating(of: seat) : awaited
+            view.cap = LineCapAnswer(seat.cap, wallMilliseconds: now)
+            view.report = report(of: seat, now: now)
+            views.append(view)
         }
         return views
+    }
+
+    /// Returns the state of each watched node's line.
+    func lines(now: UInt64) throws(NodeError) -> [TerritoryAnswer] {
+        try seats().map { seat throws(NodeError) in try line(of: seat, now: now) }
+    }
+
+    /// Age up to which a follower shows the state of a line that it has copied from the leader.
+    private static let copyMilliseconds: UInt64 = 20_000
+
+    private func line(of seat: CentreSeat, now: UInt64) throws(NodeError) -> TerritoryAnswer {
+        let published = node.published
+        let contact = published.contacts[seat.author]
+        var saved = reports.line(of: seat.name, in: seat.territory)
+        if let other = saved?.seat, other != seat.seat { saved = nil }
+        var heard = max(contact?.heardMilliseconds ?? 0, saved?.heard ?? 0)
+        if contact?.isConnected != true {
+            // An entry arrives after it was written, by line or in a bundle.
+            heard = max(heard, try NodeError.translated(store.newestEntryTime(of: seat)) ?? 0)
+        }
+        let age = now - min(now, heard)
+        var view = TerritoryAnswer(
+            territory: seat.territory, node: seat.name, state: heard > 0 || seat.frontier > 0 ? "away" : "never-seen",
+            frontier: seat.frontier, backlog: nil, lastContactSeconds: heard > 0 ? age / 1_000 : nil)
+        view.seat = UInt64(seat.seat)
+        if !seat.closed.isEmpty {
+            view.state = "closed"
+        } else if let leader = published.standing, leader.role != .leader, leader.leader != nil {
+            guard let saved, saved.heard + Self.copyMilliseconds > now else { return view }
+            (view.state, view.backlog, view.stalledSeconds) = (saved.state, saved.backlog, saved.stalledSeconds)
+        } else if let contact {
+            let isFenced = contact.refusal.map { $0.code != .notLeader && $0.code != .overloaded } ?? false
+            view.state = isFenced ? "fenced" : contact.isConnected ? "connected" : "away"
+            view.backlog = contact.backlog(at: seat.frontier)
+            if age < BacklogWatch.patienceMilliseconds {
+                view.stalledSeconds = contact.watch.stalledSeconds(at: seat.frontier)
+            }
+        }
+        return view
     }
 
     func report(of seat: CentreSeat, now: UInt64) -> NodeReportAnswer? {
@@ -51,27 +84,16 @@ package struct TerritoryOverview {
 
     package func freshness() throws(NodeError) -> [FreshnessAnswer] {
         let now = SystemClock.wallMilliseconds
-        let contacts = node.published.contacts
-        var lines: [FreshnessAnswer] = []
-        for seat in try seats() {
-            let heard = contacts[seat.author]?.heardMilliseconds
-            lines.append(
-                FreshnessAnswer(
-                    territory: seat.territory, frontier: seat.frontier,
-                    ageSeconds: heard.map { (now - min(now, $0)) / 1_000 }))
+        let lines = try seats().map { seat throws(NodeError) in
+            var line = try line(of: seat, now: now)
+            // A recovered centre can lack entries that it had at the last contact.
+            if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
+            return line
         }
-        return lines
+        return lines.freshness
     }
 
-    /// Returns the newest seat of each territory, sorted by code.
-    package func seats() throws(NodeError) -> [CentreSeat] {
-        let all = try NodeError.translated(store.seats())
-        var newest: [String: CentreSeat] = [:]
-        for seat in all where newest[seat.territory].map({ $0.seat < seat.seat }) ?? true {
-            newest[seat.territory] = seat
-        }
-        return newest.values.sorted { $0.territory < $1.territory }
-    }
+    package func seats() throws(NodeError) -> [CentreSeat] { try NodeError.translated(store.seats()).watched }
 
     /// Returns the names of a territory's nodes that no other node has replaced, the oldest first.
     package func nodes(of territory: String) throws(NodeError) -> (all: [String], connected: [String]) {

@@ -54,9 +54,9 @@ package struct PersonalHolders {
     struct Territory {
         var code: String
         var isConnected: Bool
-        /// True if an act has closed the body or its newest node.
+        /// True if an act has closed the body or all its nodes.
         var isClosed: Bool
-        /// Position up to which the node has taken its downlink.
+        /// Position up to which all its nodes have taken the downlink.
         var taken: DownlinkPosition
 
         fileprivate func holder(isDone: Bool) -> PersonalMatterAnswer.Holder {
@@ -74,10 +74,12 @@ package struct PersonalHolders {
             if member == peers.own.replica { return (peers.own.name, own) }
             return (peers.name(of: member) ?? "number \(member.number)", peers.lastState(of: member)?.erased)
         }
-        let territories = try overview.seats().map { seat in
+        let seats = Dictionary(grouping: try overview.seats(), by: \.territory).sorted { $0.key < $1.key }
+        let territories = seats.map { code, seats in
             Territory(
-                code: seat.territory, isConnected: published.contacts[seat.author]?.isConnected ?? false,
-                isClosed: !seat.closed.isEmpty, taken: published.downlinksTaken[seat.author] ?? 0)
+                code: code, isConnected: seats.allSatisfy { published.contacts[$0.author]?.isConnected ?? false },
+                isClosed: !seats.contains(where: \.isInUse),
+                taken: seats.map { published.downlinksTaken[$0.author] ?? 0 }.min() ?? 0)
         }
         return View(members: members, territories: territories, lateBlocks: lateBlocks, forgotten: forgotten)
     }

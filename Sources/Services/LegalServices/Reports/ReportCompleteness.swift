@@ -9,8 +9,10 @@ package struct ReportCompleteness: Hashable, Sendable {
     package var territory: String
     /// Day of the last entry that the centre has accepted from the territory, or words that say why the day is missing.
     package var through: String
+    /// Name of the node that is behind, if the territory has several.
+    package var node: String?
 
-    /// Returns the territories that may still hold documents of a period.
+    /// Returns the territories that may still hold documents of a period, once for each such node.
     ///
     /// A territory is past the period if the centre holds an entry that it accepted after the period's end, or if it
     /// reported after that day that nothing was left to send. A closed body counts as past every period, because its
@@ -29,12 +31,13 @@ package struct ReportCompleteness: Hashable, Sendable {
             if !isRestoring, contact?.completeMilliseconds.map(isPast) ?? false { return nil }
             if isRestoring || frontier.isRestoring {
                 return ReportCompleteness(
-                    territory: frontier.territory, through: "restored, and earlier entries may still follow")
+                    territory: frontier.territory, through: "restored, and earlier entries may still follow",
+                    node: frontier.node)
             }
             if frontier.acceptedMilliseconds.map(isPast) ?? false { return nil }
             let unknown = frontier.last == 0 ? "nothing yet" : "an unknown day, because its clock was wrong"
             let through = frontier.acceptedMilliseconds.map { Day(milliseconds: $0).text }
-            return ReportCompleteness(territory: frontier.territory, through: through ?? unknown)
+            return ReportCompleteness(territory: frontier.territory, through: through ?? unknown, node: frontier.node)
         }
     }
 

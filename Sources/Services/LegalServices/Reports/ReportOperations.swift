@@ -220,10 +220,13 @@ package struct ReportOperations {
 
     /// Returns the last entry of each territory that a report includes, with its age at the report's position.
     private static func freshness(at position: CountPosition) -> [ReportRunAnswer.Frontier] {
-        position.frontiers.map { frontier in
-            let through = frontier.acceptedMilliseconds
+        Dictionary(grouping: position.frontiers, by: \.territory).sorted { $0.key < $1.key }.map { territory, nodes in
+            // The data of a territory are complete only as far as those of each of its nodes.
+            let times = nodes.compactMap(\.acceptedMilliseconds)
+            let through = times.count == nodes.count ? times.min() : nil
             return ReportRunAnswer.Frontier(
-                territory: frontier.territory, frontier: frontier.last, through: through.map(Moments.text) ?? "",
+                territory: territory, frontier: nodes.reduce(0) { $0 + $1.last },
+                through: through.map(Moments.text) ?? "",
                 ageSeconds: through.flatMap { through in position.milliseconds.map { ($0 - min($0, through)) / 1_000 } }
             )
         }
@@ -245,8 +248,9 @@ package struct ReportOperations {
             contacts: node.published.contacts)
         let unnamed = behind.filter { !$0.isNamed(in: question.note) }
         guard unnamed.isEmpty else {
-            let codes = unnamed.map(\.territory).joined(separator: ", ")
-            let lastEntries = unnamed.map { "\($0.territory) (\($0.through))" }.joined(separator: ", ")
+            let codes = Set(unnamed.map(\.territory)).sorted().joined(separator: ", ")
+            let lastEntries = unnamed.map { "\($0.territory) (\($0.node.map { $0 + ": " } ?? "")\($0.through))" }
+                .joined(separator: ", ")
             throw NodeError(
                 .refused,
                 """
@@ -345,7 +349,7 @@ package struct ReportOperations {
     ) throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]]) {
         let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
         let (position, answers) = try NodeError.translated(store.count(plans))
-        let territories = position.frontiers.map(\.territory)
+        let territories = Set(position.frontiers.map(\.territory)).sorted()
         var rest = answers[...]
         let reports = countings.map { counting in
             defer { rest = rest.dropFirst(counting.plans.count) }

@@ -176,7 +176,7 @@ final class CentreService: SignalledNode {
             files: files, law: law, node: node, peers: peers, keys: keys, secrets: secrets, signIns: signIns,
             delivery: delivery, logger: logger)
         let signing = HeadSigning(node: node, lead: lead, heads: heads, logger: logger)
-        let copying = ReportCopying(files: files, node: node, peers: peers, nodeReports: nodeReports, logger: logger)
+        let copying = ReportCopying(files: files, overview: overview, peers: peers, logger: logger)
         group.addTask { await officers.tendOfficers() }
         group.addTask { await officers.spreadWrongCodes() }
         group.addTask { await signing.tendHeads() }

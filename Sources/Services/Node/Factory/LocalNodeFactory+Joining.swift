@@ -106,10 +106,10 @@ extension LocalNodeFactory {
         configuration.catalogueLevel = answer.catalogue.first
         if token.role == .centre { configuration.awaitsKeys = true }
         if token.role == .territory { configuration.joinedLevel = extras.level.number }
-        if options.isRebuild {
-            configuration.formers = answer.formers
-        } else if !answer.formers.isEmpty {
-            configuration.omittedAuthors = answer.formers.map(\.author)
+        if extras.keys != nil { configuration.formers = answer.formers }
+        let omitted = answer.others + (extras.keys == nil ? answer.formers : [])
+        if !omitted.isEmpty {
+            configuration.omittedAuthors = omitted.map(\.author)
         }
         do {
             if token.role == .territory, try !keyring.authors().contains(answer.author) {
@@ -163,7 +163,7 @@ extension LocalNodeFactory {
 
     /// Throws if a new node of the centre cannot join with these options.
     private static func checkCentreOptions(_ options: JoinOptions) throws(NodeError) {
-        if options.isRebuild {
+        if options.isRebuild || options.replaces != nil {
             throw NodeError(
                 .invalid,
                 "--rebuild is only for territories. A new node of the centre gets a copy of the leader's store.",
@@ -191,6 +191,11 @@ extension LocalNodeFactory {
         var level: Level
         var keys: KeyringCopy?
         var bundleKey: BundleKey?
+
+        /// True if the keys of former logs follow the answer.
+        func awaitsKeys(of answer: JoinAnswer, _ request: JoinRequest) -> Bool {
+            request.isRebuild || level >= .fifth && !answer.formers.isEmpty
+        }
     }
 
     /// Sends the request to the centre's nodes, one after another, until one of them accepts or refuses it.
@@ -205,7 +210,7 @@ extension LocalNodeFactory {
                 let (first, extras) = try await ask(request, host: host, port: port, token: token)
                 switch first {
                 case .joined(let answer):
-                    guard extras.keys != nil || !request.isRebuild else {
+                    guard extras.keys != nil || !extras.awaitsKeys(of: answer, request) else {
                         throw TransportError.badMessage("the answer contains no keys")
                     }
                     return (answer, extras)
@@ -246,6 +251,12 @@ extension LocalNodeFactory {
         defer { connection.close("the answer is read") }
         var extras = JoinExtras(level: connection.greeting.groupLevel)
         guard extras.level <= .newest else { return (.greeting(connection.greeting), extras) }
+        // An earlier release would ignore the name, and seat the node beside the one that it shall replace.
+        guard request.isRebuild || request.replaces.isEmpty || extras.level >= .fifth else {
+            let reason =
+                "below level 5, `--replace` needs `--rebuild`, which replaces all nodes. The token was not used"
+            return (.joinRefused(JoinRefusal(code: .badRequest, reason: reason)), extras)
+        }
         connection.post(.join(request), .control)
         var messages = connection.messages.makeAsyncIterator()
         var first = try await messages.next()
@@ -254,7 +265,7 @@ extension LocalNodeFactory {
             first = try await messages.next()
         }
         // A node of the centre gets its keys when it is added to the group.
-        guard request.isRebuild, case .joined? = first else { return (first, extras) }
+        guard case .joined(let answer)? = first, extras.awaitsKeys(of: answer, request) else { return (first, extras) }
         var parts: [KeyringCopy] = []
         // After many destructions the keys need several messages. Each names the number of those that follow.
         var left = UInt64(KeyringCopy.mostParts)

@@ -101,11 +101,11 @@ struct WaitingWork {
             .map { $0.until.adding(days: -ApprovalRules.days) }
     }
 
-    /// Returns the day of the last message of each territory without a connection; nil if there was none.
+    /// Returns the day of the last message of each node whose cards do not arrive; nil if there was none.
     private func silentTerritories() throws(NodeError) -> [Day?] {
         guard case .centre(let status) = try members.status() else { return [] }
         let now = SystemClock.wallMilliseconds
-        return status.territories.filter { !["connected", "closed"].contains($0.state) }.map { territory in
+        return status.territories.filter { $0.flow > .arriving }.map { territory in
             territory.lastContactSeconds.map { Day(milliseconds: now - min(now, $0 * 1_000)) }
         }
     }

@@ -1,0 +1,85 @@
+/// Verdict on whether cards reach the centre. Status, plugin, metrics and pages show this one verdict.
+package struct Arrivals: Sendable {
+    /// Number of territories that are not closed.
+    package let total: Int
+    /// Number of territories with a node that has no line.
+    package let withoutLine: Int
+    /// Number of territories with a node whose waiting entries do not arrive over its line.
+    package let stalled: Int
+    private let nodes: [TerritoryAnswer]
+
+    /// Days without a line after which an operator should look at it. Shorter times are normal.
+    package static let silentDays: UInt64 = 7
+    /// Time in which nodes find a new leader or return after a restart.
+    private static let returnSeconds: UInt64 = 60
+
+    package init(_ all: [TerritoryAnswer]) {
+        nodes = all.filter { $0.flow != .closed }
+        total = Self.territories(nodes)
+        withoutLine = Self.territories(nodes.filter { $0.flow == .away || $0.flow == .fenced })
+        stalled = Self.territories(nodes.filter { $0.flow == .stalled })
+    }
+
+    private static func territories(_ nodes: [TerritoryAnswer]) -> Int { Set(nodes.map(\.territory)).count }
+
+    /// Summary such as `18 of 20 territories without a line.`; nil if the cards of all nodes arrive.
+    package var heading: String? {
+        let parts = [(withoutLine, "without a line"), (stalled, "with cards that do not arrive")]
+            .filter { $0.0 > 0 }.map { "\($0) of \(total) territories \($1)." }
+        return parts.isEmpty ? nil : parts.joined(separator: " ")
+    }
+
+    /// Sentences about nodes that need an operator. One office without a line is normal, but most offices are not.
+    package var concerns: [String] {
+        func away(forSeconds seconds: UInt64) -> [TerritoryAnswer] {
+            nodes.filter { $0.flow == .away && $0.lastContactSeconds ?? 0 >= seconds }
+        }
+        let isMostAway = 2 * Self.territories(away(forSeconds: Self.returnSeconds)) > total
+        let named: [([TerritoryAnswer], String)] = [
+            (nodes.filter { $0.flow == .stalled }, "Cards wait and do not arrive, although there is a line"),
+            (nodes.filter { $0.flow == .fenced }, "The centre refuses"),
+            (away(forSeconds: Self.silentDays * 86_400), "No contact for \(Self.silentDays) days"),
+        ]
+        let sentences = named.filter { !$0.0.isEmpty }.map { nodes, text in
+            "\(text): \(nodes.map(\.node).joined(separator: ", ")). See `esep territory list`."
+        }
+        return (isMostAway ? ["Most territories have no line: check the network of the centre."] : []) + sentences
+    }
+}
+
+extension TerritoryAnswer {
+    /// Way of a node's cards to the centre. A later case needs an operator sooner.
+    package enum Flow: Comparable, Sendable {
+        case closed, arriving, away, stalled, fenced
+    }
+
+    package var flow: Flow {
+        if state == "closed" { return .closed }
+        if stalledSeconds != nil { return .stalled }
+        return state == "connected" ? .arriving : state == "fenced" ? .fenced : .away
+    }
+
+    /// State for people. Programs read `state`, which has no value for a stalled line.
+    package var shownState: String { flow == .stalled ? "stalled" : state }
+}
+
+extension [TerritoryAnswer] {
+    /// True if the list has another node of the same territory. The code alone then names no node.
+    package func hasSibling(of one: TerritoryAnswer) -> Bool { count { $0.territory == one.territory } > 1 }
+
+    /// Returns the code of a node's territory, with the name of the node if the territory has several.
+    package func title(of one: TerritoryAnswer) -> String {
+        hasSibling(of: one) ? "\(one.territory) (\(one.node))" : one.territory
+    }
+
+    /// Freshness of each territory. Its data are as old as those of its most silent node.
+    package var freshness: [FreshnessAnswer] {
+        Dictionary(grouping: self, by: \.territory).sorted { $0.key < $1.key }.map { territory, nodes in
+            // Keep-alives of a stalled line bring no data.
+            let ages = nodes.compactMap { $0.stalledSeconds ?? $0.lastContactSeconds }
+            return FreshnessAnswer(
+                territory: territory, frontier: nodes.reduce(0) { $0 + $1.frontier },
+                ageSeconds: ages.count == nodes.count ? ages.max() : nil)
+        }
+    }
+}
