@@ -46,5 +46,28 @@ extension ProcessTests {
             #expect(try cluster.centre.run(["node", "status"]).status == 0)
             #expect(node.stop() == 0)
         }
+
+        @Test func aNodeFeedsTheWatchdogAsLongAsItsTurnsMove() throws {
+            let shim = try ShimLibrary("stall")
+            let cluster = try TestCluster()
+            let (path, stall) = (cluster.folder.path("notify"), shim.folder.path("syncs"))
+            let manager = try Manager(path: path)
+            let seat = try cluster.join("KZ-75", starting: false)
+            seat.environment = [
+                "NOTIFY_SOCKET": path, "WATCHDOG_USEC": "2000000", "LD_PRELOAD": shim.path, "ESEP_STALL_SYNCS": stall,
+            ]
+            try seat.start(isAwaited: false)
+            try #require((0..<240).contains { _ in manager.message(seconds: 60) == "READY=1" }, "\(seat.log)")
+            for _ in 0..<2 { #expect(manager.message(seconds: 60) == "WATCHDOG=1") }
+            // The turns must stand still for a minute.
+            guard LongRun.isWanted else { return }
+            let cards = try cluster.generate("KZ-75", count: 1, seed: 1)
+            try TestFile.write([], to: stall)
+            let clerk = try Program.start(["register", "--kind", "auto", "--file", cards, "--data", seat.directory])
+            let fed = (0..<240).prefix { _ in manager.message(seconds: 10) != nil }.count
+            #expect((60..<240).contains(fed), "the node has fed the watchdog \(fed) times, twice a second")
+            seat.kill()
+            _ = try clerk.finish()
+        }
     }
 }

@@ -85,7 +85,7 @@ struct ClockTests {
         let year1 = year("a", &bench)
         let centre = bench.moment.wallMilliseconds
         bench.moment.wallMilliseconds += 365 * Self.day
-        let turn = bench.run(.clockHeard(wallMilliseconds: centre), .dialFailed)
+        let turn = bench.run(.clockHeard(wallMilliseconds: centre), .called(.failed))
         #expect(turn.remarks.contains { $0.contains("365 days ahead") && $0.contains("trust-clock") })
         let year2 = year("b", &bench)
         bench.moment.wallMilliseconds -= 365 * Self.day

@@ -44,7 +44,7 @@ import Wire
 
     @Test func aNodeWithoutALineAssignsNumbers() {
         var (bench, _) = started(.unconfirmed)
-        #expect(isSettled(bench.run(.dialFailed)))
+        #expect(isSettled(bench.run(.called(.failed))))
         #expect(bench.role.unavailability == nil)
         (bench, _) = started(.unconfirmed)
         _ = bench.run(.linkUp(Session(1)))
@@ -71,7 +71,7 @@ import Wire
     @Test func copiedFilesAssignNoNumbersWithOrWithoutALine() {
         var (bench, turn) = started(.copied)
         #expect(isSettled(turn), "the start check is complete: no numbers")
-        _ = bench.run(.dialFailed)
+        _ = bench.run(.called(.failed))
         bench.moment.steadyMilliseconds += 60_000
         _ = bench.run(.tick)
         guard case .unavailable(.readOnly)? = bench.submit(Bench.draft("a")).first else {

@@ -149,7 +149,7 @@ import Wire
 
     @Test func aNodeWithoutALineContinuesToRegister() {
         var bench = Bench()
-        for _ in 0..<5 { #expect(!bench.run(.dialFailed).immediateEffects.isEmpty) }
+        for _ in 0..<5 { #expect(!bench.run(.called(.failed)).immediateEffects.isEmpty) }
         #expect(bench.submit(Bench.draft("a")).count == 1)
         #expect(bench.role.status().backlog == 1)
     }

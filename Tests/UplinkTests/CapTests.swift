@@ -11,7 +11,9 @@ import Vault
 
     /// Returns the bytes that a sender with a large backlog sends in each second under the cap. Each batch is
     /// acknowledged at once.
-    private func seconds(_ count: Int, cap: LineCap, begin: UInt64 = 1_772_521_200_000) -> [Int] {
+    ///
+    /// - Parameter others: bytes that the socket sends in each second beside the batches.
+    private func seconds(_ count: Int, cap: LineCap, begin: UInt64 = 1_772_521_200_000, others: Int = 0) -> [Int] {
         let genesis = LogChain.genesis(cluster: [1], author: 5)
         let entry = [UInt8](repeating: 7, count: 1_000)
         var chain = genesis
@@ -50,11 +52,17 @@ import Vault
             }
             sent.append(bytes)
             now += 1_000
+            sender.count(sent: sent.reduce(0, +) + sent.count * others)
             // Keep-alives prevent a timeout.
             actions = sender.received(.keepAlive(wallMilliseconds: 0, backlog: 0), now: now)
             actions += sender.tick(now: now, wallMilliseconds: begin + UInt64(second + 1) * 1_000)
         }
         return sent
+    }
+
+    @Test(arguments: [0, 6_000, 12_000]) func dataGetOnlyWhatOtherBytesLeaveOfTheCap(others: Int) {
+        let data = seconds(200, cap: LineCap(bytesPerSecond: 16_000), others: others).reduce(0, +)
+        #expect(abs(data - 200 * (16_000 - others)) <= 3 * 16_000)
     }
 
     @Test(arguments: [2_000, 16_000, 64_000] as [UInt32]) func dataFlowsAtTheRateOfTheCap(rate: UInt32) {

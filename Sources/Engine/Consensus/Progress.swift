@@ -56,6 +56,10 @@ package struct Progress: Hashable, Sendable {
     /// check no member has answered yet.
     var isHeard: Bool { active || wasCounted }
 
+    /// True if the member has answered Raft within the last three seconds. An open connection proves less: the threads
+    /// that keep it need no disk. A member that has acknowledged nothing to this leader has one period to answer.
+    package var isAnswering: Bool { active || checksWithoutAnswer < (match > 0 ? 6 : 1) }
+
     /// True if the leader still reaches this member (rules 5 and 9 of elections).
     func countsForQuorum(_ limits: ReplicaLimits) -> Bool {
         active || isReachable && checksWithoutAnswer * limits.electionTicks < limits.messageTicks

@@ -1,3 +1,4 @@
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
 
@@ -6,16 +7,20 @@ package enum Dialer {
     /// Connects to a node. Returns when the peer's certificate is verified and its greeting was read. In TLS 1.3 even a
     /// refused client sees a complete handshake, so the handshake proves nothing.
     ///
-    /// - Parameter identity: nil before the node has joined. Trust is then pinned, and the peer accepts only a join
-    ///   request.
+    /// - Parameters:
+    ///   - identity: nil before the node has joined. Trust is then pinned, and the peer accepts only a join request.
+    ///   - ticket: makes the node at the address pass the connection on (`Relays`). The peer is then the target.
+    ///   - onFailure: receives the traffic of a dial that throws.
     package static func connect(
         host: String, port: Int, cluster: [UInt8], identity: Identity?, trust: Trust,
-        configuration: Configuration = Configuration()
+        configuration: Configuration = Configuration(), ticket: [UInt8]? = nil,
+        onFailure: (Traffic) -> Void = { _ in }
     ) async throws(TransportError) -> Connection {
         let address = "\(host):\(port)"
         let tls = try SessionPipeline.clientContext(identity, trust: trust)
         let eventLoop = MultiThreadedEventLoopGroup.singleton.next()
         let outcome = eventLoop.makePromise(of: Connection.self)
+        let counters = NIOLockedValueBox(Traffic())
         let bootstrap = ClientBootstrap(group: eventLoop)
             .connectTimeout(.milliseconds(configuration.connectMilliseconds))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
@@ -25,13 +30,15 @@ package enum Dialer {
                         to: channel, .client, tls: tls,
                         verifier: PeerVerifier(
                             cluster: cluster, trust: trust, takesLapsed: configuration.takesLapsed, isCaller: true),
-                        configuration: configuration
+                        configuration: configuration, counters: counters
                     ) { result in
                         switch result {
                         case .success(let connection): outcome.succeed(connection)
                         case .failure(let reason): outcome.fail(reason)
                         }
                     }
+                    guard let ticket else { return }
+                    try channel.pipeline.syncOperations.addHandler(RelayPreamble(ticket, counters), position: .first)
                 }
             }
         bootstrap.connect(host: host, port: port).whenFailure { error in
@@ -40,6 +47,7 @@ package enum Dialer {
         do {
             return try await outcome.futureResult.get()
         } catch {
+            onFailure(counters.withLockedValue { $0 })
             throw error as? TransportError ?? .cannotReach(address: address, reason: ConnectFailure(error))
         }
     }

@@ -9,6 +9,7 @@ package final class Listener: Sendable {
     package let connections: AsyncStream<Connection>
     /// Port that was bound. Needed if port 0 was requested.
     package let port: Int
+    package let relays: Relays
 
     private let channel: any Channel
     private let state: State
@@ -33,11 +34,12 @@ package final class Listener: Sendable {
     }
 
     private init(
-        channel: any Channel, port: Int, state: State, connections: AsyncStream<Connection>,
+        channel: any Channel, port: Int, relays: Relays, state: State, connections: AsyncStream<Connection>,
         continuation: AsyncStream<Connection>.Continuation
     ) {
         self.channel = channel
         self.port = port
+        self.relays = relays
         self.state = state
         self.connections = connections
         self.continuation = continuation
@@ -55,6 +57,7 @@ package final class Listener: Sendable {
             State.Current(tls: tls, authorities: identity.authorities, earlier: identity.earlierAuthorities))
         let (connections, continuation) = AsyncStream<Connection>.makeStream()
         let cluster = identity.cluster
+        let relays = Relays(limit: configuration.connectionLimit / 8)
         let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .serverChannelOption(.backlog, value: 128)
@@ -72,7 +75,7 @@ package final class Listener: Sendable {
                     let (tls, authorities, earlier) = state.current.withLockedValue {
                         ($0.tls, $0.authorities, $0.earlier)
                     }
-                    try SessionPipeline.add(
+                    let session = try SessionPipeline.add(
                         to: channel, .server, tls: tls,
                         verifier: PeerVerifier(
                             cluster: cluster, trust: .authorities(authorities), takesLapsed: configuration.takesLapsed,
@@ -89,12 +92,17 @@ package final class Listener: Sendable {
                             onRefusal(address, reason)
                         }
                     }
+                    let gate = RelayGate(relays, session: session, configuration: configuration) {
+                        state.current.withLockedValue { $0.places.markVerified(place) }
+                    }
+                    try channel.pipeline.syncOperations.addHandler(gate, position: .first)
                 }
             }
         do {
             let channel = try await bootstrap.bind(host: host, port: port).get()
             return Listener(
-                channel: channel, port: channel.localAddress?.port ?? port, state: state, connections: connections,
+                channel: channel, port: channel.localAddress?.port ?? port, relays: relays, state: state,
+                connections: connections,
                 continuation: continuation)
         } catch {
             throw .cannotBind(address: "\(host):\(port)", reason: "\(error)")

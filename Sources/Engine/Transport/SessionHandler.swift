@@ -13,6 +13,8 @@ package struct Configuration: Sendable {
     package var greetingMilliseconds: Int64 = 5_000
     /// Time to reach the peer.
     package var connectMilliseconds: Int64 = 5_000
+    /// Time to reach the target of a relay.
+    package var relayConnectMilliseconds: Int64 = 1_500
     /// Time without a received byte after which a peer counts as lost. Both ends send keep-alives far more often.
     package var silenceMilliseconds: Int64 = 60_000
     /// Time limit for the request of a peer without a certificate, counted from its greeting.
@@ -253,6 +255,13 @@ final class SessionHandler: ChannelDuplexHandler {
         onOutcome?(.failure(reason))
         onOutcome = nil
         context?.close(promise: nil)
+    }
+
+    /// Gives up a session before its handshake, and leaves the socket open for a relay.
+    func abandon() {
+        state = .ended
+        deadline?.cancel()
+        onOutcome = nil
     }
 
     private func setDeadline(_ context: ChannelHandlerContext, _ milliseconds: Int64, _ reason: TransportError) {

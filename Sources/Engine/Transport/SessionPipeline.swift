@@ -57,11 +57,12 @@ enum SessionPipeline {
     /// Adds the handlers to a channel. Must be called on the channel's event loop.
     ///
     /// - Parameter counters: receives the traffic of the connection.
+    @discardableResult
     static func add(
         to channel: any Channel, _ side: Side, tls: NIOSSLContext, verifier: PeerVerifier,
         configuration: Configuration, counters: NIOLockedValueBox<Traffic> = NIOLockedValueBox(Traffic()),
         onOutcome: @escaping (Result<Connection, TransportError>) -> Void
-    ) throws {
+    ) throws -> SessionHandler {
         let peer = PeerBox()
         let decoder = FrameDecoder { raw in
             counters.withLockedValue {
@@ -88,5 +89,6 @@ enum SessionPipeline {
         }
         try pipeline.addHandler(ByteToMessageHandler(decoder))
         try pipeline.addHandler(session)
+        return session
     }
 }

@@ -9,7 +9,8 @@ struct DownlinkWindow: Sendable {
     private var isReading = false
     /// The last known position when no item could be sent. Reading continues when there are newer items.
     private var heldAt: UInt64 = 0
-    private var meter = CapMeter()
+    /// Meter of all that the centre sends in this session.
+    var meter = CapMeter()
 
     /// Starts after the position that the territory has stored. After a recovery with loss, that position can exceed
     /// the centre's. Then nothing is sent until the downlink is longer.
@@ -18,6 +19,9 @@ struct DownlinkWindow: Sendable {
     }
 
     mutating func capped(_ cap: LineCap) { meter.set(cap) }
+
+    /// Notes the bytes that the socket has sent in this session.
+    mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
 
     /// Notes the time, and continues what the cap has delayed.
     mutating func pass(now: UInt64, wallMilliseconds: UInt64) -> [UplinkReceiver.Action] {

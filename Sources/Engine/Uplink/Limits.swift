@@ -47,6 +47,15 @@ package enum UplinkLimits {
     package static let deadMilliseconds: UInt64 = 9_000
     /// Pause before the next dial. It doubles from the first to the last of these values.
     package static let dialPauses: ClosedRange<UInt64> = 200...5_000
+    /// Number of rounds of dials that follow each other after `quickPause` while the centre elects a leader.
+    package static let quickRounds = 16
+    package static let quickPause: ClosedRange<UInt64> = 100...150
+    /// Time limit for each phase of a dial if another route is ready.
+    package static let hurriedMilliseconds: UInt64 = 1_000
+    /// Cost of an idle line. Dials that deliver nothing approach it.
+    package static let idleBytesPerSecond: UInt64 = 25
+    /// Longest pause after such dials, unless the cap demands more.
+    package static let longestPause: UInt64 = 300_000
     /// Number of refusals after which a node that needs a new seat dials again at once.
     package static let quickRefusals = 2
     /// Pause after a refusal that only an operator can end.

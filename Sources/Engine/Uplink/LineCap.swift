@@ -1,8 +1,8 @@
 /// Limit for data on a territory's line, by bytes and by time of day. It is set at the centre and applies at both ends.
 /// Control messages (hello, frontiers, keep-alives, queries) are never delayed, because they are small and callers wait
-/// for them.
+/// for them. Their bytes count all the same, as do handshakes, so data wait longer.
 package struct LineCap: Hashable, Sendable {
-    /// Maximum bytes of entries or downlink items per second and direction, before compression; 0 means no limit.
+    /// Maximum bytes per second and direction; 0 means no limit. Data count with their size before compression.
     package var bytesPerSecond: UInt32
     /// Minutes of the day (UTC+5) between which data can be sent. `to` before `from` spans midnight. Equal values mean
     /// always.
@@ -40,6 +40,10 @@ struct CapMeter: Sendable {
     private var credit: Int64 = 0
     private var filledAt: UInt64?
     private var isOpen = true
+    /// Bytes of data that are paid for, and that no count of the socket has included yet.
+    private var prepaid = 0
+    /// Last count of the socket.
+    private var counted = 0
 
     mutating func set(_ cap: LineCap) {
         guard cap != self.cap else { return }
@@ -68,6 +72,20 @@ struct CapMeter: Sendable {
     }
 
     mutating func spend(_ bytes: Int) {
-        if cap.bytesPerSecond > 0 { credit -= Int64(bytes) }
+        guard cap.bytesPerSecond > 0 else { return }
+        credit -= Int64(bytes)
+        prepaid += bytes
+    }
+
+    /// Charges the bytes on the line that were not data: handshakes, headers, control messages and answers.
+    ///
+    /// - Parameters:
+    ///   - total: bytes that this end has passed to its sockets since the meter was created.
+    ///   - isSettled: true if no data are in flight. What compression has saved then pays for nothing later.
+    mutating func count(total: Int, isSettled: Bool) {
+        let bytes = max(0, total - counted)
+        counted = max(counted, total)
+        if cap.bytesPerSecond > 0 { credit -= Int64(max(0, bytes - prepaid)) }
+        prepaid = isSettled ? 0 : max(0, prepaid - bytes)
     }
 }

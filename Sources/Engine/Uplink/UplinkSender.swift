@@ -76,6 +76,8 @@ package struct UplinkSender: Sendable {
     /// Number of refusals since the last welcome or new seat.
     private var refusals = 0
     private var helloWall: UInt64 = 0
+    /// True if the latest session has done its work: the centre has acknowledged entries, or none were due.
+    package private(set) var hasDelivered = false
 
     private struct UnderWay: Hashable, Sendable {
         var end: Frontier
@@ -106,6 +108,7 @@ package struct UplinkSender: Sendable {
     package mutating func connected(_ hello: Hello, now: UInt64) -> [Action] {
         forgetSession()
         state = .helloSent
+        hasDelivered = false
         lastHeard = now
         lastKeepAlive = now
         helloWall = hello.wallMilliseconds
@@ -116,6 +119,7 @@ package struct UplinkSender: Sendable {
     package mutating func reseat(_ reseat: Reseat, now: UInt64) -> [Action] {
         forgetSession()
         state = .reseating
+        hasDelivered = false
         lastHeard = now
         lastKeepAlive = now
         return [.send(.reseat(reseat))]
@@ -153,6 +157,12 @@ package struct UplinkSender: Sendable {
         meter.pass(now: now, wallMilliseconds: wallMilliseconds)
     }
 
+    /// Notes the bytes that this node has sent to the centre since its start, on all connections.
+    package mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
+
+    /// True if the centre has sent nothing for so long that the session counts as lost.
+    package func isSilent(now: UInt64) -> Bool { now >= lastHeard + UplinkLimits.deadMilliseconds }
+
     /// Notes the frontier from a receipt file. The caller has compared its digest with this log. During a session only
     /// the centre's messages count.
     ///
@@ -175,7 +185,7 @@ package struct UplinkSender: Sendable {
         case .disconnected, .refused:
             return []
         case .helloSent, .reseating, .comparing, .streaming:
-            if now >= lastHeard + UplinkLimits.deadMilliseconds {
+            if isSilent(now: now) {
                 return [.close(reason: "the centre has sent nothing for \(now - lastHeard) ms")]
             }
             meter.pass(now: now, wallMilliseconds: wallMilliseconds)
@@ -212,6 +222,7 @@ package struct UplinkSender: Sendable {
             forgetSession()
             state = .disconnected
             refusals = 0
+            hasDelivered = true
             return [.reseated(answer), .close(reason: "this node has a new seat, as author \(answer.author)")]
         case (.reseating, .frontier), (.reseating, .downlink), (.reseating, .answer), (.reseating, .keepAlive),
             (.reseating, .former):
@@ -234,7 +245,11 @@ package struct UplinkSender: Sendable {
                 ? [] : [.close(reason: "the centre sent more downlink items than the window allows")]
         case (.streaming, .answer(let number, let bytes)), (.comparing, .answer(let number, let bytes)):
             return [.answered(number: number, bytes: bytes)]
-        case (.streaming, .keepAlive), (.comparing, .keepAlive):
+        case (.streaming, .keepAlive):
+            // A cap can hold the whole backlog for hours.
+            if underWay.isEmpty, !isReading { hasDelivered = true }
+            return []
+        case (.comparing, .keepAlive):
             return []
         case (.helloSent, _), (.reseating, _), (.comparing, _), (.streaming, _):
             return [.close(reason: "the centre sent a message that is not allowed at this point")]
@@ -286,6 +301,7 @@ package struct UplinkSender: Sendable {
         sent = frontier
         // After a recovery with loss, the centre may have less than before. It then receives the missing entries again.
         acknowledged = frontier
+        hasDelivered = backlog == 0
         // This message leaves after the pass is stored, so it proves to the centre that the pass arrived.
         let word = keepAlive(helloWall)
         defer { unread = [] }
@@ -311,6 +327,7 @@ package struct UplinkSender: Sendable {
             underWay.removeFirst()
         }
         acknowledged = frontier
+        hasDelivered = true
         return [.acknowledged(frontier)] + next()
     }
 

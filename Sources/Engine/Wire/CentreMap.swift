@@ -9,6 +9,9 @@ package struct CentreMap: Hashable, Sendable {
     /// Number of times that the centre was recovered after a lost quorum, as this node knows it. A node that knows a
     /// later generation does not talk to a node of an earlier one.
     package var generation: UInt32
+    /// Ticket with which the sender, a follower, passes one new connection on to the leader. Empty if the sender knows
+    /// no leader, and for a territory below level 5.
+    package var relayTicket: [UInt8] = []
 
     package init(addresses: [String], isLeader: Bool, generation: UInt32 = 0) {
         self.addresses = addresses
@@ -24,5 +27,6 @@ extension CentreMap: WireMessage {
         try coder.list(1, &addresses, "addresses", most: Membership.membersMax)
         try coder.value(2, &isLeader, "leader")
         try coder.value(3, &generation, "generation")
+        try coder.value(4, &relayTicket, "ticket")
     }
 }

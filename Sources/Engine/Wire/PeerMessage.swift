@@ -77,6 +77,8 @@ package struct PeerState: Hashable, Sendable {
     package var lacksIndex = false
     /// True if the node does not trust its clock, and refuses the lead. Sent only to programs of level 5 or higher.
     package var hasWrongClock = false
+    /// True while the node's turns stand still. Sent only to programs of level 5 or higher.
+    package var isStalled = false
     /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
     package var decidedLevel = Level.first
 
@@ -100,6 +102,7 @@ package struct PeerState: Hashable, Sendable {
     package func readable(at level: Level) -> PeerState {
         var state = self
         if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
+        if level < .fifth { state.isStalled = false }
         guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
         (state.sums, state.wantsCopy) = ([], false)
@@ -237,6 +240,7 @@ extension PeerState: StrictMessage {
         try coder.value(14, &lacksIndex, "index")
         try coder.value(15, &hasWrongClock, "clock")
         try coder.value(16, &decidedLevel, "level")
+        try coder.value(17, &isStalled, "standstill")
     }
 }
 

@@ -1,4 +1,6 @@
+import Foundation
 import Glibc
+import Synchronization
 
 /// Messages to the service manager that started this process, such as systemd. `sd_notify(3)` describes the protocol.
 enum ServiceManager {
@@ -8,6 +10,29 @@ enum ServiceManager {
         guard let name = getenv("NOTIFY_SOCKET") else { return }
         send("READY=1", to: String(cString: name))
     }
+
+    private static let isStuck = Mutex<@Sendable () -> Bool>({ false })
+
+    /// Feeds the watchdog of the service manager, if it has one, except while the probe of `starve(while:)` holds. Call
+    /// this before the node opens its files: the watchdog outlives a `Restart`, and opening a store can take hours.
+    static func feedWatchdog() {
+        let environment = ProcessInfo.processInfo.environment
+        guard let name = environment["NOTIFY_SOCKET"], let limit = environment["WATCHDOG_USEC"].flatMap({ UInt64($0) }),
+            limit > 0, environment["WATCHDOG_PID"].map({ $0 == "\(getpid())" }) ?? true
+        else { return }
+        let pause = Int32(clamping: max(10, limit / 4_000))
+        // A thread of its own, because a busy node can delay the shared ones.
+        Thread.detachNewThread {
+            while true {
+                let probe = isStuck.withLock { $0 }
+                if !probe() { send("WATCHDOG=1", to: name) }
+                poll(nil, 0, pause)
+            }
+        }
+    }
+
+    /// Lets the service manager end this process if the probe holds for the time of its watchdog.
+    static func starve(while probe: @escaping @Sendable () -> Bool) { isStuck.withLock { $0 = probe } }
 
     /// - Parameter name: a path, or `@` and the name of an abstract socket.
     private static func send(_ message: String, to name: String) {

@@ -41,6 +41,8 @@ final class CentreHost {
     var hasTurn = false
     var isApplying = false
     var pausedUntil: UInt64 = 0
+    /// Time at which the last turn began.
+    var turnedAt: UInt64 = 0
     /// Time until which the disk is full.
     var fullUntil: UInt64 = 0
     /// Free bytes on the disk beside the node's own files, for copies of its store; nil if there is no limit.

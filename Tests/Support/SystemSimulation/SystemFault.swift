@@ -30,10 +30,14 @@ package struct SystemFault: Sendable {
         case putBackVoter, copyBetweenLeads, startsWithWrongClock
         // Only in seeds from `withHostileTexts` on: a byte changes in the Raft log of a stopped voter.
         case damageVoter
+        // Only in seeds from `withDials` on: the leader's turns stand still for long, a territory reaches one node of
+        // the centre only, a line works in one direction.
+        case stallLeader, reachOneVoter, oneWayLine
 
         fileprivate static let rare: [Kind] = [.putBackVoter, .copyBetweenLeads, .startsWithWrongClock]
+        fileprivate static let half: [Kind] = [.stallLeader, .reachOneVoter, .oneWayLine]
         fileprivate static let apart: [Kind] =
-            [.retireBody, .reseatBody, .lineFlaps, .imagedWhenRefused, .copiedWhenSeated, .damageVoter] + rare
+            [.retireBody, .reseatBody, .lineFlaps, .imagedWhenRefused, .copiedWhenSeated, .damageVoter] + rare + half
         fileprivate static let weighed = allCases.filter { !apart.contains($0) }
         fileprivate static let ofStorms: [Kind] = [
             .copyDirectory, .putBackDirectory, .putBackMachine, .putBackMachine, .putBackStore, .copiedTwice,
@@ -202,6 +206,15 @@ package struct SystemMix: Sendable {
             SystemFault(
                 number: count + number, time: UInt64(dice.next(in: 3_000_000...duration)), kind: .damageVoter,
                 dice: SplitMix(seed: dice.next()))
+        }
+    }
+
+    /// Draws nodes and lines that neither work nor fail.
+    func drawHalfFaults(_ dice: inout SplitMix, after count: Int) -> [SystemFault] {
+        (0..<dice.next(in: 2...8)).map { number in
+            SystemFault(
+                number: count + number, time: UInt64(dice.next(in: 2_000_000...duration)),
+                kind: dice.pick(SystemFault.Kind.half), dice: SplitMix(seed: dice.next()))
         }
     }
 

@@ -63,6 +63,7 @@ extension SystemWorld {
             try centre.backUp()
             agenda.add(.putBack(centre), after: dice.next(in: 500_000...6_000_000))
         case .copyBetweenLeads: prepareQuietJoin()
+        case .stallLeader, .reachOneVoter, .oneWayLine: impair(fault.kind, centre, territory, &dice)
         case .damageVoter: try damage(centre, &dice)
         case .startsWithWrongClock: try startWithWrongClock(territory, &dice)
         }
@@ -215,6 +216,7 @@ extension SystemWorld {
         try copyCentre()
         cutPeers = []
         cutLines = []
+        blocked = []
         mend { _ in true }
         for host in centres {
             (host.pausedUntil, host.endsAt, host.fullUntil, host.skew) = (0, nil, 0, 0)

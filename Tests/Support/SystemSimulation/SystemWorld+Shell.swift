@@ -20,7 +20,7 @@ extension SystemWorld {
         case .snapshotNeeded(let peer): try copyNeeded(of: host, by: peer)
         case .drawElectionTicks(let range): give(.electionTicks(chance.next(in: range)), to: host)
         case .send(let session, let message): try send(message, on: session, isUpward: false)
-        case .close(let session, _): close(session)
+        case .close(let session, _): closeAtCentre(session)
         case .became(let standing):
             if standing.role == .leader { say("centre-\(host.id) leads term \(standing.term)") }
             if standing.role != .leader, host.offers.stepDown(now: instant) { give(.holdLog(false), to: host) }
@@ -128,6 +128,7 @@ extension SystemWorld {
         case .dial(let range):
             let pause = chance.next(in: Int(range.lowerBound)...Int(range.upperBound))
             agenda.add(.dial(host, run: host.run), after: pause * 1000)
+        case .call(let call): begin(call, from: host)
         case .probeSpace: give(.space(agenda.now >= host.fullUntil), to: host)
         case .drawSeed: drawSeed(host)
         case .moveAside: try host.moveAside()
@@ -171,23 +172,6 @@ extension SystemWorld {
 
     // MARK: - Lines of territories
 
-    func dial(_ host: TerritoryHost, _ run: Int) {
-        guard host.run == run, host.isUp else { return }
-        let centre = centres[host.dials % centres.count]
-        host.dials += 1
-        guard centre.isUp, !cutLines.contains(Self.line(host.number, Int(centre.id.number))) else {
-            return give(.dialFailed, to: host)
-        }
-        if let level = centre.role?.level { host.levelInForce.raise(to: level) }
-        let line = Line(Session(nextSession), host, centre)
-        nextSession += 1
-        lines[line.session] = line
-        let pass = withUnsafeBytes(of: (chance.next(), chance.next())) { [UInt8]($0) }
-        give(.linkUp(line.session), to: host)
-        let peer = CentrePeer(name: host.name.lowercased() + "-1", territory: host.name)
-        give(.linkUp(line.session, peer, pass: pass), to: centre)
-    }
-
     func carries(_ line: Line) -> Bool {
         line.isUp && line.runs.territory == line.territory.run && line.runs.centre == line.centre.run
             && line.territory.isUp && line.centre.isUp
@@ -210,8 +194,8 @@ extension SystemWorld {
         }
         // A cut line either holds its messages and delivers them in order once it is mended, or becomes half open and
         // drops them. Only missing keep-alives reveal a half-open line.
-        if line.isStuck { return }
-        if cutLines.contains(Self.line(line.territory.number, Int(line.centre.id.number))) {
+        if line.isStuck || loses(line, isUpward: isUpward) { return }
+        if cutLines.contains(Self.line(line.territory.number, Int(line.door.id.number))) {
             if line.held.isEmpty, chance.next(below: 2) == 0 { line.isStuck = true }
             return line.held.append((message, isUpward))
         }

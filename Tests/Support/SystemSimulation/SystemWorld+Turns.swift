@@ -13,6 +13,7 @@ extension SystemWorld {
             return agenda.add(.turnCentre(host, run: run), after: Int(host.pausedUntil - agenda.now))
         }
         host.hasTurn = false
+        host.turnedAt = agenda.now
         turns += 1
         let waiting = host.deferred + host.inbox
         (host.deferred, host.inbox) = ([], [])

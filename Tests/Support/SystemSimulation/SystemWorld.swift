@@ -33,6 +33,10 @@ package final class SystemWorld {
         case toTerritory(Line, UplinkMessage)
         case lineDown(Line)
         case dial(TerritoryHost, run: Int)
+        case dialEnds(TerritoryHost, run: Int, CentreHost, CentreHost?, isBlocked: Bool)
+        case unblock(Set<Direction>)
+        case giveTerritory(TerritoryHost, TerritoryInput)
+        case lineTrialEnds(LineTrial, [(TerritoryHost, EntryIndex)])
         case seatNext
         case startCentre(CentreHost)
         case startTerritory(TerritoryHost)
@@ -62,6 +66,11 @@ package final class SystemWorld {
         let territory: TerritoryHost
         let centre: CentreHost
         let runs: (territory: Int, centre: Int)
+        /// Node that the territory has dialled: `centre`, or a follower that passes the bytes on.
+        let door: CentreHost
+        let doorRun: Int
+        /// Directions in which the connection delivers nothing any more; true is the one to the centre.
+        var lost: Set<Bool> = []
         var isUp = true
         var arrival: (up: UInt64, down: UInt64) = (0, 0)
         /// Messages that were sent while the line was cut.
@@ -74,7 +83,9 @@ package final class SystemWorld {
         var pass: [UInt8]?
         var frontier: Frontier?
 
-        init(_ session: Session, _ territory: TerritoryHost, _ centre: CentreHost) {
+        init(_ session: Session, _ territory: TerritoryHost, _ centre: CentreHost, through: CentreHost?) {
+            door = through ?? centre
+            doorRun = door.run
             self.session = session
             self.territory = territory
             self.centre = centre
@@ -104,6 +115,11 @@ package final class SystemWorld {
     /// Cut connections, as values of `line(_:_:)`: between voters, and between a territory's node and a voter.
     var cutPeers: Set<Int> = []
     var cutLines: Set<Int> = []
+    /// Directions of lines that lose all messages.
+    var blocked: Set<Direction> = []
+    /// Number of trials of lines that have begun.
+    var lineTrials = 0
+    var isInLineTrial = false
     var isHealing = false
     var healingSince: UInt64 = 0
     var alike = AppliedAlike()
@@ -156,6 +172,8 @@ package final class SystemWorld {
         chance = SplitMix(seed: dice.next())
         var mix = SystemMix(&dice, reduction)
         if seed >= Self.withCases { mix.prepareCases(isLogShort: seed % 2 == 0) }
+        // The time for cards to arrive is promised for lines within a country.
+        if seed >= Self.withDials { mix.delay = 200...min(mix.delay.upperBound, 50_000) }
         self.mix = mix
         var drawn = mix.drawFaults(&dice)
         if seed >= Self.withAllEvents { drawn += mix.drawClockJumps(&dice, after: drawn.count) }
@@ -164,6 +182,7 @@ package final class SystemWorld {
         if seed >= Self.withCases { drawn += mix.drawQuietJoin(&dice, after: drawn.count) }
         if seed >= Self.withLastActs { drawn += mix.drawBundles(&dice, after: drawn.count) }
         if seed >= Self.withHostileTexts { drawn += mix.drawDamage(&dice, after: drawn.count) }
+        if seed >= Self.withDials { drawn += mix.drawHalfFaults(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
 
@@ -183,7 +202,7 @@ package final class SystemWorld {
             try createCentre()
             while let item = agenda.next() {
                 try execute(item)
-                if isHealing, try isHealed(), !beginLastActs() { break }
+                if isHealing, !isInLineTrial, try isHealed(), try !beginLineTrial(), !beginLastActs() { break }
             }
             try checkAtRest()
             try loseCentre()
@@ -268,6 +287,11 @@ package final class SystemWorld {
             give(.received(line.session, message), to: line.territory)
         case .lineDown(let line): lineDown(line)
         case .dial(let host, let run): dial(host, run)
+        case .dialEnds(let host, let run, let door, let target, let isBlocked):
+            if host.run == run, host.isUp { endDial(of: host, door, target, isBlocked: isBlocked) }
+        case .unblock(let directions): if !isInLineTrial { blocked.subtract(directions) }
+        case .giveTerritory(let host, let input): give(input, to: host)
+        case .lineTrialEnds(let trial, let due): try endLineTrial(trial, due)
         case .seatNext: seatNext()
         case .startCentre(let host): try start(host)
         case .startTerritory(let host): try start(host)
@@ -278,13 +302,7 @@ package final class SystemWorld {
         case .work(let host): try work(host)
         case .operate: try operate()
         case .compare: try compare()
-        case .mendLine(let territory, let centre):
-            if territory < 0 {
-                cutPeers.remove(centre)
-            } else {
-                cutLines.remove(Self.line(territory, centre))
-                mend { $0.territory.number == territory && Int($0.centre.id.number) == centre }
-            }
+        case .mendLine(let territory, let centre): mendLine(territory, centre)
         case .closing(let place, var dice): if !isHealing { askClosing(of: place, .retireBody, &dice) }
         case .cutLine(let host, let pause): for centre in centres { cutOff(host, from: centre, for: pause) }
         case .fault: try fault()
@@ -295,6 +313,15 @@ package final class SystemWorld {
         case .eraseTerritory(let host, let run): if host.run == run, host.isUp { try erase(host) }
         case .keysAgain(let host, let run): if host.run == run, host.isUp { try getKeysAgain(host) }
         case .lastAct: try continueLastActs()
+        }
+    }
+
+    private func mendLine(_ territory: Int, _ centre: Int) {
+        if territory < 0 {
+            cutPeers.remove(centre)
+        } else {
+            cutLines.remove(Self.line(territory, centre))
+            mend { $0.territory.number == territory && Int($0.door.id.number) == centre }
         }
     }
 
@@ -336,6 +363,7 @@ package final class SystemWorld {
         } catch {
             throw Violation("restart", "\(host.label) does not start: \(error)")
         }
+        host.dialled = Dials()
         say("\(host.label) starts at \(host.last)")
         give(.started(nonceSalt: host.sealer.salt, software: "simulated"), to: host)
         agenda.add(.tickTerritory(host, run: host.run), after: chance.next(in: 1...1_000_000))

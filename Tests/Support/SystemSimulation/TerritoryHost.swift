@@ -46,6 +46,7 @@ final class TerritoryHost {
     var isMisled = false
     var endsAt: Stage?
     var dials = 0
+    var dialled = SystemWorld.Dials()
     private var synced = 0
     private var turnsSinceCheckpoint = 0
     let leaves = Leaves(after: 0)

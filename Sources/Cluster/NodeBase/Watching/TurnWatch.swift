@@ -1,9 +1,10 @@
+import Roles
 import Synchronization
 
 /// Time since a node's turns last moved. Ticks cause a turn at least every second, unless a disk hangs.
 package final class TurnWatch: Sendable {
     /// Standstill after which the node counts as unable to do its work.
-    static let hanging = Duration.seconds(5)
+    static let hanging = Duration.milliseconds(Standstill.milliseconds)
     /// Standstill after which only a restart can help.
     static let dead = Duration.seconds(60)
 
@@ -15,6 +16,10 @@ package final class TurnWatch: Sendable {
     package func moved() { last.withLock { $0 = .now } }
 
     var standstill: Duration { .now - last.withLock { $0 } }
+
+    package var standstillMilliseconds: UInt64 { UInt64(max(0, standstill / .milliseconds(1))) }
+
+    package var isStalled: Bool { standstill >= Self.hanging }
 
     package var isDead: Bool { standstill >= Self.dead }
 

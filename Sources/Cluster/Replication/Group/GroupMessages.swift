@@ -187,6 +187,7 @@ package final class GroupMessages: Sendable {
         state.sums = store.sums
         state.decidedLevel = store.levelInForce.decided
         state.lacksIndex = store.index.lacks > 0
+        state.isStalled = node.watch.isStalled
         state.hasWrongClock = node.published.clockFault != nil
         state.wantsCopy = states.wantsCopy && receiver.head == nil
         state.webEndMilliseconds = HTTPSCertificate.shared.nearEnd * 1_000

@@ -83,9 +83,6 @@ package final class LineFaults: Sendable {
     /// Forgets all faults, because the node needs no other line now.
     func clearAll() { known.withLock { $0 = [:] } }
 
-    /// True if the address did not answer at the last dial. The next dial can take as long as a time limit.
-    func isSilent(_ address: String) -> Bool { known.withLock { $0[address]?.fault.cause == .noAnswer } }
-
     /// Returns the faults of these addresses, in their order.
     package func answers(for addresses: [String]) -> [LineFaultAnswer] {
         known.withLock { known in

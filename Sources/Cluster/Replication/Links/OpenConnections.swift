@@ -46,6 +46,9 @@ package final class OpenConnections: Sendable {
         }
     }
 
+    /// Adds the traffic of a dial that has opened no session.
+    func count(wasted traffic: Traffic) { state.withLock { $0.past.add(traffic) } }
+
     package func send(_ message: UplinkMessage, to session: Session) {
         state.withLock { $0.open[session.number] }?.post(.uplink(message), message.priority)
     }

@@ -55,12 +55,12 @@ package struct Sessions {
     func run(_ listener: Listener) async {
         await withDiscardingTaskGroup { group in
             for await connection in listener.connections {
-                group.addTask { await serve(connection) }
+                group.addTask { await serve(connection, listener.relays) }
             }
         }
     }
 
-    private func serve(_ connection: Transport.Connection) async {
+    private func serve(_ connection: Transport.Connection, _ relays: Relays) async {
         guard let peer = connection.peer else {
             if let ended = connection.certificate {
                 // A removed node can have missed the replacement of the authority.
@@ -80,7 +80,11 @@ package struct Sessions {
             }
             return await peers.serve(connection, replica, name: peer.name)
         }
-        let map = addresses.map(node.published.standing)
+        let standing = node.published.standing
+        var map = addresses.map(standing)
+        if !map.isLeader, let leader = standing?.leader {
+            map.relayTicket = ticket(to: leader, for: peer.name, on: connection, relays)
+        }
         connection.post(.centre(map), .control)
         guard map.isLeader else { return connection.close("this node does not lead the centre now") }
         if let refusal = connection.greeting.refusalOfTerritory(release: Release.software) {
@@ -91,6 +95,19 @@ package struct Sessions {
         if let certificate = connection.certificate { noteRenewal(certificate) }
         let key = connection.certificate?.keyDigest
         await converse(connection, CentrePeer(name: peer.name, territory: peer.place, key: key))
+    }
+
+    /// Returns a ticket with which a territory reaches the leader through this node; empty if it gets none.
+    private func ticket(
+        to leader: ReplicaID, for name: String, on connection: Transport.Connection, _ relays: Relays
+    ) -> [UInt8] {
+        guard connection.greeting.programLevel >= .fifth,
+            !law.current.authority.isRefused(connection.certificate?.keyDigest.hex ?? ""),
+            let (host, port) = peers.address(of: leader).flatMap(HostAndPort.parse)
+        else { return [] }
+        let ticket = SystemRandom.bytes(Relays.ticketBytes)
+        relays.offer(ticket, to: name, host: host, port: port)
+        return ticket
     }
 
     private func converse(_ connection: Transport.Connection, _ peer: CentrePeer) async {

@@ -37,7 +37,7 @@ extension CentreLink {
         guard let (host, port) = HostAndPort.parse(address), let connection = try? await connect(host, port) else {
             return .silent
         }
-        defer { connection.close("the answer is read") }
+        defer { hangUp(connection) }
         guard connection.peer?.role == .centre else { return .silent }
         var messages = connection.messages.makeAsyncIterator()
         guard case .centre(let map)? = try? await messages.next(), addresses.admits(map), !addresses.isLater(map) else {

@@ -47,7 +47,14 @@ package actor CentreNode: TurnTaking {
     static let questionsWaiting = 1_024
 
     private nonisolated let publishing = Mutex(PublishedState())
-    package nonisolated var published: PublishedState { publishing.withLock { $0 } }
+    /// State after the last turn. A leader whose turns stand still appears without the lead (`Standstill`).
+    package nonisolated var published: PublishedState {
+        var state = publishing.withLock { $0 }
+        let (standstill, voters) = (watch.standstillMilliseconds, state.membership?.voters.count ?? 1)
+        state.standing = state.standing.map { Standstill.claim($0, standstill: standstill, voters: voters) }
+        if state.standing?.role != .leader { state.openTerm = nil }
+        return state
+    }
 
     /// Result of the first lead: true once this replica leads and its start entry is applied, false if the node stops
     /// before.

@@ -9,6 +9,7 @@ package import Storage
 package import Synchronization
 package import TerritoryShard
 package import Uplink
+import Transport
 import Vault
 
 /// Node of a territory: carries out what `Roles.Territory` decides, with a real disk, a real connection and real time.
@@ -41,10 +42,15 @@ package actor TerritoryNode: TurnTaking {
     package nonisolated let receipts = Replies<ReceiptOutcome?>(first: 1 << 62)
     /// Reached when the start check has decided whether this node may assign numbers, or when the node stops before.
     package nonisolated let settled = Milestone()
-    /// Requests to connect to the centre, each with a pause in milliseconds. The link's task reads them.
-    nonisolated let dialing: AsyncStream<UInt64>
+    /// Orders of the role about dialling. The link's task reads them, and answers each before the next one comes.
+    nonisolated let dialing: AsyncStream<DialOrder>
 
-    private let dial: AsyncStream<UInt64>.Continuation
+    enum DialOrder: Sendable {
+        case wait(milliseconds: UInt64)
+        case call(DialPlan.Call)
+    }
+
+    private let dial: AsyncStream<DialOrder>.Continuation
     /// Runs the reads for the connection, one after another, so that no turn waits for them.
     private let reading = DispatchQueue(label: "esep.territory.reads", qos: .userInitiated)
     private let clock = SystemClock()
@@ -107,6 +113,12 @@ package actor TerritoryNode: TurnTaking {
         package var trust: DirectoryTrust
         /// Limit for data on the line, from the centre's last welcome.
         package var cap: LineCap
+    }
+
+    /// Passes the bytes of all connections so far to the role, which charges them to the line's cap.
+    package nonisolated func countTraffic() {
+        let traffic = lines.traffic
+        give(.traffic(sent: traffic.wireOut, received: traffic.wireIn))
     }
 
     /// Progress of the logs that former seats of this territory wrote.
@@ -246,7 +258,8 @@ package actor TerritoryNode: TurnTaking {
     private func perform(_ effect: TerritoryTurn.ImmediateEffect) throws(StorageError) {
         switch effect {
         case .answered(let question, let bytes): questions.give(question, bytes)
-        case .dial(let pause): dial.yield(UInt64.random(in: pause))
+        case .dial(let pause): dial.yield(.wait(milliseconds: UInt64.random(in: pause)))
+        case .call(let call): dial.yield(.call(call))
         case .probeSpace: give(.space(DiskSpace.isEnough(at: directory)))
         case .drawSeed: give(.seed(try reseating.seed(for: store)))
         case .moveAside:
@@ -319,7 +332,8 @@ extension TerritoryInput {
     fileprivate var isOfLine: Bool {
         switch self {
         case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead: true
-        case .started, .submit, .access, .linkUp, .linkDown, .dialFailed, .carried, .space, .seed, .moved,
+        case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .space, .seed,
+            .moved,
             .clockHeard, .clockTrusted, .indexed, .tick:
             false
         }

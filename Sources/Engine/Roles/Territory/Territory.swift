@@ -33,6 +33,7 @@ package struct Territory: Sendable {
     package internal(set) var state: TerritoryState
 
     var uplink: UplinkSender
+    var dialling = DialPlan()
     /// Limit that the centre sets for this territory's data on the line.
     package var cap: LineCap { uplink.cap }
     var session: Session?
@@ -102,8 +103,8 @@ package struct Territory: Sendable {
                 identities += batch.entries.compactMap { EntryCodec.record(of: $0) }
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
-            case .started, .access, .linkUp, .linkDown, .dialFailed, .received, .partialMessage, .capped, .logRead,
-                .toldRead,
+            case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
+                .capped, .logRead, .toldRead,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed:
                 continue
             }
@@ -155,7 +156,8 @@ package struct Territory: Sendable {
             work.turn.effectsAfterCommit.append(.answer(ticket, outcomes))
         case .access(let ticket, let entry):
             record(entry, for: ticket, &work)
-        case .linkUp, .linkDown, .dialFailed, .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead:
+        case .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage, .capped, .logRead,
+            .digestRead, .toldRead:
             takeLink(input, &work)
         case .carried(let ticket, let frontier, let downlink):
             takeCarried(ticket, frontier, downlink, &work)

@@ -12,18 +12,19 @@ extension Territory {
                 work.turn.effectsAfterCommit.append(.close(older, reason: "a newer connection has replaced this one"))
             }
             session = newer
+            dialling.connected(now: now)
             // Messages leave after the commit, so they may refer to entries of this turn.
             perform(uplink.appended(to: held), &work)
             openSession(hello(work), &work)
         case .linkDown(let lost) where lost == session:
-            session = nil
             clock.lostLine()
-            work.turn.immediateEffects.append(.dial(after: uplink.disconnected()))
+            dialAgain(&work)
             startServing(unconfirmedBecause: "the line to the centre closed before the first answer", &work)
-        case .dialFailed where session == nil:
-            clock.lostLine()
-            work.turn.immediateEffects.append(.dial(after: uplink.disconnected()))
-            startServing(unconfirmedBecause: "the centre cannot be reached", &work)
+        case .dialDue(let known) where session == nil: perform(dialling.begin(known, now: now, cap: cap), &work)
+        case .called(let outcome) where session == nil: perform(dialling.called(outcome, now: now, cap: cap), &work)
+        case .traffic(let sent, let received):
+            uplink.count(sent: sent)
+            dialling.count(sent: sent, received: received)
         case .partialMessage(let from) where from == session: uplink.partialMessage(now: now)
         case .capped(let from, let cap) where from == session:
             uplink.capped(cap, now: now, wallMilliseconds: work.moment.wallMilliseconds)
@@ -101,9 +102,8 @@ extension Territory {
 
     mutating func leave(_ left: Session, _ reason: String, _ work: inout TurnWork) {
         work.turn.effectsAfterCommit.append(.close(left, reason: reason))
-        work.turn.immediateEffects.append(.dial(after: uplink.disconnected()))
         work.turn.remarks.append("the connection to the centre is closed: \(reason)")
-        session = nil
+        dialAgain(&work)
     }
 
     // MARK: Downlink

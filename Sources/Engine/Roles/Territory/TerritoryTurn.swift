@@ -14,8 +14,12 @@ package enum TerritoryInput: Sendable {
     case linkUp(Session)
     /// The connection is closed.
     case linkDown(Session)
-    /// A dial to the centre has failed.
-    case dialFailed
+    /// The pause of `dial` is over, and the node knows these addresses of the centre.
+    case dialDue(DialPlan.Addresses)
+    /// The dial of `call` has opened no session.
+    case called(DialPlan.Outcome)
+    /// Bytes on all connections to the centre since the start, with handshakes and failed dials.
+    case traffic(sent: Int, received: Int)
     case received(Session, UplinkMessage)
     /// Part of a message has arrived.
     case partialMessage(Session)
@@ -138,8 +142,10 @@ extension TerritoryTurn {
     package enum ImmediateEffect: Sendable {
         /// The answer to a query that this node has forwarded.
         case answered(question: UInt64, bytes: [UInt8])
-        /// Dial the centre after a random pause within this range of milliseconds.
+        /// Wait for a random time within this range of milliseconds. `dialDue` follows.
         case dial(after: ClosedRange<UInt64>)
+        /// Dial this route. `linkUp` or `called` follows.
+        case call(DialPlan.Call)
         /// Check if the disk has space again. `space` returns the result.
         case probeSpace
         /// Draw and store the seed of a new author's key tree, or find the seed that was drawn for this log before.

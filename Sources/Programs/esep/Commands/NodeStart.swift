@@ -119,6 +119,7 @@ struct NodeStart: Command {
                 limit to \(OpenFileLimit.wanted) with LimitNOFILE of the service or `ulimit -n`
                 """)
         }
+        ServiceManager.feedWatchdog()
         let node = try await Wiring.house.open(
             OpenOptions(
                 directory: absolute(data), secretFile: secretFile.map(absolute), peer: peer,
@@ -143,6 +144,8 @@ struct NodeStart: Command {
                     guard !node.isStopping else { return }
                     restart.say(ready: "ready \(identity.name) \(addresses.socket)\(network)")
                     ServiceManager.reportReady()
+                    // A stop has its own time limit, and a node that installs a store runs no turns.
+                    ServiceManager.starve { !node.isStopping && !node.condition.isAlive }
                 }
             })
         let mustRestart: Bool

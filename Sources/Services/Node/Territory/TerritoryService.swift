@@ -160,6 +160,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     private func tick() async {
         while !Task.isCancelled {
             for session in node.lines.partialMessage() { node.give(.partialMessage(session)) }
+            node.countTraffic()
             node.give(.tick)
             if node.lines.line.isOpen { lastContact.note() }
             refusedCards.save()

@@ -83,7 +83,7 @@ extension RestoreWorld {
         case .moveAside:
             guard let moved = try process.parts.moving.next(after: process.role.state.last) else { return }
             territory.inbox.insert(moved, at: 0)
-        case .probeSpace, .answered: break
+        case .probeSpace, .answered, .call: break
         }
     }
 
@@ -128,7 +128,7 @@ extension RestoreWorld {
     func dial(_ territory: TerritoryMachine) throws {
         territory.dialAt = nil
         guard !territory.isCutOff, let held = try shakeHands(territory) else {
-            territory.inbox.append(.dialFailed)
+            territory.inbox.append(.called(.failed))
             if try territory.running.reseating.wantsRestart { try restart(territory) }
             return
         }

@@ -15,6 +15,10 @@ package enum PlantedLinkBug: String, CaseIterable, Sendable {
     case receiptTrusted
     /// The centre accepts a piece of a bundle although its entries do not lead to its digest.
     case pieceNotProven
+    /// A leader whose turns stand still claims the lead, and territories dial it first again.
+    case stalledLeaderKept
+    /// A territory that reaches only followers does not use their relays.
+    case relayUnused
 }
 
 extension PlantedLinkBug {

@@ -1,0 +1,65 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Nodes and lines that neither work nor fail. The simulator checks the 15 seconds, as a busy machine is slower.
+extension ProcessTests.CentreGroup {
+    @Test func cardsArriveThroughAFollowerIfTheWayToTheLeaderIsBlocked() throws {
+        let shim = try ShimLibrary("stall")
+        let group = try Group()
+        let wall = shim.folder.path("port")
+        let seat = try group.cluster.join("KZ-75", environment: ["LD_PRELOAD": shim.path, "ESEP_STALL_PORT": wall])
+        let cards = try group.cluster.generate("KZ-75", count: 20, seed: 1)
+        try seat.waitForEmptyBacklog()
+        let leader = try group.leader()
+        let listed = try leader.json(["centre", "member", "list"]).list.first { $0["name"].text == leader.name }
+        let port = try #require(listed?["address"].text?.split(separator: ":").last)
+        try TestFile.write(Array(port.utf8), to: wall)
+
+        try deliver(cards, from: seat, "with a blocked leader")
+        #expect(seat.log.contains("passes this one on"), "\(seat.log)")
+        try untilTrue("the numbers return") { try seat.confirmed().count == 20 }
+    }
+
+    @Test func aLeaderWhoseDiskHangsLosesItsTerritoriesAndIsNotCounted() throws {
+        let shim = try ShimLibrary("stall")
+        let group = try Group()
+        let (hung, stall) = (group.nodes[2], shim.folder.path("syncs"))
+        #expect(hung.stop() == 0)
+        hung.environment = ["LD_PRELOAD": shim.path, "ESEP_STALL_SYNCS": stall]
+        try hung.start()
+        let seat = try group.cluster.join("KZ-75")
+        let cards = try group.cluster.generate("KZ-75", count: 20, seed: 1)
+        try untilTrue("the third node leads") {
+            _ = try group.leader().run(["centre", "member", "transfer", hung.name])
+            return try group.leader().name == hung.name
+        }
+        try untilTrue("the line is open") { try seat.status()["centre"]["connected"].flag == true }
+        try seat.waitForEmptyBacklog()
+        try TestFile.write([], to: stall)
+
+        try deliver(cards, from: seat, "with a disk that hangs")
+        let leader = try group.leader()
+        #expect(leader.name != hung.name)
+        let check = try leader.run(["cluster", "check", "--nagios"])
+        #expect(check.status == 1 && check.output.contains("tolerated=0"), "\(check)")
+        for node in group.nodes.prefix(2) {
+            try untilTrue("\(node.name) shows the fault") {
+                try node.status()["members"].list.contains {
+                    $0["name"].text == hung.name && $0["state"].text == "unreachable"
+                }
+            }
+        }
+
+        try FileManager.default.removeItem(atPath: stall)
+        try untilTrue("the node counts again") { try leader.run(["cluster", "check"]).status == 0 }
+        #expect(try leader.confirmed(territory: "KZ-75").count == 20)
+    }
+
+    private func deliver(_ cards: String, from seat: Seat, _ circumstance: String) throws {
+        let begun = ContinuousClock.now
+        #expect(try seat.register(cards)["accepted"].integer == 20)
+        try seat.waitForEmptyBacklog(tries: 1_200)
+        print("cards arrived \(circumstance) after \((ContinuousClock.now - begun).components.seconds) s")
+    }
+}

@@ -1,0 +1,55 @@
+// Library for LD_PRELOAD. Imitates a disk that hangs and a firewall that drops packets, for one process.
+//
+// While the file ESEP_STALL_SYNCS exists, no sync returns.
+// While the file ESEP_STALL_PORT contains a port, all bytes that the process sends to this port are lost.
+#define _GNU_SOURCE
+#include <arpa/inet.h>
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+static const char *syncs, *port;
+
+__attribute__((constructor)) static void read_paths(void) {
+    syncs = getenv("ESEP_STALL_SYNCS");
+    port = getenv("ESEP_STALL_PORT");
+}
+
+static int sync_later(const char *name, int descriptor) {
+    while (syncs && access(syncs, F_OK) == 0) usleep(20000);
+    return ((int (*)(int))dlsym(RTLD_NEXT, name))(descriptor);
+}
+
+int fsync(int descriptor) { return sync_later("fsync", descriptor); }
+
+int fdatasync(int descriptor) { return sync_later("fdatasync", descriptor); }
+
+static int is_blocked(int descriptor) {
+    struct sockaddr_in peer;
+    socklen_t length = sizeof peer;
+    if (!port || getpeername(descriptor, (struct sockaddr *)&peer, &length) != 0) return 0;
+    if (peer.sin_family != AF_INET) return 0;
+    int file = open(port, O_RDONLY | O_CLOEXEC);
+    if (file < 0) return 0;
+    char text[8] = {0};
+    ssize_t count = read(file, text, sizeof text - 1);
+    close(file);
+    return count > 0 && atoi(text) == ntohs(peer.sin_port);
+}
+
+ssize_t write(int descriptor, const void *bytes, size_t length) {
+    if (is_blocked(descriptor)) return (ssize_t)length;
+    return ((ssize_t(*)(int, const void *, size_t))dlsym(RTLD_NEXT, "write"))(descriptor, bytes, length);
+}
+
+ssize_t writev(int descriptor, const struct iovec *parts, int count) {
+    if (!is_blocked(descriptor)) {
+        return ((ssize_t(*)(int, const struct iovec *, int))dlsym(RTLD_NEXT, "writev"))(descriptor, parts, count);
+    }
+    size_t length = 0;
+    for (int place = 0; place < count; place++) length += parts[place].iov_len;
+    return (ssize_t)length;
+}
