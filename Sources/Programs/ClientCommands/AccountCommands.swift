@@ -86,17 +86,18 @@ struct AccountList: NodeCommand {
                 : names.language.table(
                     .text("number"), .text("state"), .text("subject"), .text("basis"), .text("about"))
             for account in rest.prefix(while: { $0.type == type }) {
+                let subject = WantedWords.subject(of: account, in: names.language)
                 guard let former = account.formerState else {
                     let acts = account.search?.disputedBy ?? []
                     table.add(
                         account.number, names.state(of: account),
-                        acts.isEmpty ? account.subject : RestrictionText.text(acts),
+                        acts.isEmpty ? subject : RestrictionText.text(acts),
                         account.basis.joined(separator: ", "), names.about(account.substance))
                     continue
                 }
                 table.add(
                     account.number, former.isEmpty ? "–" : names.state(former, of: type),
-                    account.state.isEmpty ? "–" : names.state(of: account), account.subject)
+                    account.state.isEmpty ? "–" : names.state(of: account), subject)
             }
             rest = rest.drop { $0.type == type }
             parts.append("Account \(type): \(names.account(type))\n\(table.text)")
@@ -151,7 +152,8 @@ struct AccountShow: NodeCommand {
         ]
         let heads = [
             "account \(account.type): \(names.shortAccount(account.type))",
-            "entry \(account.number): \(names.state(of: account))", account.subject,
+            "entry \(account.number): \(names.state(of: account))",
+            WantedWords.subject(of: account, in: names.language),
         ]
         let lines = (heads + facts + [names.about(account.substance)] + ties.compactMap(\.self)).filter { !$0.isEmpty }
             .map { Table.wrapped(DisplayText.printable($0), width: Table.screenWidth ?? 120) }

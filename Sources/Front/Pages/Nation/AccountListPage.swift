@@ -49,7 +49,8 @@ struct AccountListPage: LookPage {
             let history = AccountView.history(entry, visit)
             let account: HTML = "<br><span class=\"hint\">\(LookWords(visit).account(entry.type))</span>"
             let acts = entry.search?.disputedBy ?? []
-            let name = !acts.isEmpty ? LookWords(visit).blocked(by: acts) : entry.subject.isEmpty ? "–" : entry.subject
+            let subject = entry.subject.isEmpty ? "–" : WantedWords.subject(of: entry, in: visit.language)
+            let name = acts.isEmpty ? subject : LookWords(visit).blocked(by: acts)
             let subject: HTML = "\(name)\(account, if: isOfAll)"
             return """
                 <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td><td><details>\
@@ -118,7 +119,7 @@ struct AccountEntryPage: LookPage {
         let visit = form.visit
         let words = LookWords(visit)
         let tied = entry.tiedTo.map { WantedWords.tied(to: $0, in: visit.language) }
-        let subject: HTML = "<p class=\"subject\">\(entry.subject)</p>"
+        let subject: HTML = "<p class=\"subject\">\(WantedWords.subject(of: entry, in: visit.language))</p>"
         return """
             <section class="panel"><h2>\(words.account(entry.type))</h2>\(subject, if: !entry.subject.isEmpty)\
             <p>\(AccountView.state(entry, visit))</p>\(words.about(entry.substance))\
