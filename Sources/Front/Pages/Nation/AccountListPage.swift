@@ -49,8 +49,8 @@ struct AccountListPage: LookPage {
             let history = AccountView.history(entry, visit)
             let account: HTML = "<br><span class=\"hint\">\(LookWords(visit).account(entry.type))</span>"
             let acts = entry.search?.disputedBy ?? []
-            let subject = entry.subject.isEmpty ? "–" : WantedWords.subject(of: entry, in: visit.language)
-            let name = acts.isEmpty ? subject : LookWords(visit).blocked(by: acts)
+            let stated = entry.subject.isEmpty ? "–" : WantedWords.subject(of: entry, in: visit.language)
+            let name = acts.isEmpty ? stated : LookWords(visit).blocked(by: acts)
             let subject: HTML = "\(name)\(account, if: isOfAll)"
             return """
                 <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td><td><details>\
