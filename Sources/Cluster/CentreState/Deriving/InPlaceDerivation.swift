@@ -127,7 +127,8 @@ struct InPlaceDerivation: CentreDuty {
         guard try !apply.unread.note(stored.documents, of: anchor),
             let record = try reading.describe(stored, apply.preparer)
         else { return }
-        store.recent.withLock { $0.drop(anchor) }
+        // The judge would otherwise open the record again for the tests of other records.
+        apply.remember(record, stored)
         let (former, subjects) = try findSubjects(of: record, anchor)
         let hasOtherFacts = try FactRows(apply: apply).correct(record, stored, subjects: subjects)
         try apply.indexing.learnNew(record.keys, leadTo: UInt64(anchor))

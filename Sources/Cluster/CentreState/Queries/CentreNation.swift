@@ -186,15 +186,7 @@ final class CentreNation: NationView {
     /// Returns the record with the values that rules about other records read, from memory if possible.
     func seen(_ anchor: Int64) throws -> SeenRecord? {
         if let recent = apply.store.recent.withLock({ $0[anchor] }) { return recent }
-        guard let (merged, stored) = try merged(anchor), let asked = apply.law.askedOfOthers[merged.kind.code] else {
-            return nil
-        }
-        let seen = SeenRecord(
-            merged, asked: asked, number: stored.number,
-            isAmended: stored.documents.count > 1
-                || apply.preparer.names.areOwn(to: LogAddress(packed: anchor).author))
-        apply.store.recent.withLock { $0.keep(seen, at: anchor) }
-        return seen
+        return try merged(anchor).flatMap(apply.remember)
     }
 
     private func merged(_ anchor: Int64) throws -> (DescribedRecord, CentreReading.Record)? {
@@ -207,9 +199,11 @@ final class CentreNation: NationView {
         return (merged, stored)
     }
 
-    /// Returns a record with all its values, for judging.
+    /// Returns a record with all its values, for judging. The next records often ask for it.
     func whole(_ anchor: Int64) throws -> DescribedRecord? {
-        try merged(anchor)?.0
+        guard let (record, stored) = try merged(anchor) else { return nil }
+        apply.remember(record, stored)
+        return record
     }
 
     private func guarded<Answer>(_ otherwise: Answer, _ body: () throws -> Answer) -> Answer {
@@ -232,6 +226,20 @@ struct RecordSummary {
 }
 
 extension CentreApply {
+    /// Caches what rules about other records read of a record. Returns nil if no rule reads its kind.
+    @discardableResult
+    func remember(_ record: DescribedRecord, _ stored: CentreReading.Record) -> SeenRecord? {
+        guard let asked = law.askedOfOthers[record.kind.code] else { return nil }
+        let seen = SeenRecord(
+            record, asked: asked, number: stored.number,
+            isAmended: stored.documents.count > 1 || preparer.names.areOwn(to: LogAddress(packed: stored.anchor).author)
+        )
+        // Readers of the cache do not ask whether a record counts.
+        let counts = record.isCounted && record.isOpened && !record.isCancelled
+        store.recent.withLock { counts ? $0.keep(seen, at: stored.anchor) : $0.drop(stored.anchor) }
+        return seen
+    }
+
     func standing(_ anchor: Int64) throws -> RecordSummary? {
         let select = try statements[.selectStanding]
         select.bind(anchor)
