@@ -34,7 +34,7 @@ struct CentreBench {
         limits: ReplicaLimits = ReplicaLimits(), gathering: NumberRecovery? = nil, territories: Int = 1,
         replica: ReplicaID = 1, voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes,
         stepsForAbsent: Int = 8,
-        level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true
+        level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true, doesOwnWork: Bool = true
     ) throws {
         self.level = level
         seats = (0..<territories).map { place in
@@ -51,6 +51,7 @@ struct CentreBench {
         start.level = level
         start.newest = highest
         start.hasIndex = hasIndex
+        start.doesOwnWork = doesOwnWork
         start.log.stepsForAbsent = stepsForAbsent
         centre = try Centre(start)
     }

@@ -17,6 +17,8 @@ package struct OpenedFiles: Sendable {
     package let awaitsKeys: Bool
     /// Highest level that this node supports at its start. `LevelInForce` has the present one.
     package let highest: Level
+    /// As `OpenOptions.doesOwnWork`.
+    package let doesOwnWork: Bool
     /// File of the operator's secret that this start was given. The file that `node.json` names can be closed to the
     /// node, because systemd passes the secret to a service as a credential.
     package let givenSecretFile: String?
@@ -63,7 +65,7 @@ package struct OpenedFiles: Sendable {
             return OpenedFiles(
                 directory: directory, configuration: configuration, lock: lock, keyring: keyring,
                 blind: BlindIndexKey(blind), awaitsKeys: awaitsKeys, highest: highest,
-                givenSecretFile: options.secretFile)
+                doesOwnWork: options.doesOwnWork, givenSecretFile: options.secretFile)
         }
     }
 

@@ -57,11 +57,14 @@ package struct OpenOptions: Hashable, Sendable {
     package var httpAuthority: SigningAuthority?
     /// Level at which the operator holds the node. Nil for the highest level of this program.
     package var highestLevel: UInt32?
+    /// False if a leader must propose neither deferred work nor a raise of the level.
+    package var doesOwnWork: Bool
 
     package init(
         directory: String, secretFile: String? = nil, peer: String? = nil, httpNames: [String]? = nil,
-        httpAuthority: SigningAuthority? = nil, highestLevel: UInt32? = nil
+        httpAuthority: SigningAuthority? = nil, highestLevel: UInt32? = nil, doesOwnWork: Bool = true
     ) {
+        self.doesOwnWork = doesOwnWork
         self.httpAuthority = httpAuthority
         self.highestLevel = highestLevel
         self.directory = directory

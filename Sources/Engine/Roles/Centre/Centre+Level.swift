@@ -82,7 +82,7 @@ extension Centre {
     mutating func raiseLevel(_ events: inout [Replica.Event], _ moment: Moment) {
         // A change in this turn may add a node that supports less and is no member yet.
         let changesGroup = events.contains { if case .change = $0 { true } else { false } }
-        guard lead.isReady, levels.proposed == nil, levels.inForce < levels.newest, !changesGroup,
+        guard doesOwnWork, lead.isReady, levels.proposed == nil, levels.inForce < levels.newest, !changesGroup,
             let common = levels.common(to: replica.membership.members, own: replica.id), common > levels.inForce
         else { return }
         levels.proposed = common

@@ -55,6 +55,7 @@ package struct Centre: Sendable {
     /// First day after which something must be judged. Nil if nothing waits.
     var nextDue: Day?
     var isTimeProposed = false
+    let doesOwnWork: Bool
     /// Reports of received numbers, to be proposed in this turn.
     var numberReports: [(session: Session, told: ReceivedNumbers)] = []
 
@@ -68,6 +69,7 @@ package struct Centre: Sendable {
         ownActs = OwnActs(stamp: start.stamp, counters: start.counters)
         startEntry = start.opening
         nextDue = start.nextDue
+        doesOwnWork = start.doesOwnWork
         hasIndex = start.hasIndex
         cutting = LogCutting(start.log)
         levels = GroupLevels(inForce: start.level, newest: start.newest)

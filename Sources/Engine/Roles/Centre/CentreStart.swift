@@ -23,6 +23,8 @@ package struct CentreStart: Sendable {
     package var newest = Level.newest
     /// False if the search index lacks rows. Then nothing can be applied before `CentreInput.indexed`.
     package var hasIndex = true
+    /// False if this node must propose neither deferred work nor a raise of the level, because they cannot be applied.
+    package var doesOwnWork = true
 
     /// Length of the stored Raft log, in steps of applied bytes.
     package struct Log: Sendable {

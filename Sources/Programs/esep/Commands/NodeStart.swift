@@ -78,6 +78,8 @@ struct NodeStart: Command {
                 + "program stays open. Without this option, the node supports all levels of its program.",
             valueName: "n"))
     var highestLevel: UInt32?
+    @Flag(help: "At the centre: begin no deferred work and no raise of the level, because the node stops at them.")
+    var holdWork = false
     @Option(help: "The least severe messages to log: debug, info, notice, warning, error.") var logLevel = "info"
 
     mutating func validate() throws {
@@ -124,7 +126,8 @@ struct NodeStart: Command {
             OpenOptions(
                 directory: absolute(data), secretFile: secretFile.map(absolute), peer: peer,
                 httpNames: httpCert == nil ? httpName : nil,
-                httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) }, highestLevel: highestLevel))
+                httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) }, highestLevel: highestLevel,
+                doesOwnWork: !holdWork))
         let identity = node.identity
         let restart = Restart(directory: absolute(data))
         let access = NetworkAccess(

@@ -64,9 +64,10 @@ package struct CentreParts {
     ) throws(NodeError) -> CentreNode {
         let (start, preparer) = try NodeError.translating { () throws(StorageError) in
             let opening = ControlEntry.started(nonceSalt: salt, software: Release.software)
-            let start = try store.load(
+            var start = try store.load(
                 log, replica: replica, limits: ReplicaLimits(), opening: opening,
                 logStep: files.configuration.logStepBytes ?? CentreTurnLimits.logBytes)
+            start.doesOwnWork = files.doesOwnWork
             return (start, try store.preparer())
         }
         do {

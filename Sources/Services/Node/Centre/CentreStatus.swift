@@ -52,17 +52,22 @@ struct CentreStatus {
         return health
     }
 
-    /// Returns warnings if the keys of this node do not fit its data.
-    private func keyWarnings() throws(NodeError) -> [String] {
+    /// Returns warnings if the keys of this node do not fit its data, or if it holds work back.
+    private func ownWarnings() throws(NodeError) -> [String] {
         let fit = try NodeError.translated(
             AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
-        return [fit.olderKeys, lead.isOpen ? fit.olderData : nil].compactMap(\.self)
+        return [fit.olderKeys, lead.isOpen ? fit.olderData : nil, files.doesOwnWork ? nil : Self.heldWork]
+            .compactMap(\.self)
     }
+
+    private static let heldWork =
+        "This node runs with `--hold-work`, so accounts and findings can be out of date. "
+        + "Remove the option after the next upgrade."
 
     /// Warnings about data and keys of this node, for `esep cluster check`.
     var dataWarnings: [String] {
         do throws(NodeError) {
-            return try keyWarnings() + [NodeError.translated(store.unread.list()).centreWarning].compactMap(\.self)
+            return try ownWarnings() + [NodeError.translated(store.unread.list()).centreWarning].compactMap(\.self)
         } catch {
             return [error.description]
         }
@@ -85,7 +90,7 @@ struct CentreStatus {
         status.lineFaults = peers.lineFaults
         if let warning = outside.warning { status.warnings.append(warning) }
         if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
-        status.warnings += signIns.warnings + (try keyWarnings())
+        status.warnings += signIns.warnings + (try ownWarnings())
         status.add(atCentre: try NodeError.translated(store.unread.list()))
         status.level = UInt64(store.levelInForce.current.number)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
