@@ -30,6 +30,9 @@ struct ReferencePageTests {
         credentials can use the operations of `anybody` in the table of [rights](#rights). Until officers are required,
         programs on the node's machine can also use the other operations marked *public*. With `--http-routes all` they
         can use everything that is not asked at a socket.
+
+        The header `Esep-Incomplete: unread-records` marks an answer that can lack entries, because the centre
+        [cannot read some records](operators/recover.md#data-that-cannot-be-read).
         """
 
     private static let rights = """
