@@ -18,12 +18,17 @@ final class ManualShell {
     private(set) var nodes: [String: Seat] = [:]
     private(set) var officers: [String: Secrets] = [:]
     private let ports: (nodes: String, web: String)
+    private let clock: ShimLibrary
+    /// Seconds that all processes add to the time. They run on a day on which no list of the catalogue ends soon.
+    private let ahead = 1_781_000_000 - Int(Date().timeIntervalSince1970)
+    private var lastSignedIn: String?
     private var token = ""
     private var request = ""
     private var firstHalves: [String: String] = [:]
 
     init() throws {
         home = try TemporaryFolder()
+        clock = try ShimLibrary("clock")
         ports = ("\(try Ports.free())", "\(try Ports.free())")
         for folder in ["etc", "lib", "backups"] {
             try FileManager.default.createDirectory(atPath: home.path(folder), withIntermediateDirectories: true)
@@ -94,7 +99,7 @@ final class ManualShell {
         return result
     }
 
-    private var lastSignedIn: String?
+    private var environment: [String: String] { ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "\(ahead)"] }
 
     /// Runs one line with the sessions of an officer, or of the system account. Accepts every exit status.
     func shell(_ line: String, as login: String? = nil, input: String = "") throws -> Program.Result {
@@ -104,7 +109,8 @@ final class ManualShell {
         try TestFile.write(input.utf8, to: home.path("typed"))
         let folder = URL(fileURLWithPath: Program.path).deletingLastPathComponent().path
         let script = "cd '\(home.url.path)'; PATH='\(folder)':$PATH; { \(line)\n} <typed >output 2>errors"
-        let child = try Child("/bin/bash", ["-c", script], environment: ["XDG_RUNTIME_DIR": sessions])
+        let variables = environment.merging(["XDG_RUNTIME_DIR": sessions]) { first, _ in first }
+        let child = try Child("/bin/bash", ["-c", script], environment: variables)
         let status = try #require(child.wait(seconds: 600), "\(line)")
         return Program.Result(
             arguments: [line], status: status, bytes: try TestFile.bytes(home.path("output")),
@@ -117,6 +123,7 @@ final class ManualShell {
         let seat = nodes[name] ?? Seat(name: name, directory: home.path("lib/" + name))
         let options = try shell(". etc/\(name).conf; echo $ESEP_OPTIONS").output
         seat.extra = options.split(whereSeparator: \.isWhitespace).map(String.init)
+        seat.environment = environment
         nodes[name] = seat
         try seat.start()
     }
@@ -154,7 +161,7 @@ final class ManualShell {
         let secrets = try #require(officers[login])
         guard !secrets.codeKey.isEmpty else { return secrets.password + "\n" }
         func step(in seconds: UInt64) -> UInt64 {
-            OneTimeCode.step(atSeconds: UInt64(Date().timeIntervalSince1970) + seconds)
+            OneTimeCode.step(atSeconds: UInt64(Int(Date().timeIntervalSince1970) + ahead) + seconds)
         }
         // A node accepts the codes before and after its own. The earlier one must last until the node has it.
         let next = max(secrets.lastStep + 1, step(in: 20) - 1)

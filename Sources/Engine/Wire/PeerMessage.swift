@@ -77,6 +77,8 @@ package struct PeerState: Hashable, Sendable {
     package var lacksIndex = false
     /// True if the node does not trust its clock, and refuses the lead. Sent only to programs of level 5 or higher.
     package var hasWrongClock = false
+    /// Time of the last backup of the node's keys; 0 if there is none. Sent only to programs of level 5 or higher.
+    package var keysSavedMilliseconds: UInt64 = 0
     /// True while the node's turns stand still. Sent only to programs of level 5 or higher.
     package var isStalled = false
     /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
@@ -103,6 +105,7 @@ package struct PeerState: Hashable, Sendable {
         var state = self
         if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
         if level < .fifth { state.isStalled = false }
+        if level < .fifth { state.keysSavedMilliseconds = 0 }
         guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
         (state.sums, state.wantsCopy) = ([], false)
@@ -241,6 +244,7 @@ extension PeerState: StrictMessage {
         try coder.value(15, &hasWrongClock, "clock")
         try coder.value(16, &decidedLevel, "level")
         try coder.value(17, &isStalled, "standstill")
+        try coder.milliseconds(18, &keysSavedMilliseconds)
     }
 }
 

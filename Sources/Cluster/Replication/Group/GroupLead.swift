@@ -88,7 +88,10 @@ package final class GroupLead: Sendable {
 
     package func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
         guard let leader = node.published.standing?.leader, leader != replica else { throw leaderless }
-        guard let answer = await peers.ask(leader, request) else {
+        // A list of officers takes minutes, and its passwords are shown only once.
+        let (node, end) = (node, ContinuousClock.now + .seconds(Contract.Limits.longAnswerSeconds))
+        let answer = await peers.ask(leader, request) { node.published.standing?.leader == leader && .now < end }
+        guard let answer else {
             throw NodeError(
                 .noLeader, "\(peers.name(of: leader) ?? "The leader") leads the centre, but does not answer.",
                 remedy: "Try again in a moment, or ask that node directly.", isDefinite: false)

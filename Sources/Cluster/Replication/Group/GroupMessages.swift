@@ -189,6 +189,7 @@ package final class GroupMessages: Sendable {
         state.lacksIndex = store.index.lacks > 0
         state.isStalled = node.watch.isStalled
         state.hasWrongClock = node.published.clockFault != nil
+        state.keysSavedMilliseconds = LastBackup.load(files.directory).keys?.moment ?? 0
         state.wantsCopy = states.wantsCopy && receiver.head == nil
         state.webEndMilliseconds = HTTPSCertificate.shared.nearEnd * 1_000
         return state

@@ -165,7 +165,11 @@ package final class Peers: Sendable {
 
     /// Passes an officer's question to another node of the centre. Returns nil without a line or without an answer
     /// within `patience`.
-    package func ask(_ replica: ReplicaID, _ bytes: [UInt8]) async -> [UInt8]? {
+    ///
+    /// - Parameter isAwaited: true while the answer is still wanted after the usual time.
+    package func ask(
+        _ replica: ReplicaID, _ bytes: [UInt8], while isAwaited: @escaping @Sendable () -> Bool = { false }
+    ) async -> [UInt8]? {
         guard let connection = newest(replica) else { return nil }
         let (number, reply) = questions.open()
         state.withLock { _ = $0.asked[replica, default: []].insert(number) }
@@ -174,10 +178,17 @@ package final class Peers: Sendable {
         let questions = questions
         let giveUp = Task {
             try await Task.sleep(for: Self.patience)
+            while isAwaited() { try await Task.sleep(for: .seconds(1)) }
             questions.give(number, nil)
         }
         defer { giveUp.cancel() }
         return await reply.value()
+    }
+
+    /// Returns the time of the last backup of a member's keys; nil if the member is away or does not report it.
+    package func keysSaved(at replica: ReplicaID) -> UInt64? {
+        if replica == own.replica { return state.withLock { $0.ownState }?().keysSavedMilliseconds }
+        return programLevel(of: replica) ?? .first >= .fifth ? lastState(of: replica)?.keysSavedMilliseconds : nil
     }
 
     // MARK: Lines

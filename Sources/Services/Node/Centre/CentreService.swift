@@ -310,7 +310,10 @@ extension CentreService {
         MemberOperations(
             store: store, node: node, acts: acts, peers: peers, copies: copies.sender, overview: overview,
             decisions: decisions, secrets: secrets,
-            warnings: { self.expiryWarnings.map(\.sentence) + self.approvals.warnings + self.status.dataWarnings },
+            warnings: {
+                self.members.theftWarnings + self.expiryWarnings.map(\.sentence) + self.approvals.warnings
+                    + self.status.dataWarnings
+            },
             difference: { self.repair.difference(of: $0) })
     }
 
