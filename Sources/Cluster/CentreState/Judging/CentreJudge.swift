@@ -234,9 +234,18 @@ struct CentreJudge: CentreDuty {
 
     /// - Parameter last: record of the last test.
     private func judge(_ key: Judging.Key, cause: Judging.Cause, _ last: inout Noted?) throws {
-        if try apply.likenessReview.judgeReview(key) || apply.proceedings.judgeTerm(key) { return }
+        if try apply.likenessReview.judgeReview(key) || apply.proceedings.judgeTerm(key) {
+            // The end of a term can change other records.
+            if last?.anchor != key.anchor { last?.view.memory = CentreNation.Memory() }
+            return
+        }
         let noted = try last.flatMap { $0.anchor == key.anchor ? $0 : nil } ?? read(key.anchor)
         let isFirst = last?.anchor != key.anchor
+        if let last, !last.view.memory.isFull,
+            [last, noted].allSatisfy({ law.searchKinds.contains($0.came?.record.kind ?? "") })
+        {
+            noted.view.memory = last.view.memory
+        }
         last = noted
         guard let came = noted.came else { return }
         if isFirst, cause == .due { try withdrawFindingsWithoutTest(of: came, anchor: key.anchor) }

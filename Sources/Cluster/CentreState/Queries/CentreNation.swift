@@ -22,13 +22,21 @@ final class CentreNation: NationView {
     let apply: CentreApply
     /// Subjects of the judged record, by slot. Nil if nobody has looked them up.
     private var subjects: [UInt16: SubjectNumber]?
-    /// Accounts that tests have asked for, by subject and type.
-    private var heldAccounts: [SubjectNumber: [String: [NationAccount]]] = [:]
+    var memory = Memory()
     /// Cards of persons that tests have asked for, by subject.
     private var heldCards: [SubjectNumber: [(anchor: Int64, kind: String)]] = [:]
     private let asking: Asking
     /// First error of a lookup. Rules cannot throw, so the caller throws this error after they return.
     var failure: (any Error)?
+
+    /// Accounts and records that tests have asked for, by subject and by type or kind. The searches for one person are
+    /// judged together and ask for the same, so their views share it.
+    final class Memory {
+        fileprivate var accounts: [SubjectNumber: [String: [NationAccount]]] = [:]
+        fileprivate var records: [SubjectNumber: [String: [NationRecord]]] = [:]
+
+        var isFull: Bool { accounts.count + records.count > CentreLimits.nationRecords }
+    }
 
     init(apply: CentreApply, subjects: [UInt16: SubjectNumber]? = nil, asking: Asking = Asking()) {
         self.apply = apply
@@ -63,9 +71,12 @@ final class CentreNation: NationView {
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord] {
         guarded([]) {
             guard let subject = try subject(of: record, slot: slot) else { return [] }
+            if let known = memory.records[subject]?[kind] { return known }
             let isSearch = apply.law.searchKinds.contains(record.kind)
             let cards = try cards(about: subject, isSought: isSearch).filter { $0.kind == kind }
-            return cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind, newest: isSearch)
+            let found = cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind, newest: isSearch)
+            if isSearch { memory.records[subject, default: [:]][kind] = found }
+            return found
         }
     }
 
@@ -87,7 +98,7 @@ final class CentreNation: NationView {
     }
 
     private func accounts(type: String, of subject: SubjectNumber) throws -> [NationAccount] {
-        if let known = heldAccounts[subject]?[type] { return known }
+        if let known = memory.accounts[subject]?[type] { return known }
         let select = try apply.connection.statement(
             """
             SELECT scope, state, is_ended, IFNULL(ended, opened), year, serial FROM account
@@ -103,7 +114,7 @@ final class CentreNation: NationView {
                     ended: select.integer(2) == 0 ? nil : Day(Int32(select.integer(3))),
                     opening: ConfirmedNumber(opening).text))
         }
-        heldAccounts[subject, default: [:]][type] = found
+        memory.accounts[subject, default: [:]][type] = found
         return found
     }
 
