@@ -21,7 +21,7 @@ struct ArrivalsTests {
         #expect(country(away: 18, age: 5).heading == "18 of 20 territories without a line.")
         #expect(country(away: 18, age: 5).concerns == [] && country(away: 10, age: 86_400).concerns == [])
         #expect(country(away: 11, age: 60).concerns.count == 1)
-        #expect(country(away: 1, age: 7 * 86_400).concerns.first?.contains("7 days: kz-0-1.") == true)
+        #expect(country(away: 1, age: 7 * 86_400).concerns.first?.contains("kz-0-1 for a week") == true)
     }
 
     @Test func aConnectedNodeWhoseCardsDoNotArriveIsAWarningAndMakesAnswersOld() {

@@ -76,6 +76,7 @@ package struct UplinkSender: Sendable {
     /// Number of refusals since the last welcome or new seat.
     private var refusals = 0
     private var helloWall: UInt64 = 0
+    private var watch = BacklogWatch()
     /// True if the latest session has done its work: the centre has acknowledged entries, or none were due.
     package private(set) var hasDelivered = false
 
@@ -98,6 +99,12 @@ package struct UplinkSender: Sendable {
 
     /// Number of entries that the centre has not acknowledged.
     package var backlog: UInt64 { held.index - min(acknowledged.index, held.index) }
+
+    /// Seconds for which entries have waited on this line without progress; nil if they arrive, and without a line.
+    package var stalledSeconds: UInt64? {
+        guard case .streaming = state else { return nil }
+        return watch.stalledSeconds(at: acknowledged.index)
+    }
 
     /// Limit for data on the line. The value survives the end of a session.
     package var cap: LineCap { meter.cap }
@@ -190,6 +197,8 @@ package struct UplinkSender: Sendable {
             }
             meter.pass(now: now, wallMilliseconds: wallMilliseconds)
             guard case .streaming = state else { return [] }
+            watch.note(
+                backlog: backlog, frontier: acknowledged.index, cap: cap, now: now, wallMilliseconds: wallMilliseconds)
             guard now >= lastKeepAlive + UplinkLimits.keepAliveMilliseconds else { return next() }
             lastKeepAlive = now
             return [keepAlive(wallMilliseconds)] + next()

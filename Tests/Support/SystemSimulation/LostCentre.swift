@@ -264,7 +264,7 @@ extension SystemWorld {
 
     /// Copies the files of a node of the centre once, when the faults have ended.
     func copyCentre() throws {
-        guard losesCentre, centreToLose == nil, let host = members.first else { return }
+        guard losesCentre, !hasSecondSeats, centreToLose == nil, let host = members.first else { return }
         centreToLose = try host.disk.copy(as: "centre-to-lose")
     }
 

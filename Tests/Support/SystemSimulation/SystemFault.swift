@@ -30,6 +30,8 @@ package struct SystemFault: Sendable {
         case putBackVoter, copyBetweenLeads, startsWithWrongClock
         // Only in seeds from `withHostileTexts` on: a byte changes in the Raft log of a stopped voter.
         case damageVoter
+        // Only in seeds of `withSecondSeats`: a second node joins or is closed, a backup starts beside its node.
+        case secondSeat, secondSeatClosed, backupTried
         // Only in seeds from `withDials` on: the leader's turns stand still for long, a territory reaches one node of
         // the centre only, a line works in one direction.
         case stallLeader, reachOneVoter, oneWayLine
@@ -37,7 +39,8 @@ package struct SystemFault: Sendable {
         fileprivate static let rare: [Kind] = [.putBackVoter, .copyBetweenLeads, .startsWithWrongClock]
         fileprivate static let half: [Kind] = [.stallLeader, .reachOneVoter, .oneWayLine]
         fileprivate static let apart: [Kind] =
-            [.retireBody, .reseatBody, .lineFlaps, .imagedWhenRefused, .copiedWhenSeated, .damageVoter] + rare + half
+            [.retireBody, .reseatBody, .lineFlaps, .imagedWhenRefused, .copiedWhenSeated, .damageVoter] + rare
+            + [.secondSeat, .secondSeatClosed, .backupTried] + half
         fileprivate static let weighed = allCases.filter { !apart.contains($0) }
         fileprivate static let ofStorms: [Kind] = [
             .copyDirectory, .putBackDirectory, .putBackMachine, .putBackMachine, .putBackStore, .copiedTwice,

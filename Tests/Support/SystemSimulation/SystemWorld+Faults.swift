@@ -62,6 +62,7 @@ extension SystemWorld {
             say("centre-\(centre.id) is copied")
             try centre.backUp()
             agenda.add(.putBack(centre), after: dice.next(in: 500_000...6_000_000))
+        case .secondSeat, .secondSeatClosed, .backupTried: try secondSeatEvent(fault.kind, territory)
         case .copyBetweenLeads: prepareQuietJoin()
         case .stallLeader, .reachOneVoter, .oneWayLine: impair(fault.kind, centre, territory, &dice)
         case .damageVoter: try damage(centre, &dice)
@@ -165,6 +166,7 @@ extension SystemWorld {
         try tendClocks()
         unblockSome()
         try receiptsAreTrue()
+        try seatsAreWhole()
         agenda.add(.compare, after: isHealing ? 1_000_000 : 5_000_000)
         guard !isHealing else {
             if agenda.now > healingSince + Self.answerLimit { try callersAreAnswered(before: healingSince) }

@@ -20,7 +20,9 @@ extension SystemWorld {
         case .snapshotNeeded(let peer): try copyNeeded(of: host, by: peer)
         case .drawElectionTicks(let range): give(.electionTicks(chance.next(in: range)), to: host)
         case .send(let session, let message): try send(message, on: session, isUpward: false)
-        case .close(let session, _): closeAtCentre(session)
+        case .close(let session, let reason):
+            sessions.isClosed(session, because: reason, now: now)
+            closeAtCentre(session)
         case .became(let standing):
             if standing.role == .leader { say("centre-\(host.id) leads term \(standing.term)") }
             if standing.role != .leader, host.offers.stepDown(now: instant) { give(.holdLog(false), to: host) }
@@ -29,7 +31,9 @@ extension SystemWorld {
         case .prepare(let mark, let payload):
             // A seed prepares all batches here, in order, or all of them when they are applied.
             if mix.preparesEarly { host.prepare(mark, payload) }
-        case .reseat(let session, let peer, let question): reseat(session, peer, question, at: host)
+        case .reseat(let session, let peer, let question):
+            if hasSecondSeats, let line = lines[session] { try sessions.isGiven(question.author, to: line, in: self) }
+            reseat(session, peer, question, at: host)
         case .question, .membership, .refusedPeer, .committed, .certify: break
         }
     }
@@ -188,6 +192,7 @@ extension SystemWorld {
             try passes.leaves(message, on: line)
             try FrontiersOwn.leaves(message, on: line)
         }
+        if hasSecondSeats { try sessions.isSent(message, on: line, in: self) }
         if case .reseated(let answer) = message, archive.last(of: answer.author) > 0 {
             throw Violation(
                 "seats", "\(line.territory.label) is assigned author \(answer.author), whose log has entries")

@@ -94,6 +94,7 @@ package final class SystemWorld {
     }
 
     package let seed: UInt64
+    let hasSecondSeats: Bool
     package let mix: SystemMix
     package var writeLine: ((String) -> Void)?
     /// Name of the planted bug that is switched on.
@@ -129,6 +130,7 @@ package final class SystemWorld {
     var archive = Archive()
     var given = NumbersGiven()
     var passes = PassesKept()
+    var sessions = SessionsKept()
     var callers = CallersAnswered<Process>()
     var receipts = ErasureReceipts()
     package internal(set) var trace = SystemTrace()
@@ -164,11 +166,13 @@ package final class SystemWorld {
     var nextChange = SystemWorld.firstChange
 
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
+        hasSecondSeats = Self.withSecondSeats.contains(seed)
+        var dice = SplitMix(seed: seed ^ 0x5e5)
+        let seed = hasSecondSeats ? Self.withAllEvents + seed % Self.withAllEvents : seed
         self.seed = seed
         self.planted = planted
         self.reduction = reduction
         personalDice = SplitMix(seed: seed ^ 0x94)
-        var dice = SplitMix(seed: seed ^ 0x5e5)
         chance = SplitMix(seed: dice.next())
         var mix = SystemMix(&dice, reduction)
         if seed >= Self.withCases { mix.prepareCases(isLogShort: seed % 2 == 0) }
@@ -183,6 +187,7 @@ package final class SystemWorld {
         if seed >= Self.withLastActs { drawn += mix.drawBundles(&dice, after: drawn.count) }
         if seed >= Self.withHostileTexts { drawn += mix.drawDamage(&dice, after: drawn.count) }
         if seed >= Self.withDials { drawn += mix.drawHalfFaults(&dice, after: drawn.count) }
+        if hasSecondSeats { drawn += mix.drawSecondSeats(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
 

@@ -34,16 +34,18 @@ package struct Arrivals: Sendable {
         func away(forSeconds seconds: UInt64) -> [TerritoryAnswer] {
             nodes.filter { $0.flow == .away && $0.lastContactSeconds ?? 0 >= seconds }
         }
-        let isMostAway = 2 * Self.territories(away(forSeconds: Self.returnSeconds)) > total
-        let named: [([TerritoryAnswer], String)] = [
-            (nodes.filter { $0.flow == .stalled }, "Cards wait and do not arrive, although there is a line"),
-            (nodes.filter { $0.flow == .fenced }, "The centre refuses"),
-            (away(forSeconds: Self.silentDays * 86_400), "No contact for \(Self.silentDays) days"),
-        ]
-        let sentences = named.filter { !$0.0.isEmpty }.map { nodes, text in
-            "\(text): \(nodes.map(\.node).joined(separator: ", ")). See `esep territory list`."
+        func names(_ nodes: [TerritoryAnswer]) -> String? {
+            nodes.isEmpty ? nil : nodes.map(\.node).joined(separator: ", ")
         }
-        return (isMostAway ? ["Most territories have no line: check the network of the centre."] : []) + sentences
+        let isMostAway = 2 * Self.territories(away(forSeconds: Self.returnSeconds)) > total
+        return [
+            isMostAway ? "Most territories have no line: check the network of the centre." : nil,
+            names(nodes.filter { $0.flow == .stalled }).map {
+                "Cards of \($0) do not arrive, although there is a line."
+            },
+            names(nodes.filter { $0.flow == .fenced }).map { "The centre refuses the log of \($0)." },
+            names(away(forSeconds: Self.silentDays * 86_400)).map { "There was no contact with \($0) for a week." },
+        ].compactMap(\.self)
     }
 }
 

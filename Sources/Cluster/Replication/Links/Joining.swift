@@ -237,10 +237,11 @@ package struct Joining {
         guard let seat = try store.seat(of: author), seat.key ?? key == key else { throw JoinRefusal.used }
         let wasRebuild = try store.seating.report(of: seat, limit: 0) != nil
         guard wasRebuild != (request.isRebuild || !request.replaces.isEmpty) else { return }
+        let how = wasRebuild ? "with" : "without"
         throw JoinRefusal(
             code: .badRequest,
             reason:
-                "this token has seated \(seat.name) \(wasRebuild ? "with" : "without") --rebuild or --replace: repeat it so"
+                "this token has seated \(seat.name) \(how) --rebuild or --replace: repeat it so"
         )
     }
 

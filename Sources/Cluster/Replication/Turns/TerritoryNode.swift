@@ -100,7 +100,7 @@ package actor TerritoryNode: TurnTaking {
     package var standing: Standing {
         Standing(
             state: role.state, unavailability: role.unavailability, registrationStop: role.registrationStop,
-            clockOffset: role.clockOffset, trust: role.trust, cap: role.cap)
+            clockOffset: role.clockOffset, trust: role.trust, cap: role.cap, stalledSeconds: role.stalledSeconds)
     }
 
     package struct Standing: Sendable {
@@ -113,6 +113,7 @@ package actor TerritoryNode: TurnTaking {
         package var trust: DirectoryTrust
         /// Limit for data on the line, from the centre's last welcome.
         package var cap: LineCap
+        package var stalledSeconds: UInt64?
     }
 
     /// Passes the bytes of all connections so far to the role, which charges them to the line's cap.

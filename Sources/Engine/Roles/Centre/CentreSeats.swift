@@ -143,7 +143,7 @@ package struct CentreSeats: Sendable {
         turn.immediateEffects.append(.certify(author, name: seat.name, key: key))
     }
 
-    /// Returns why a node gets no new seat; nil if it may get one. A certificate is valid for its own territory only. If
+    /// Returns why a node gets no new seat; nil if it may get one. A certificate is valid only in its territory. If
     /// another session of the same log is open, a node without the newest pass runs on a copy of the directory. A node
     /// with that pass must wait (`SeatClaim`).
     func refusal(of reseat: Reseat, by peer: CentrePeer, isConnected: Bool) -> Refusal? {

@@ -36,6 +36,8 @@ package struct Territory: Sendable {
     var dialling = DialPlan()
     /// Limit that the centre sets for this territory's data on the line.
     package var cap: LineCap { uplink.cap }
+
+    package var stalledSeconds: UInt64? { uplink.stalledSeconds }
     var session: Session?
     /// Last session in which the centre has asked for the report after its recovery.
     var askedForReport: Session?

@@ -113,7 +113,8 @@ struct Cluster: Page {
         let line = visit(isStalled ? Self.stalledLine : own.isConnected ? Self.hasLine : Self.hasNoLine)
         return """
             <section class="panel"><h2>\(ClusterWords.place(own.territory, visit))</h2>
-            <div class="known"><p\(" class=\"warn\"", if: isStalled || !own.isConnected)>\(line)</p></div><dl class="given">
+            <div class="known"><p\(" class=\"warn\"", if: isStalled || !own.isConnected)>\(line)</p></div>\
+            <dl class="given">
             <dt>\(visit(Self.waiting))</dt><dd>\(visit.number(Int(clamping: own.backlog)))</dd>
             <dt>\(visit(Self.lastEntry))</dt><dd>\(visit.number(Int(clamping: own.last)))</dd>
             <dt>\(visit(Self.address))</dt><dd>\(own.centreAddress)</dd></dl></section>

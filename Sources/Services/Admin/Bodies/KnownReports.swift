@@ -78,7 +78,7 @@ package final class KnownReports: Sendable {
         state.withLock { $0.known[Self.key(node, territory)]?.report }
     }
 
-    /// Returns the last known state of a node's line. In a file of an earlier release, the report shows the last contact.
+    /// Returns the last known state of a node's line. Without one, the report is the last contact.
     func line(of node: String, in territory: String) -> Line? {
         guard let known = state.withLock({ $0.known[Self.key(node, territory)] }) else { return nil }
         let reported = UInt64(clamping: NodeReportAnswer.milliseconds(known.report.at) ?? 0)

@@ -17,6 +17,7 @@ extension TerritoryService {
         var health = HealthAnswer(condition, files.directory)
         health.clockAheadMilliseconds = standing.clockOffset.map { -$0 }
         health.lastContactSeconds = line.isOpen ? 0 : contact.map { (now() - min(now(), $0)) / 1_000 }
+        health.stalledSeconds = standing.stalledSeconds
         return health
     }
 

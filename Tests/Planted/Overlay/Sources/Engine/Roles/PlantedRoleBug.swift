@@ -62,6 +62,10 @@ package enum PlantedRoleBug: String, CaseIterable, Sendable {
     case messagesWaitForSpace
     /// A copy of the store begins although the leader's disk has no room for it.
     case copyWithoutSpace
+    /// The newest pass counts as proof that an open session is the asker's own, so a copy ends its original's session.
+    case passProvesOwnSession
+    /// Lists and counts know only the newest seat of a territory.
+    case newestSeatAlone
 }
 
 extension PlantedRoleBug {

@@ -30,6 +30,8 @@ package enum PlantedStoreBug: String, CaseIterable, Sendable {
     case successorNotTold
     /// A node whose seat was closed gets a new seat on request.
     case closedSeatedAnew
+    /// A new seat ends all logs of its territory, and only the newest seat gets one.
+    case newSeatEndsAll
     /// A correction that returns before the opening of its record is never linked to the record.
     case unlinkedForgotten
     /// If the opening of a record is set aside, no other entry of the record becomes its opening.
