@@ -67,6 +67,8 @@ package struct UplinkReceiver: Sendable {
     private var pass: PassRecord?
     private var downlink = DownlinkWindow()
     private var isReadingFormer = false
+    /// Request for entries of a former log that waits for the cap.
+    private var heldRequest: FormerLogRequest?
     private var claim: SeatClaim?
     private var lastKeepAlive: LifeSign?
     private var lastHeard: UInt64
@@ -213,7 +215,21 @@ package struct UplinkReceiver: Sendable {
             return refuse(.badMessage, "the node has requested entries that are not in a former log of its territory")
         }
         lastSent = now
+        downlink.meter.spend(batch.entries.reduce(0) { $0 + $1.count })
         return [.send(.former(batch))]
+    }
+
+    private mutating func readFormer() -> [Action] {
+        guard var ask = heldRequest, downlink.meter.mayGo else { return [] }
+        heldRequest = nil
+        ask.maximumBytes = .init(downlink.meter.batchBytes(Int(ask.maximumBytes)))
+        return [.readFormer(ask)]
+    }
+
+    /// Notes the bytes that the socket has sent in this session. Before the welcome, the cap is not known yet.
+    package mutating func count(sent total: Int) -> [Action] {
+        if case .streaming = state { downlink.count(sent: total) }
+        return []
     }
 
     private func refusal(of hello: Hello, _ knowledge: AuthorKnowledge) -> Refusal? {
@@ -279,7 +295,8 @@ package struct UplinkReceiver: Sendable {
             return received(reseat)
         case (.streaming, .formerAsked(let ask)) where !isReadingFormer:
             isReadingFormer = true
-            return usePass() + [.readFormer(ask)]
+            heldRequest = ask
+            return usePass() + readFormer()
         case (.streaming, .told(let told)) where told.author == author:
             // The node can send a report or a question before the welcome arrives, so neither uses the pass.
             return [.numbersReported(told)]
@@ -390,7 +407,7 @@ package struct UplinkReceiver: Sendable {
             return [.close(reason: "the node has sent nothing for \(now - lastHeard) ms")]
         }
         guard case .streaming = state else { return claim.map { [.waits($0)] } ?? [] }
-        let held = downlink.pass(now: now, wallMilliseconds: wallMilliseconds)
+        let held = downlink.pass(now: now, wallMilliseconds: wallMilliseconds) + readFormer()
         guard now >= lastSent + UplinkLimits.keepAliveMilliseconds else { return held }
         lastSent = now
         return [.send(.keepAlive(wallMilliseconds: wallMilliseconds, backlog: 0))] + held

@@ -139,6 +139,9 @@ package struct CentreMember {
                 node.give(.reachable(leader))
             }
             if ticks == 0 { for session in node.lines.partialMessage() { node.give(.partialMessage(session)) } }
+            if ticks == 0 {
+                for (session, line) in node.lines.all { node.give(.traffic(session, sent: line.traffic.wireOut)) }
+            }
             node.give(.tick)
             do {
                 try await Task.sleep(for: .milliseconds(50))

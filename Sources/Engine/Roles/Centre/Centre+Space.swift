@@ -7,7 +7,8 @@ extension Centre {
     /// send again, and Raft tolerates the loss of messages.
     package mutating func takeWithoutSpace(_ input: CentreInput) -> Bool {
         switch input {
-        case .tick, .received, .partialMessage, .peer, .reachable, .submit, .read, .linkUp, .change, .transfer,
+        case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
+            .transfer,
             .carried:
             return false
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)

@@ -143,6 +143,7 @@ package struct Centre: Sendable {
             with(session, &turn, moment) { receiver in
                 receiver.received(message, digests: digests, now: moment.steadyMilliseconds)
             }
+        case .traffic(let session, let sent): with(session, &turn, moment) { $0.count(sent: sent) }
         case .partialMessage(let session):
             with(session, &turn, moment) { receiver in
                 receiver.partialMessage(now: moment.steadyMilliseconds)

@@ -73,6 +73,8 @@ package enum CentreInput: Sendable {
     case received(Session, UplinkMessage, digests: ChainDigests? = nil)
     /// Part of a message has arrived.
     case partialMessage(Session)
+    /// Bytes that the socket of a session has sent so far, with the handshake. They count against the line's cap.
+    case traffic(Session, sent: Int)
     /// A batch of a log that arrived in a bundle, with verified digests. It is proposed like a batch of a line and
     /// answered by `EffectAfterCommit.carried`. `previous` is the digest before its first entry. `downlinkTaken` is the
     /// downlink position that its node reported.
