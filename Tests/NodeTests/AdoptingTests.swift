@@ -22,13 +22,13 @@ struct AdoptingTests {
 
     /// Creates the directory of a territory's node that never started. Returns its path.
     private func node(
-        _ author: UInt32, formers: [UInt32] = [], omitted: [UInt32]? = nil
+        _ author: UInt32, formers: [UInt32] = [], omitted: [UInt32]? = nil, seat: UInt32? = nil
     ) throws -> String {
         let directory = NodeDirectory(folder.path("author-\(author)"))
         try directory.create()
         var configuration = NodeConfiguration(
             name: "kz-75-\(author)", role: .territory, place: "KZ-75", cluster: String(repeating: "0c", count: 16),
-            author: author, seat: author, listen: nil, http: nil, centre: [])
+            author: author, seat: seat ?? author, listen: nil, http: nil, centre: [])
         configuration.formers = formers.map { FormerLog(author: $0, seat: $0, last: 0, told: 0) }
         configuration.omittedAuthors = omitted
         try OpenedFiles.makeKeyring(
@@ -54,6 +54,13 @@ struct AdoptingTests {
 
         let rebuilt = try node(71, formers: [2, 70])
         #expect(try await adopt(lost, at: rebuilt).entries == 0)
+    }
+
+    @Test func aNodeWithTheSeatNumberOfALostNodeAdoptsNothing() async throws {
+        let (lost, heir) = (try node(3), try node(70, seat: 3))
+        let error = await #expect(throws: NodeError.self) { try await adopt(lost, at: heir) }
+        #expect(error?.sentence.contains("the same provisional numbers") == true)
+        #expect(try await adopt(lost, at: try node(71, formers: [70], seat: 4)).entries == 0)
     }
 
     /// The other seats belong to nodes that run beside this one.

@@ -106,6 +106,14 @@ struct MessageTests {
         #expect(try Message(decoding: Message.uplink(message).encoded()) == .uplink(message))
     }
 
+    @Test func keysOfFormerLogsReadBackUnlessTheyLieOutsideTheTree() throws {
+        var answer = Reseated(author: 9, seat: 2, formers: [])
+        answer.keys = [Reseated.Key(author: 4, node: KeyNode(depth: 2, place: 3, key: try #require(Self.secret)))]
+        #expect(try Message(decoding: Message.uplink(.reseated(answer)).encoded()) == .uplink(.reseated(answer)))
+        answer.keys[0].node.place = 4
+        #expect(throws: WireError.self) { try Message(decoding: Message.uplink(.reseated(answer)).encoded()) }
+    }
+
     static let gathering: [UplinkMessage] = [
         .recovered(RecoveryNotice(generation: 2, author: 7, frontier: 0, downlink: 41, own: 9)),
         .told(ReceivedNumbers(author: 7, through: 80, items: [[1, 2], [3]], isLast: false)),
