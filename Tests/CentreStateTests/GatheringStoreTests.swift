@@ -23,7 +23,7 @@ import Wire
         let almatysBatch: Proposal.Payload
         let shymkentsBatch: Proposal.Payload
 
-        init() throws {
+        init(skipping skipped: UInt32 = 0) throws {
             lost = try CentreFixture()
             almaty = try lost.seat("KZ-75")
             shymkent = try lost.seat("KZ-79")
@@ -38,17 +38,23 @@ import Wire
             for name in ["a1", "a2"] { Self.register(almaty, name) }
             almatysBatch = almaty.batch()
             try lost.apply([almatysBatch])
-            after = try Self.recovered(from: kept)
+            after = try Self.recovered(from: kept, skipping: skipped)
         }
 
         /// Returns a centre that has only this part of its log left.
-        static func recovered(from kept: [[UInt8]]) throws -> CentreFixture {
+        static func recovered(from kept: [[UInt8]], skipping skipped: UInt32 = 0) throws -> CentreFixture {
             let fixture = try CentreFixture(at: nil)
             try fixture.replay(kept, inGroupsOf: 3, reopening: false)
-            let recovery = Recovery(
-                generation: 1, number: 68, name: "centre-3", address: "h:1", kept: 9, officer: "operator")
-            try fixture.own(.control(.recovered(recovery)))
+            try recover(fixture, generation: 1, skipping: skipped)
             return fixture
+        }
+
+        static func recover(_ fixture: CentreFixture, generation: UInt32, skipping skipped: UInt32) throws {
+            let recovery = Recovery(
+                generation: generation, number: 68 * generation, name: "centre-3", address: "h:1", kept: 9,
+                officer: "operator")
+            try fixture.own(.control(.recovered(recovery)))
+            if skipped > 0 { try fixture.own(.control(SkippedNumbers.entry(UInt64(skipped), after: recovery))) }
         }
 
         static func register(_ territory: TestTerritory, _ name: String) {
@@ -103,6 +109,59 @@ import Wire
         Loss.register(loss.almaty, "new")
         try loss.after.send(loss.almaty)
         #expect(try Loss.numbers(loss.after)[loss.almaty.last] == 8, "the next number after all sent ones")
+    }
+
+    @Test func aTerritoryThatReturnsAfterTwoRecoveriesKeepsItsNumbersAndDelaysNoOther() throws {
+        let loss = try Loss(skipping: 1_000)
+        let absent = { try loss.after.store.seats().first { $0.territory == "KZ-79" } }
+        let first = try #require(try absent())
+        #expect(first.isAwaited && !first.holdsNumbersBack)
+        try loss.after.apply([try loss.told(loss.almaty), loss.almatysBatch])
+        Loss.register(loss.almaty, "new")
+        try loss.after.send(loss.almaty)
+        #expect(try Loss.numbers(loss.after)[loss.almaty.last] == 1_003)
+
+        try Loss.recover(loss.after, generation: 2, skipping: 1_000)
+        let second = try #require(try absent()?.gathering)
+        #expect(second.generation == 2 && second.isSkipped && second.own == first.gathering?.own)
+        try loss.after.apply([try loss.told(loss.shymkent), loss.shymkentsBatch])
+        Loss.register(loss.shymkent, "newer")
+        try loss.after.send(loss.shymkent)
+        let numbers = try Loss.numbers(loss.after)
+        #expect(numbers[loss.shymkent.last] == 2_004)
+        for (at, serial) in try Loss.numbers(loss.lost) { #expect(numbers[at] == serial) }
+    }
+
+    @Test func twoRecoveriesFromOneBackupSkipDifferentRanges() {
+        let (hour, day): (UInt64, UInt64) = (3_600_000, 86_400_000)
+        let (first, second) = (
+            SkippedNumbers.count(ageMilliseconds: day), SkippedNumbers.count(ageMilliseconds: day + hour)
+        )
+        #expect(first == 2_728_000 && second - first == 72_000)
+        #expect(SkippedNumbers.count(ageMilliseconds: .max) < Int32.max)
+    }
+
+    @Test func lateDocumentsAreFoundByTheirNumbersAndLateCorrectionsReachTheOutbox() throws {
+        let lost = try CentreFixture()
+        let (almaty, shymkent) = (try lost.seat("KZ-75"), try lost.seat("KZ-79"))
+        let kept = lost.history
+        Loss.register(almaty, "r")
+        let started = try #require(almaty.kind("WN-1").field(path: "started")).number
+        almaty.amend(
+            .correct, "WN-1", record: ("MVD", "r"), "r-c", [Write(field: started, place: 0, value: .day(Day(20_516)))])
+        let batch = almaty.batch()
+        try lost.apply([batch])
+
+        // The sender submits the document again at the other territory, while the first one is away.
+        let after = try Loss.recovered(from: kept, skipping: 1_000)
+        try after.apply([try Loss.told(shymkent, by: lost)])
+        Loss.register(shymkent, "r")
+        try after.send(shymkent)
+        let examined = try after.store.outbox.lastNumber()
+        try after.apply([try Loss.told(almaty, by: lost), batch])
+        #expect(try after.store.records.find("2026/00000001")?.confirmed.serial == 1_001)
+        #expect(try after.store.records.lostDocument(with: "2026/00000001") == nil)
+        #expect(try after.store.outbox.amendments(after: examined).map { $0 & 0xFFFF_FFFF } == [2])
     }
 
     @Test func unsentNumbersAreAssignedAgainWithoutGaps() throws {

@@ -78,7 +78,9 @@ extension ProcessTests {
             let carried = try ruin.left.json(["centre", "recover", "plan", "--summary", summary])["plan"]
             #expect(carried["again"].list.first?["told"].integer == again["told"].integer, "\(carried)")
 
-            let alone = try ruin.left.done(["centre", "recover", "plan"])
+            let own = ruin.group.cluster.folder.path("own.json")
+            try TestFile.write(try ruin.left.done(["centre", "recover", "plan", "--json"]).bytes, to: own)
+            let alone = try ruin.left.done(["centre", "recover", "plan", "--summary", own])
             #expect(alone.output.contains("No other node is in this plan"), "\(alone)")
 
             let wrong = try ruin.left.run(["centre", "recover", "apply", "--sentence", "yes"])
@@ -157,7 +159,7 @@ extension ProcessTests {
             try untilTrue("all is confirmed") { try centre.confirmed(territory: "KZ-75").count == 110 }
         }
 
-        @Test func numbersThatWereToldComeBackBeforeAnyIsGiven() throws {
+        @Test func anAbsentTerritoryDelaysNoOtherAndKeepsItsNumbers() throws {
             let ruin = try Ruin(withAnother: true)
             let other = try #require(ruin.other)
             let told = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })
@@ -172,22 +174,23 @@ extension ProcessTests {
                 try awaited().compactMap { $0["node"].text } == [other.name]
             }
             let view = try #require(try awaited().first)
-            #expect(view["seating"]["sentence"].text?.contains("assigns no confirmed number") == true, "\(view)")
+            #expect(view["seating"]["sentence"].text?.contains("can lack cards") == true, "\(view)")
             #expect(view["seating"]["next"].text?.contains("recover go-on") == true, "\(view)")
-            // The 40 documents that were registered without a leader also wait.
-            try untilTrue("what was told is there") { try ruin.left.confirmed(territory: "KZ-75").count == 210 }
+            // The 40 documents that were registered without a leader get new numbers.
+            try untilTrue("the one that is here goes on") { try ruin.seat.confirmed().count == 250 }
+            let check = try ruin.left.run(["cluster", "check", "--nagios"])
+            #expect(check.output.contains("decisions that these nodes have: \(other.name)"), "\(check)")
             let refused = try ruin.left.run(["centre", "recover", "go-on"])
             #expect(refused.status == 1 && refused.errors.contains(other.name), "\(refused)")
             try other.start()
             try untilTrue("nobody is waited for") { try awaited().isEmpty }
-            try ruin.seat.waitForEmptyBacklog()
-            try untilTrue("all are told") { try ruin.seat.confirmed().count == 250 }
+            try untilTrue("all are told") { try other.confirmed().count == 30 }
             let now = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })
             #expect(told.subtracting(now) == [], "told numbers are what they were")
             let all = try ruin.left.confirmed()
             #expect(Set(all.map(\.number)).count == all.count && all.count == now.count)
             let serials = all.compactMap { Int($0.number.split(separator: "/").last ?? "") }
-            #expect(serials.max() == all.count, "none is missing")
+            #expect(serials.count { $0 > 1_000_000 } == 40, "only new documents have numbers after the gap")
             let again = try ruin.left.run(["centre", "recover", "go-on"])
             #expect(again.status == 1 && again.errors.contains("waits for no territory"), "\(again)")
         }

@@ -70,6 +70,25 @@ import Wire
         #expect(read, "the downlink continues")
     }
 
+    @Test func afterSkippedNumbersANodeWaitsForItsOwnReportAlone() throws {
+        var gathering = NumberRecovery(generation: 1, downlink: 4, own: 9, told: nil, isWaived: false)
+        gathering.isSkipped = true
+        var bench = try CentreBench(gathering: gathering)
+        bench.give(.tick)
+        var other = CentreSeat(
+            author: AuthorNumber(3), name: "kz-10-1", territory: "KZ-10", seat: 1, frontier: 0,
+            digest: LogChain.genesis(cluster: CentreBench.cluster, author: 3).digest)
+        other.gathering = gathering
+        bench.seats.append(other)
+        bench.give(.submit(Ticket(9), [.control(.started(nonceSalt: 1, software: "test"))]))
+        bench.link(Session(1))
+        var chain = LogChain.genesis(cluster: CentreBench.cluster, author: CentreBench.territory.number)
+        bench.give(.received(Session(1), .batch(CentreBench.batch(after: &chain, entries: Self.entries))))
+        #expect(bench.frontiers(Session(1)) == [])
+        bench.give(.received(Session(1), tell(2)))
+        #expect(bench.frontiers(Session(1)).max() == 3 && bench.centre.seats.awaited == [AuthorNumber(3)])
+    }
+
     @Test func aNodeDiscardsLostDownlinkItemsAndRestarts() {
         var bench = TerritoryBench(state: state(downlink: 9))
         _ = bench.run(.linkUp(Session(1)))

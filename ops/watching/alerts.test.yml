@@ -37,6 +37,29 @@ tests:
               summary: 1 voters of the centre cannot be reached. A further failure can stop the centre.
               manual: Members of the centre
 
+  - name: the leader reports a learner that is away, and one that is far behind
+    interval: 1m
+    input_series:
+      - {series: 'esep_learners_unreachable{instance="a"}', values: 1x30}
+      - {series: 'esep_learner_behind{instance="a"}', values: 900x15 5000x15}
+      - {series: 'esep_leads{instance="a"}', values: 1x31}
+    alert_rule_test:
+      - {alertname: EsepLearnerBehind, eval_time: 15m, exp_alerts: []}
+      - alertname: EsepLearnerBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: A learner of the centre is 5000 entries behind. A recovery from it would lose them.
+              manual: Second site
+      - alertname: EsepLearnerUnreachable
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 1 learners of the centre cannot be reached. A recovery from them loses more each minute.
+              manual: Second site
+
   - name: a wrong address is reported, a line that is only down is not
     interval: 1m
     input_series:

@@ -36,6 +36,22 @@ groups:
           summary: "{{ $value }} voters of the centre cannot be reached. A further failure can stop the centre."
           manual: Members of the centre
 
+      - alert: EsepLearnerUnreachable
+        expr: esep_learners_unreachable * esep_leads > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} learners of the centre cannot be reached. A recovery from them loses more each minute."
+          manual: Second site
+
+      - alert: EsepLearnerBehind
+        expr: esep_learner_behind * esep_leads > 1000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A learner of the centre is {{ $value }} entries behind. A recovery from it would lose them."
+          manual: Second site
+
       - alert: EsepMemberInTrouble
         expr: esep_members_in_trouble > 0
         for: 10m

@@ -30,6 +30,7 @@ extension CentreApply {
                 name, territory: territory, former: former, cause: cause, secret: hash, seed: seed, at: at)
         case .member(let action, let number, let name, let address, _):
             if action == MemberAction.goesOn { try numbers.waiveGathering() }
+            if action == SkippedNumbers.action { try numbers.skip(Int64(UInt32(clamping: number))) }
             if action == MemberAction.certified {
                 try registryActs.certify(AuthorNumber(UInt32(clamping: number)), key: address)
             }

@@ -110,6 +110,7 @@ extension CentreApply {
         } else if opens && !isFirstOpening {
             // A document that arrives through two territories makes one record with one number.
             serial = record.number
+            try numbers.keepGiven(of: entry, beside: serial, anchor: anchor)
             let isSame =
                 try isTextClosed
                 ? KeptContent(apply: self).isSame(document.content, anchor) : before.content == document.content

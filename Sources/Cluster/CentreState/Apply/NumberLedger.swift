@@ -1,5 +1,6 @@
 import Law
 import Records
+import Roles
 import Storage
 import Uplink
 import Wire
@@ -7,9 +8,9 @@ import Wire
 /// Assigns confirmed numbers, and restores those that a lost centre had sent (design, "Centre behind").
 ///
 /// After data loss, territories report the confirmed numbers that they received. Each reported number is reserved for
-/// its entry until the territory sends the entry again, or moves it to another log and sends it from there. Numbers
-/// that no territory reports are assigned again, lowest first, so that the numbers of a year have no gap once all
-/// entries are back.
+/// its entry until the territory sends the entry again, or moves it to another log and sends it from there. New numbers
+/// begin above all that can be lost, so they need no report. A recovery below level 5 skips none: it waits for all
+/// reports, and assigns the numbers that no territory reports again, lowest first.
 struct NumberLedger: CentreDuty {
     let apply: CentreApply
 
@@ -63,9 +64,40 @@ struct NumberLedger: CentreDuty {
             SELECT author.number, ?, IFNULL(downlink_end.last, 0), ? FROM author
                 LEFT JOIN downlink_end ON downlink_end.territory = author.territory
             WHERE author.role = 'territory' AND author.successor IS NULL AND author.closed IS NULL
+                AND NOT (? AND author.number IN (SELECT author FROM gathering WHERE told IS NULL))
             """)
-        try begin.run(Int64(recovery.generation), Int64(at.index) - 1)
+        // A node that is away since an earlier recovery still has what that one lost, so its positions stay.
+        let hasSkipped = try apply.counters.value(CentreCounters.skippingGeneration)
+        try begin.run(Int64(recovery.generation), Int64(at.index) - 1, hasSkipped)
         for (_, author) in apply.authors { apply.changed(author.number) }
+    }
+
+    /// Continues this year's numbers above those that the lost centre can have assigned.
+    func skip(_ count: Int64) throws {
+        let generation = Int64(try CentreStore.generation(connection))
+        try connection.statement("UPDATE gathering SET generation = ?, waived = 0 WHERE told IS NULL").run(generation)
+        for (_, author) in apply.authors { apply.changed(author.number) }
+        let year = UInt16(today.civil.year)
+        let names = [CentreCounters.confirmed(year), CentreCounters.told(year)]
+        let known = try names.map { try apply.counters.value($0) }.reduce(0, max)
+        // Half of the series stays free, whatever is skipped.
+        let last = max(known, min(known + count, Int64(Int32.max)))
+        apply.counters.set(CentreCounters.confirmed(year), last)
+        // Each document of the centre also draws a confirmed number, so its provisional numbers are not greater.
+        apply.counters.set(CentreCounters.own(SerialCounter.everyKind, year), last)
+        apply.counters.set(CentreCounters.skippingGeneration, generation)
+        let before = try connection.row("SELECT IFNULL(MAX(number), 0) FROM confirmed") { $0.integer(0) } ?? 0
+        apply.counters.set(CentreCounters.skippedAfter + "\(before)", Serial(year: year, serial: UInt32(last)).packed)
+    }
+
+    /// Lets the number that an entry was given before a loss lead to its record, although the same document has come
+    /// through another territory first, and has got a new number.
+    func keepGiven(of entry: PreparedEntry, beside present: Serial, anchor: Int64) throws {
+        guard try apply.counters.value(CentreCounters.skippingGeneration) > 0,
+            let given = try reservedNumber(of: entry.at)
+        else { return }
+        try endReservation(of: entry.at, nil)
+        if given != present { try keepFormer(given, of: entry.at, anchor) }
     }
 
     /// Ends the wait by order of an operator. A node that connects later is still asked for its report.

@@ -65,21 +65,27 @@ package struct CentreOutbox {
         }
     }
 
-    /// Returns the numbers of the corrections and cancellations after a number, ascending.
+    /// Returns the numbers of the corrections and cancellations after a number, ascending. Those in a range that a
+    /// recovery has skipped always count, because an absent territory brings them back after greater ones.
     package func amendments(after number: UInt64) throws(StorageError) -> [UInt64] {
         try store.file.read { connection in
-            // In the other order, SQLite would read the amendments of all years.
-            let select = try connection.statement(
-                """
-                SELECT confirmed.number FROM confirmed CROSS JOIN amendment ON amendment.record = confirmed.record
-                    AND (amendment.year << 32 | amendment.serial) = confirmed.number
-                WHERE confirmed.number > ? ORDER BY confirmed.number
-                """)
-            select.bind(Int64(clamping: number))
-            defer { select.reset() }
-            var numbers: [UInt64] = []
-            while try select.next() { numbers.append(UInt64(select.integer(0))) }
-            return numbers
+            let prefix = CentreCounters.skippedAfter
+            let skipped: [(after: Int64, last: Int64)] = try connection.rows(
+                "SELECT name, value FROM counter WHERE name GLOB ?", prefix + "*"
+            ) { (Int64($0.text(0).dropFirst(prefix.count)) ?? 0, $0.integer(1)) }
+            var numbers: Set<UInt64> = []
+            for range in skipped + [(Int64(clamping: number), Int64.max)] {
+                // In the other order, SQLite would read the amendments of all years.
+                let found: [UInt64] = try connection.rows(
+                    """
+                    SELECT confirmed.number FROM confirmed CROSS JOIN amendment ON amendment.record = confirmed.record
+                        AND (amendment.year << 32 | amendment.serial) = confirmed.number
+                    WHERE confirmed.number > ? AND confirmed.number <= ?
+                    """, range.after, range.last
+                ) { UInt64($0.integer(0)) }
+                numbers.formUnion(found)
+            }
+            return numbers.sorted()
         }
     }
 

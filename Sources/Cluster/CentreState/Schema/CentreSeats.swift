@@ -13,7 +13,8 @@ struct CentreSeats {
         SELECT author.number, author.name, author.territory, author.seat, author.last, author.digest,
             IFNULL(downlink_end.last, 0), author.successor, IFNULL(author.closed, ''),
             gathering.generation, gathering.downlink, gathering.own, gathering.told, gathering.waived,
-            IFNULL(line_cap.rate, 0), IFNULL(line_cap.open_from, 0), IFNULL(line_cap.open_to, 0), author.key
+            IFNULL(line_cap.rate, 0), IFNULL(line_cap.open_from, 0), IFNULL(line_cap.open_to, 0), author.key,
+            gathering.generation = (SELECT value FROM counter WHERE name = '\(CentreCounters.skippingGeneration)')
         FROM author LEFT JOIN downlink_end ON downlink_end.territory = author.territory
             LEFT JOIN line_cap ON line_cap.territory = author.territory
             LEFT JOIN gathering ON gathering.author = author.number
@@ -54,6 +55,7 @@ struct CentreSeats {
                 generation: UInt32(clamping: generation), downlink: DownlinkPosition(row.integer(10)),
                 own: EntryIndex(row.integer(11)), told: row.optionalInteger(12).map { EntryIndex($0) },
                 isWaived: row.integer(13) != 0)
+            seat.gathering?.isSkipped = row.optionalInteger(18) == 1
         }
         return seat
     }
@@ -72,6 +74,10 @@ struct CentreCounters {
     static func confirmed(_ year: UInt16) -> String { "confirmed/\(year)" }
     /// Name of the counter with the greatest number of a year that is reserved for a lost entry.
     static func told(_ year: UInt16) -> String { "told/\(year)" }
+    /// Name of the counter with the generation of the last recovery that has skipped numbers.
+    static let skippingGeneration = "skipping generation"
+    /// Beginning of the names of skipped ranges. The last number before the range follows, and the value is its end.
+    static let skippedAfter = "skipped/"
     static let subject = "subject"
     /// Name of the counter with the `PersonRules` in force.
     static let persons = "persons"

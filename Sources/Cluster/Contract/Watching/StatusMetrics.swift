@@ -104,6 +104,9 @@ package enum StatusMetrics {
 
     private static func group(_ centre: CentreStatusAnswer) -> [MetricFamily] {
         let voters = centre.members.filter { $0.role == "voter" }
+        let learners = centre.members.filter { $0.role == "learner" }
+        let reached = learners.filter { $0.state != "unreachable" }
+        let newest = centre.members.map(\.applied).max() ?? 0
         return [
             gauge("esep_leader_known", "1 if this node knows a leader of the centre.", centre.leader != nil),
             gauge("esep_voters", "Voters of the centre.", UInt64(voters.count)),
@@ -113,6 +116,12 @@ package enum StatusMetrics {
             gauge(
                 "esep_members_in_trouble", "Members of the centre with a fault that `esep cluster status` explains.",
                 UInt64(centre.members.count { $0.trouble != nil })),
+            gauge(
+                "esep_learners_unreachable", "Learners that this node cannot reach.",
+                UInt64(learners.count - reached.count)),
+            gauge(
+                "esep_learner_behind", "Entries of the Raft log that the slowest reachable learner has not applied.",
+                reached.map { newest - $0.applied }.max() ?? 0),
         ]
     }
 

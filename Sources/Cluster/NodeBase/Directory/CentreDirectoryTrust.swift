@@ -9,7 +9,8 @@ package import Storage
 /// After the copy was made, the original node may have acknowledged entries or given votes that the copy does not
 /// contain. The copy could contradict them. So a new node must replace it. If the node was the only voter, no other
 /// node has the missing entries. Its operator can then continue from the copy under a new number
-/// (`LocalNodeFactory.declareMoved`).
+/// (`LocalNodeFactory.declareMoved`). Only an operator can know that a copy is the node's last state, as after a move to
+/// another disk (`LocalNodeFactory.declareComplete`).
 package struct CentreDirectoryTrust {
     package let directory: NodeDirectory
     let configuration: NodeConfiguration
@@ -24,6 +25,13 @@ package struct CentreDirectoryTrust {
 
     package func isCopied() throws(NodeError) -> Bool {
         try NodeError.translated(!DirectoryMark(directory: directory).isInPlace(place))
+    }
+
+    /// Content of the mark in a directory that was restored from a backup.
+    package static let restoredMark = Array("Written by a restore.\n".utf8)
+
+    package func isRestored() throws(NodeError) -> Bool {
+        try NodeError.translated(SmallFile.read(directory.place, limit: 1_000)) == Self.restoredMark
     }
 
     /// Writes a new mark at each start, before the node votes or acknowledges anything. A copy made later is then
@@ -58,6 +66,12 @@ package struct CentreDirectoryTrust {
     package func check() throws(NodeError) {
         guard try isCopied() else { return }
         throw refusal(voters: try NodeError.translated(voters()))
+    }
+
+    /// Throws like `check` if the centre can continue without this node.
+    package func checkUnlessSoleVoter() throws(NodeError) {
+        guard let voters = try? voters(), !voters.isEmpty, voters != [own] else { return }
+        try check()
     }
 
     /// Numbers of the last known voters.
@@ -100,19 +114,24 @@ package struct CentreDirectoryTrust {
     /// Returns the refusal to start, with the remedy for a group of these voters.
     package func refusal(voters: Set<UInt64>) -> NodeError {
         let what: Sentence = "The files of \(configuration.name) were copied here, or put back from a backup. "
+        let move: Sentence =
+            (try? isRestored()) ?? true
+            ? ""
+            : "\nIf the stopped node was only moved, and has not run since: "
+                + "esep node moved --complete --data \(directory.root.path.shellWord)"
         guard voters != [own] else {
             return NodeError(
                 .refused,
                 what + "After the copy was made, the node may have assigned numbers that are missing here. It was not "
                     + "started, and nothing was changed.",
                 remedy: "If no other copy of the node runs, continue from these files: "
-                    + "esep node moved --data \(directory.root.path.shellWord)")
+                    + "esep node moved --data \(directory.root.path.shellWord)" + move)
         }
         return NodeError(
             .refused,
             what + "After the copy was made, the node may have acknowledged entries that are missing here, so it must "
                 + "not vote again. It was not started, and nothing was changed.",
             remedy: "The other nodes continue to work. Replace this one by a new node, which gets their data:\n"
-                + Sentence(replacement(voters).commands))
+                + Sentence(replacement(voters).commands) + move)
     }
 }

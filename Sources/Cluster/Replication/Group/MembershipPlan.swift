@@ -221,6 +221,22 @@ extension ClusterCheckAnswer {
             verdicts: membership.members.map { Self.verdict($0, known, leader: leader) })
     }
 
+    /// Number of Raft entries from which a learner is no good spare any more. The alert `EsepLearnerBehind` agrees.
+    private static let learnerLag: UInt64 = 1_000
+
+    /// Adds how far each learner is behind. A recovery from a learner loses what it lacks.
+    package mutating func describeLearners(_ known: MembershipPlan.Knowledge, behind: [ReplicaID: UInt64]) {
+        for (place, member) in known.membership.members.enumerated() where !known.membership.isVoter(member) {
+            let (name, lag) = (known.name(member), behind[member] ?? 0)
+            verdicts[place].why += "; it is \(lag) entries behind"
+            if !known.live.contains(member) {
+                warnings.append("The learner \(name) is not connected, and is up to \(lag) entries behind.")
+            } else if lag > Self.learnerLag {
+                warnings.append("The learner \(name) is \(lag) entries behind.")
+            }
+        }
+    }
+
     private static func verdict(
         _ replica: ReplicaID, _ known: MembershipPlan.Knowledge, leader: ReplicaID
     ) -> ClusterCheckAnswer.Verdict {

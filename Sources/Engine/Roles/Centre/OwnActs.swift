@@ -51,7 +51,7 @@ struct OwnActs: Sendable {
         case .document(let draft):
             let year = numberYear(of: stamp, at: moment, by: clock)
             let series = Self.series(draft.kind, year)
-            let serial = (drawn[series] ?? 0) + 1
+            let serial = max(drawn[series] ?? 0, drawn[Self.series(SerialCounter.everyKind, year)] ?? 0) + 1
             drawn[series] = serial
             body = .document(
                 DocumentEntry(
@@ -153,4 +153,9 @@ extension CentreTurn {
     mutating func answer(_ ticket: Ticket, _ outcome: OwnOutcome, acts: Int) {
         effectsAfterCommit.append(.answer(ticket, Array(repeating: outcome, count: acts)))
     }
+}
+
+extension SerialCounter {
+    /// Kind of the counter after which all series of the centre continue, because a recovery has skipped numbers.
+    package static let everyKind = "*"
 }

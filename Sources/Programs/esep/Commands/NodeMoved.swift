@@ -14,10 +14,13 @@ struct NodeMoved: Command {
             directory was moved, for example to another disk, and there is no connection for a long time. The node \
             then continues its log. If the original did assign more numbers, they are assigned twice.
 
-            A centre of one node does not start from copied files. After this command it continues from them, as after \
-            esep centre recover. It gets a new number, so that other nodes refuse all other copies, and territories \
-            send missing entries again. In a centre of several nodes, replace the copied node. Its error at the start \
-            explains how.
+            A node of the centre does not start from copied files. If you have stopped it and moved its directory, for \
+            example to a larger disk, give --complete. It then continues as the same member. Delete the original. With \
+            an older copy, --complete can lose acknowledged data.
+
+            Without --complete, a centre of one node continues from an older copy, as after esep centre recover. It \
+            gets a new number, so that other nodes refuse all other copies, and territories send missing entries \
+            again. In a centre of several nodes, replace such a node. Its error at the start explains how.
 
             Without --sentence, the command prints a sentence to confirm and changes nothing. Run it again with that \
             sentence.
@@ -26,16 +29,20 @@ struct NodeMoved: Command {
             """)
 
     @Option(help: ArgumentHelp("The directory of the stopped node.", valueName: "dir")) var data: String
+    @Flag(help: "At the centre: the files are the last state of the stopped node.") var complete = false
     @Option(help: "The sentence that the first run printed.") var sentence: String?
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
 
     func execute() async throws {
         Secrecy.begin()
-        let expected = try await Wiring.house.declareMoved(
-            OpenOptions(directory: absolute(data), secretFile: secretFile.map(absolute)), sentence: sentence)
+        let options = OpenOptions(directory: absolute(data), secretFile: secretFile.map(absolute))
+        let expected =
+            complete
+            ? try await Wiring.house.declareComplete(options, sentence: sentence)
+            : try await Wiring.house.declareMoved(options, sentence: sentence)
         guard sentence == nil else { return Console.say("Confirmed. Next: esep node start --data \(data)") }
         Console.say("Nothing is changed yet. Only if the sentence is true, run:")
-        Console.say("  esep node moved --data \(data) --sentence \"\(expected)\"")
+        Console.say("  esep node moved\(complete ? " --complete" : "") --data \(data) --sentence \"\(expected)\"")
     }
 }

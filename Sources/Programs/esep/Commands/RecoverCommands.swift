@@ -22,9 +22,9 @@ struct RecoverCommands: AsyncParsableCommand {
               3. On the machine of the node with the most entries: esep centre recover apply with the same arguments
                  copies the files that will change, and prints a sentence. Run the command that it prints.
               4. esep node start, then esep centre recover verify (stopped) or esep node verify --accounts (running).
-              5. The centre assigns no new number until every territory has reported the numbers that it received, so
-                 that lost entries get their old numbers back. esep cluster status names the territories that the
-                 centre waits for. esep centre recover go-on ends the wait.
+              5. Territories send lost entries again, and these get their old numbers back. New numbers begin after a
+                 gap; below level 5, only when all have reported. esep cluster status names the territories that have
+                 not reported. esep centre recover go-on ends the wait for them.
               6. Other nodes join again with a token, in empty directories. The centre refuses their old numbers.
             """,
         subcommands: [RecoverPlanCommand.self, RecoverApply.self, RecoverVerify.self, RecoverGoOn.self])

@@ -6,13 +6,14 @@ import Terminal
 
 struct RecoverGoOn: Command {
     static let configuration = CommandConfiguration(
-        commandName: "go-on", abstract: "Stop waiting for territories after a recovery, and assign new numbers.",
+        commandName: "go-on", abstract: "Stop waiting for the reports of territories after a recovery.",
         discussion: """
-            After a recovery that lost entries, the centre assigns no new numbers until every territory has reported \
-            the numbers that it received for these entries, and has sent the entries again. If a territory is offline \
-            for a long time, this command ends the wait. Its numbers may then be assigned to other records. When the \
-            territory returns, its records get new numbers, and it receives a list of the changes. The act is \
-            journaled.
+            A recovered centre answers about persons only after the first report of a territory, and accepts no \
+            bundles of a territory that has not reported over a line. This command ends both waits. Documents in such \
+            bundles get new confirmed numbers. The act is journaled.
+
+            A centre below level 5 also assigns no new numbers until all have reported. After this command, the \
+            numbers of an absent territory may go to other records there.
 
               esep centre recover go-on --dry-run --data centre-3
             """)

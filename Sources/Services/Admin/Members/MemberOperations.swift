@@ -180,12 +180,14 @@ package struct MemberOperations {
                 "The centre waits for no territory: all have sent again what the centre lost, or it lost nothing.")
         }
         let names = awaited.map { "\($0.name) of \($0.territory)" }.joined(separator: ", ")
+        let numbers =
+            awaited.contains(where: \.holdsNumbersBack)
+            ? "confirmed numbers that \(names) received may go to other records, and their records then get new ones"
+            : "lost documents that \(names) send in bundles get new confirmed numbers"
         var outcome = MemberChangeAnswer(
             before: group, after: group, isDone: false,
-            warning: """
-                confirmed numbers that \(names) received may go to other records, and their records then get new ones. \
-                Blocks and destructions of personal data that only they know are missing until they connect
-                """)
+            warning: numbers
+                + ". Blocks and destructions of personal data that only they know are missing until they connect")
         if change.isDryRun { return outcome }
         guard change.force == MemberChangeRequest.sentence else {
             throw NodeError(
@@ -288,7 +290,17 @@ package struct MemberOperations {
         let known = try knowledge()
         var check = ClusterCheckAnswer(known, leader: replica)
         check.level = UInt64(store.levelInForce.current.number)
-        check.warnings = warnings()
+        let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
+        check.arrivals = arrivals.heading
+        check.warnings = arrivals.concerns + warnings()
+        let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
+        if !awaited.isEmpty {
+            check.warnings.append(
+                "The recovered centre can lack cards and decisions that these nodes have: \(awaited).")
+        }
+        let published = node.published
+        let behind = published.followers.map { ($0.id, published.last.number - min(published.last, $0.match).number) }
+        check.describeLearners(known, behind: Dictionary(uniqueKeysWithValues: behind))
         let crowded = try NodeError.translating { () throws(StorageError) in try store.subjects.crowded() }
         if let number = crowded.map({ ConfirmedNumber($0).text }) {
             check.warnings.append(

@@ -35,6 +35,29 @@ extension LocalNodeFactory {
         return expected
     }
 
+    /// Confirms, on behalf of an operator, that the copied files of a node of the centre are its last state. The node
+    /// keeps its number and its vote. For a territory this is the same as `declareMoved`.
+    package func declareComplete(_ options: OpenOptions, sentence: String?) async throws(NodeError) -> String {
+        let directory = NodeDirectory(options.directory)
+        guard (try? NodeConfiguration.load(directory))?.role == .centre else {
+            return try await declareMoved(options, sentence: sentence)
+        }
+        try RecoveryBar.check(directory)
+        let files = try OpenedFiles.open(options)
+        defer { try? files.keyring.close() }
+        let place = CentreDirectoryTrust(directory: directory, configuration: files.configuration)
+        guard try place.isCopied() else { throw .filesInPlace }
+        // A backup is made while the node runs, so it is never the last state.
+        if try place.isRestored() { try place.check() }
+        let expected =
+            "\(files.configuration.name) was stopped before these files were copied, has not run since, "
+            + "and its original will never run again"
+        guard let sentence else { return expected }
+        guard sentence == expected else { throw .notTheSentence(expected) }
+        try NodeError.translated(place.take())
+        return expected
+    }
+
     /// Continues a centre with a single voter from copied files. As after a recovery, the node gets a new number and
     /// the centre a new generation, so that other nodes ignore the original.
     private func declareMoved(
@@ -42,6 +65,8 @@ extension LocalNodeFactory {
     ) async throws(NodeError) -> String {
         // The log of a begun recovery can already name the new voter, so the checks below would give wrong advice.
         try RecoveryOrder.checkNoneBegun(place.directory)
+        // The plan asks the other voters, and would advise to start this node because they run.
+        try place.checkUnlessSoleVoter()
         let answer = try await planRecovery(
             RecoveryOptions(
                 directories: [options.directory], summaries: [], going: nil, secretFile: options.secretFile,

@@ -22,7 +22,10 @@ extension LocalNodeFactory {
     {
         var remains: [NodeRemains] = []
         for directory in options.directories { remains.append(try .read(directory, whole: options.isWhole)) }
-        remains += options.summaries
+        // The manual lets the operator bring the summaries of all machines together, that of this one included.
+        for summary in options.summaries where !remains.contains(where: { $0.covers(summary) }) {
+            remains.append(summary)
+        }
         // On the machine of a territory, the summary is all that the operator needs.
         if !remains.isEmpty, remains.allSatisfy({ $0.centre == nil }) {
             return RecoveryAnswer(plan: nil, remains: remains)
@@ -252,7 +255,7 @@ extension LocalNodeFactory {
             try NodeCertificates.save(directory, chain: certificates)
             var configuration = files.configuration
             configuration.author = order.number
-            configuration.centre = [configuration.listen].compactMap(\.self)
+            configuration.centre = configuration.listen.map { [HostAndPort.announced($0)] } ?? []
             try configuration.save(directory)
             // The new number has acknowledged nothing yet, so it does not matter whether the files are a copy.
             try CentreDirectoryTrust(directory: directory, configuration: configuration).take()
@@ -291,11 +294,16 @@ extension LocalNodeFactory {
             let now = max(wall, clock.leaderMilliseconds)
             let recovery = Recovery(
                 generation: order.generation, number: order.number, name: order.name,
-                address: files.configuration.listen ?? "", kept: order.last, officer: order.officer)
+                address: HostAndPort.announced(files.configuration.listen ?? ""), kept: order.last,
+                officer: order.officer)
             let stamp = clock.stamp.next(now: now)
-            let entry = EntryCodec.encode(
-                Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery))))
-            let proposal = Proposal(leaderMilliseconds: now, payload: .own([entry]))
+            var entries = [Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery)))]
+            if try store.level() >= .fifth {
+                let count = SkippedNumbers.count(ageMilliseconds: now - clock.leaderMilliseconds)
+                let skip = SkippedNumbers.entry(count, after: recovery)
+                entries.append(Entry(stamp: entries[0].stamp.next(now: now), seen: 0, body: .control(skip)))
+            }
+            let proposal = Proposal(leaderMilliseconds: now, payload: .own(entries.map { EntryCodec.encode($0) }))
             let term = Term(order.term)
             let first = stored.last.next
             let rewritten = try order.leftOut.map { left throws(StorageError) in
@@ -373,6 +381,13 @@ extension RecoveryOrder {
 extension NodeRemains {
     fileprivate var owner: FileOwner {
         FileOwner(cluster: Hex.decode(cluster) ?? [], node: "centre \(place)")
+    }
+
+    /// Returns true if the other summary is of this node, and shows no entry that this one lacks.
+    fileprivate func covers(_ other: NodeRemains) -> Bool {
+        guard (cluster, place, number) == (other.cluster, other.place, other.number) else { return false }
+        guard let centre, let theirs = other.centre else { return territory?.last ?? 0 >= other.territory?.last ?? 0 }
+        return (centre.generation, centre.lastTerm, centre.last) >= (theirs.generation, theirs.lastTerm, theirs.last)
     }
 
     /// Last entry and digest of each author's log that this node can prove.
