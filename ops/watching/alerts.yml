@@ -76,11 +76,11 @@ groups:
           summary: "{{ $labels.territory }} has had no line to the centre for {{ $value | humanizeDuration }}."
           manual: "Bundles: without a line"
 
-      # A new leader has not heard a silent territory, so it has no time of the last contact.
+      # A node that has never reached the centre has no time of the last contact.
       - alert: EsepTerritoryAway
         expr: >-
-          max_over_time(max by (territory) (max_over_time(esep_territory_connected[10m]))[7d:10m]) == 0
-          and count_over_time(max by (territory) (esep_territory_connected)[7d:10m]) > 900
+          max_over_time(max by (territory, seat) (max_over_time(esep_territory_connected[10m]))[7d:10m]) == 0
+          and count_over_time(max by (territory, seat) (esep_territory_connected)[7d:10m]) > 900
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -106,7 +106,7 @@ groups:
       # The leader reports the last known values of all territories, also of those without a line. `max by` keeps the
       # alert when the leader changes.
       - alert: EsepTerritoryOldProgram
-        expr: max by (territory) (esep_territory_highest_level) < scalar(max(esep_level))
+        expr: max by (territory, seat) (esep_territory_highest_level) < scalar(max(esep_level))
         for: 7d
         labels: {severity: warning}
         annotations:
@@ -114,7 +114,7 @@ groups:
           manual: Upgrades
 
       - alert: EsepTerritoryDiskFillsUp
-        expr: max by (territory) (esep_territory_disk_free_bytes) < 1024 * 1024 * 1024
+        expr: max by (territory, seat) (esep_territory_disk_free_bytes) < 1024 * 1024 * 1024
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -122,7 +122,7 @@ groups:
           manual: Full disks
 
       - alert: EsepTerritoryCertificateEnds
-        expr: max by (territory) (esep_territory_certificate_end_timestamp_seconds) - time() < 60 * 86400
+        expr: max by (territory, seat) (esep_territory_certificate_end_timestamp_seconds) - time() < 60 * 86400
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -130,7 +130,7 @@ groups:
           manual: Certificates of nodes
 
       - alert: EsepTerritoryNoBackup
-        expr: time() - max by (territory) (esep_territory_backup_timestamp_seconds) > 7 * 86400
+        expr: time() - max by (territory, seat) (esep_territory_backup_timestamp_seconds) > 7 * 86400
         for: 1d
         labels: {severity: warning}
         annotations:
@@ -138,12 +138,12 @@ groups:
           manual: Backups and restoring
 
       - alert: EsepBacklogStands
-        expr: esep_territory_backlog > 0 and delta(esep_territory_frontier[1h]) == 0
-        for: 24h
+        expr: esep_territory_stalled_seconds > 0
+        for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.territory }} has a line, but none of its {{ $value }} waiting entries arrived today."
-          manual: Slow or expensive lines
+          summary: "{{ $labels.territory }} has a line, but nothing has arrived for {{ $value | humanizeDuration }}."
+          manual: States and what to do
 
       - alert: EsepDiskFillsUp
         expr: esep_disk_free_bytes < 1024 * 1024 * 1024
