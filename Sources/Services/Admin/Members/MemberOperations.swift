@@ -90,8 +90,23 @@ package struct MemberOperations {
                 role: role(one, in: membership), state: state(one, published.standing),
                 applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
                 behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
-                trouble: peers.trouble(with: one) ?? copies.trouble(with: one) ?? difference(one))
+                trouble: peers.trouble(with: one) ?? muteness(one, stored) ?? copies.trouble(with: one)
+                    ?? difference(one))
         }
+    }
+
+    /// True if a member runs, but takes no part in Raft. The leader sees that. Other nodes rely on the member's report.
+    private func isMute(_ one: ReplicaID) -> Bool {
+        if one == replica { return node.watch.isStalled }
+        guard let state = peers.lastState(of: one) else { return false }
+        let published = node.published
+        guard published.standing?.role == .leader else { return state.isStalled }
+        return state.isStalled || published.followers.first { $0.id == one }?.isAnswering == false
+    }
+
+    private func muteness(_ one: ReplicaID, _ stored: [CentreStore.StoredMember]) -> String? {
+        guard isMute(one) else { return nil }
+        return "\(name(one, stored)) runs, but does not answer the leader: check whether its disk hangs or is full"
     }
 
     private func name(_ one: ReplicaID, _ stored: [CentreStore.StoredMember]) -> String {
@@ -106,6 +121,7 @@ package struct MemberOperations {
     }
 
     private func state(_ one: ReplicaID, _ standing: Replica.RoleStatus?) -> String {
+        if isMute(one) { return "unreachable" }
         if one == replica {
             switch standing?.role {
             case .leader: return "leader"
@@ -128,7 +144,7 @@ package struct MemberOperations {
         let stored = try NodeError.translated(store.members())
         var names = Dictionary(uniqueKeysWithValues: stored.map { ($0.replica, $0.name) })
         names[replica] = peers.own.name
-        let live = Set(membership.members.filter { $0 == replica || peers.lastState(of: $0) != nil })
+        let live = Set(membership.members.filter { $0 == replica || peers.lastState(of: $0) != nil && !isMute($0) })
         let troubles = membership.members.compactMap { one in peers.trouble(with: one).map { (one, $0) } }
         return MembershipPlan.Knowledge(
             membership: membership, names: names, live: live, troubles: Dictionary(uniqueKeysWithValues: troubles)
