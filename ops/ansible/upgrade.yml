@@ -21,7 +21,7 @@
 
     - name: Note that they run
       ansible.builtin.set_fact:
-        is_running: "{{ installed != '' }}"
+        is_running: "{{ is_running or installed != '' }}"
 
     - name: Read level and leader
       ansible.builtin.command: esep cluster status --json --data {{ node_data }}

@@ -29,4 +29,5 @@ centre_names: >-
 site_options: >-
   {{ '--http-name ' ~ centre_names | join(' --http-name ') if 'centre' in group_names
      else '--http-cert ' ~ node_files ~ '.pem --http-key ' ~ node_files ~ '.pem' }}
-  {{ esep_options | default('') }} {{ options | regex_findall('--highest-level[ =][0-9]+') | join(' ') }}
+  {{ esep_options | default('') }}
+  {{ options | regex_findall('--highest-level[ =][0-9]+') | reject('in', esep_options | default('')) | join(' ') }}

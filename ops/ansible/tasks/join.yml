@@ -41,4 +41,9 @@
 
     - name: Join
       ansible.builtin.shell: "{{ join_command }} <{{ node_files }}.token"
+      throttle: 1
+      register: joined
+      until: joined.rc == 0
+      retries: 3
+      delay: 5
       changed_when: true

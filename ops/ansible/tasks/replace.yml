@@ -3,15 +3,18 @@
 - name: Replace the program
   when: installed != package_version.stdout
   vars:
+    in_force: "{{ hostvars[groups.centre[0]].level | int }}"
+    # A territory that is behind the centre's level has no way back to keep, and its program would refuse the option.
+    is_behind: "{{ installed != '' and installed.split('.')[0] | int < in_force | int }}"
     wanted_options: >-
       {{ options | regex_replace('--highest-level[ =][0-9]+', '') }}
-      --highest-level {{ hostvars[groups.centre[0]].level }}
+      {{ '' if is_behind else '--highest-level ' ~ in_force }}
   block:
-    - name: Stop
-      ansible.builtin.import_tasks: stop.yml
-
     - name: Hold the level
       ansible.builtin.import_tasks: options.yml
+
+    - name: Stop
+      ansible.builtin.import_tasks: stop.yml
 
     - name: Install
       ansible.builtin.import_tasks: install.yml

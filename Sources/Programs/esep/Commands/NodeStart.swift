@@ -27,7 +27,8 @@ struct NodeStart: Command {
 
             A changed certificate is used without a restart.
 
-            During an upgrade, --highest-level holds the centre at the level of the older program:
+            During an upgrade, --highest-level holds the centre at the level of the older program, until \
+            `esep cluster config --level` raises it:
 
               esep node start --highest-level 4 --data centre-1
             """)
