@@ -181,7 +181,7 @@ package struct BackupRestore {
             try noteKeys(directory)
             try NodeError.translating { () throws(StorageError) in
                 // The stores remember another file under this name, so the start finds that they were copied.
-                try SmallFile.replace(directory.place, with: Array("Written by a restore.\n".utf8))
+                try SmallFile.replace(directory.place, with: CentreDirectoryTrust.restoredMark)
                 try markCopied(directory, configuration)
             }
             do {

@@ -28,7 +28,15 @@ package struct BundleEpochs {
     func current() async throws(NodeError) -> BundleEpoch {
         let held = try NodeError.translated(store.bundleEpochs())
         if let newest = held.last { return newest }
-        return try await begin(after: nil, closing: false, officer: peers.own.name)
+        do {
+            return try await begin(after: nil, closing: false, officer: peers.own.name)
+        } catch {
+            // Of two nodes that join at once, the other has begun it.
+            guard error.code == .conflict, let newest = try NodeError.translated(store.bundleEpochs()).last else {
+                throw error
+            }
+            return newest
+        }
     }
 
     func begin(

@@ -110,12 +110,15 @@ package struct TerritoryOverview {
             gathering.told.map {
                 "it received numbers up to entry \($0), and has sent entries up to \(seat.frontier)"
             } ?? "it has not reported yet which numbers it received"
-        var view = SeatingAnswer(
-            state: "awaited",
-            sentence: """
-                The centre was recovered after data loss (generation \(gathering.generation)). It assigns no confirmed \
-                number and sends no downlink until \(seat.name) has sent again what the centre lost: \(state).
-                """)
+        let loss = "The centre was recovered after data loss (generation \(gathering.generation)). "
+        let effect =
+            gathering.isSkipped
+            ? "It can lack cards and decisions until \(seat.name) has sent again what the centre lost: \(state)."
+            : """
+            It assigns no confirmed number and sends no downlink until \(seat.name) has sent again what the centre \
+            lost: \(state).
+            """
+        var view = SeatingAnswer(state: "awaited", sentence: loss + effect)
         view.next = "Check that \(seat.name) runs and has a line. To continue without it: `esep centre recover go-on`."
         return view
     }

@@ -76,7 +76,8 @@ final class CentreService: SignalledNode {
         let salt = SystemRandom.number()
         let replica = ReplicaID(UInt64(configuration.author))
         let peers = Peers(
-            own: .init(replica: replica, name: configuration.name, address: configuration.listen ?? ""),
+            own: .init(
+                replica: replica, name: configuration.name, address: HostAndPort.announced(configuration.listen ?? "")),
             certificate: own, firstAddresses: configuration.centre, logger: logger)
         self.peers = peers
         let staging = StagedStore(
