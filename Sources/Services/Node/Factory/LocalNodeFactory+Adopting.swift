@@ -75,12 +75,13 @@ extension LocalNodeFactory {
     /// Entry that waits to be moved, with the blocks that this node's keys do not decrypt.
     private typealias Doubted = (entry: Entry, author: AuthorNumber, salt: UInt64, blocks: [SealedBlock])
 
-    /// Returns the waiting entries for which this node has wrong keys. A centre that was restored from before a
+    /// Returns the waiting entries for which this node has wrong keys or none. A centre that was restored from before a
     /// replacement of the authority hands out the keys of that time.
     private static func undecrypted(
         in store: TerritoryStore, by keyring: Keyring, _ dictionaries: BlockDictionaries
     ) throws(StorageError) -> [Doubted] {
         let opener = BlockOpener(dictionaries: dictionaries, trees: try keyring.trees())
+        let deleted = try keyring.deleted()
         var doubted: [Doubted] = []
         var skipped = 0
         while true {
@@ -92,7 +93,7 @@ extension LocalNodeFactory {
                 guard let entry = try? EntryCodec.decode(row.bytes) else { continue }
                 let author = row.at.author
                 let wrong = opener.undecrypted(in: entry, by: author, salt: row.salt).filter {
-                    opener.leafKey(author: author, leaf: $0.leaf) != nil
+                    deleted[author.number]?.contains($0.leaf) != true
                 }
                 if !wrong.isEmpty { doubted.append((entry, author, row.salt, wrong)) }
             }
@@ -138,11 +139,12 @@ extension LocalNodeFactory {
         }
     }
 
-    /// Returns the key trees of these authors from another directory.
+    /// Returns the key trees of these authors from another directory, and those that it has adopted itself.
     private static func keys(of authors: Set<UInt32>, in directory: String) throws(NodeError) -> KeyringCopy {
         let keyring = try openKeys(in: directory)
         return try NodeError.translating { () throws(StorageError) in
             defer { try? keyring.close() }
+            let authors = authors.union(try keyring.plantedAuthors())
             var keys = try keyring.copy { _ in false }
             keys.nodes.removeAll { !authors.contains($0.author) }
             keys.punctured.removeAll { !authors.contains($0.author) }
