@@ -90,8 +90,8 @@ package struct MemberOperations {
                 role: role(one, in: membership), state: state(one, published.standing),
                 applied: one == replica ? published.applied.number : peers.lastState(of: one)?.applied.number ?? 0,
                 behind: follower.map { published.last.number - min(published.last.number, $0.match.number) },
-                trouble: peers.trouble(with: one) ?? muteness(one, stored) ?? copies.trouble(with: one)
-                    ?? difference(one))
+                trouble: peers.trouble(with: one) ?? copies.trouble(with: one) ?? difference(one)
+                    ?? muteness(one, stored))
         }
     }
 
