@@ -26,7 +26,7 @@ package struct TerritoryOverview {
         let now = SystemClock.wallMilliseconds
         var views: [TerritoryAnswer] = []
         for seat in try seats() {
-            var view = try line(of: seat, now: now)
+            var view = line(of: seat, now: now)
             let awaited = gathering(of: seat)
             view.seating = awaited == nil ? try seating(of: seat) : awaited
             view.cap = LineCapAnswer(seat.cap, wallMilliseconds: now)
@@ -38,26 +38,27 @@ package struct TerritoryOverview {
 
     /// Returns the state of each watched node's line.
     func lines(now: UInt64) throws(NodeError) -> [TerritoryAnswer] {
-        try seats().map { seat throws(NodeError) in try line(of: seat, now: now) }
+        try seats().map { line(of: $0, now: now) }
     }
 
     /// Age up to which a follower shows the state of a line that it has copied from the leader.
     private static let copyMilliseconds: UInt64 = 20_000
 
-    private func line(of seat: CentreSeat, now: UInt64) throws(NodeError) -> TerritoryAnswer {
+    private func line(of seat: CentreSeat, now: UInt64) -> TerritoryAnswer {
         let published = node.published
         let contact = published.contacts[seat.author]
         var saved = reports.line(of: seat.name, in: seat.territory)
         if let other = saved?.seat, other != seat.seat { saved = nil }
-        var heard = max(contact?.heardMilliseconds ?? 0, saved?.heard ?? 0)
+        // A refused session brings no data.
+        var heard = max(contact.flatMap { $0.refusal == nil ? $0.heardMilliseconds : nil } ?? 0, saved?.heard ?? 0)
         if contact?.isConnected != true {
-            // An entry arrives after it was written, by line or in a bundle.
-            heard = max(heard, try NodeError.translated(store.newestEntryTime(of: seat)) ?? 0)
+            // An entry arrives after it was written, by line or in a bundle. If it cannot be read, the earlier time stays.
+            heard = max(heard, (try? store.newestEntryTime(of: seat)) ?? 0)
         }
-        let age = now - min(now, heard)
         var view = TerritoryAnswer(
             territory: seat.territory, node: seat.name, state: heard > 0 || seat.frontier > 0 ? "away" : "never-seen",
-            frontier: seat.frontier, backlog: nil, lastContactSeconds: heard > 0 ? age / 1_000 : nil)
+            frontier: seat.frontier, backlog: nil, lastContactSeconds: heard > 0 ? (now - min(now, heard)) / 1_000 : nil
+        )
         view.seat = UInt64(seat.seat)
         if !seat.closed.isEmpty {
             view.state = "closed"
@@ -68,7 +69,7 @@ package struct TerritoryOverview {
             let isFenced = contact.refusal.map { $0.code != .notLeader && $0.code != .overloaded } ?? false
             view.state = isFenced ? "fenced" : contact.isConnected ? "connected" : "away"
             view.backlog = contact.backlog(at: seat.frontier)
-            if age < BacklogWatch.patienceMilliseconds {
+            if now < contact.heardMilliseconds + BacklogWatch.patienceMilliseconds {
                 view.stalledSeconds = contact.watch.stalledSeconds(at: seat.frontier)
             }
         }
@@ -84,8 +85,8 @@ package struct TerritoryOverview {
 
     package func freshness() throws(NodeError) -> [FreshnessAnswer] {
         let now = SystemClock.wallMilliseconds
-        let lines = try seats().map { seat throws(NodeError) in
-            var line = try line(of: seat, now: now)
+        let lines = try seats().map { seat in
+            var line = line(of: seat, now: now)
             // A recovered centre can lack entries that it had at the last contact.
             if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
             return line
