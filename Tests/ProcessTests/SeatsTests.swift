@@ -38,7 +38,7 @@ extension ProcessTests {
             try untilTrue("the form is complete") { try centre.run(complete).status == 0 }
             try untilTrue("its log is back") { try restored.nodeStatus()["seating"]["state"].text == "restored" }
 
-            // The older seat loses its line, and the centre restarts.
+            // One node loses its line, and the centre restarts.
             second.stop()
             centre.stop()
             try centre.start()
@@ -56,11 +56,14 @@ extension ProcessTests {
             #expect(try states(cluster) == ["kz-75-1 3 connected"])
 
             // A new node continues the closed log, and another one replaces the restored node alone.
-            try house.joins("kz-75-4", at: centre).start()
+            let fourth = try house.joins("kz-75-4", at: centre)
+            try fourth.start()
             let fifth = try house.joins("kz-75-5", at: centre, ["--replace", "kz-75-1"])
             try fifth.start()
             try untilTrue("both are in use") { try states(cluster) == ["kz-75-5 5 connected", "kz-75-4 4 connected"] }
-            try untilTrue("its logs are back") { try fifth.nodeStatus()["seating"]["state"].text == "restored" }
+            for node in [fourth, fifth] {
+                try untilTrue("its logs are back") { try node.nodeStatus()["seating"]["state"].text == "restored" }
+            }
             try house.everyNumberIsThereOnce(at: fifth, centre)
         }
 
