@@ -137,7 +137,9 @@ struct CentreVerification {
                     : "entries \(raft.mended) are damaged; they are applied already, and the next start removes them"))
         let membership = stored.membership
         let certified = try? NodeCertificates.identity(files).name
-        let isOwn = certified?.replica == replica
+        // Restored keys can be older than the last recovery. A restored node gets a new number and certificate anyway.
+        let place = CentreDirectoryTrust(directory: files.directory, configuration: files.configuration)
+        let isOwn = certified?.replica == replica || certified != nil && (try? place.isRestored()) == true
         let generation = try store.generation()
         let recovered = generation == 0 ? "" : "; recovered as generation \(generation)"
         let group = VerifyReport.Check(
