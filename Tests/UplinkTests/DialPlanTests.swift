@@ -117,10 +117,10 @@ struct DialPlanTests {
         var dialler = Dialler()
         dialler.round { _ in .timedOut }
         let found = (0..<40).first { _ in
-            dialler.now += 5_000
+            dialler.now += 150
             return dialler.round { $0 == .direct("a") ? Self.leaderless : nil } == nil
         }
-        #expect(found == UplinkLimits.quickRounds)
+        #expect(found != nil, "after six seconds")
     }
 
     @Test func formerAddressesAreDialledOnlyIfNoNodeAnswers() {

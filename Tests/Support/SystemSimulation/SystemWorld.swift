@@ -186,7 +186,11 @@ package final class SystemWorld {
         if seed >= Self.withCases { drawn += mix.drawQuietJoin(&dice, after: drawn.count) }
         if seed >= Self.withLastActs { drawn += mix.drawBundles(&dice, after: drawn.count) }
         if seed >= Self.withHostileTexts { drawn += mix.drawDamage(&dice, after: drawn.count) }
-        if seed >= Self.withDials { drawn += mix.drawHalfFaults(&dice, after: drawn.count) }
+        if seed >= Self.withDials {
+            drawn += mix.drawHalfFaults(&dice, after: drawn.count)
+            // These faults remove a voter for good, and the trials of lines need three.
+            drawn.removeAll { $0.kind == .putBackVoter || $0.kind == .damageVoter }
+        }
         if hasSecondSeats { drawn += mix.drawSecondSeats(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
