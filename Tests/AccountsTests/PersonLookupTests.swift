@@ -57,7 +57,8 @@ struct PersonLookupTests {
     @Test func noFurtherCardOfAnybodyTakesASearchOutOfAnAnswer() throws {
         let worlds: UInt64 = ProcessInfo.processInfo.environment["ESEP_LONG"] == nil ? 12 : 600
         let iins = ["800507100014", "800507100025", "800507100036", nil, nil, nil]
-        for seed in 1...worlds {
+        // In world 219, only the list of the nearest persons has a search.
+        for seed in Set(1...worlds).union([219]).sorted() {
             var dice = Dice(seed: seed)
             var cards = (0..<3).map { _ in (party: Self.card(&dice, iins: iins), isSearch: true) }
             let questions = (0..<3).map { _ in Self.card(&dice, iins: [iins[0], nil]) }

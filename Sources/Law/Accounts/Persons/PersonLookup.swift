@@ -160,7 +160,10 @@ package struct PersonLookup<Source: SearchSource> {
         to found: inout [SubjectNumber: FoundPerson]
     ) throws {
         guard let said = try source.statement(of: subject) else { return }
-        let fit = try candidate(subject, said, sought.fit(said), numbers: numbers, orFormer: true)
+        // Unlikely subjects are no longer read once somebody fits better, so the first line must not rest on them.
+        let fit =
+            listing == .unlikely
+            ? nil : try candidate(subject, said, sought.fit(said), numbers: numbers, orFormer: true)
         var one: FoundPerson
         if let fit, fit.open > .none || listing != .never {
             one = fit
