@@ -4,8 +4,8 @@
   ansible.builtin.assert:
     that: (node_saved ~ '/secret') is not exists
     fail_msg: >-
-      {{ inventory_hostname }} had a node, and {{ node_data }} at {{ esep_address }} has none. Nothing was changed. Mount
-      its disk, or restore or replace the node as ops/operators/recover.md says.
+      {{ inventory_hostname }} had a node, and {{ node_data }} at {{ esep_address }} has none. Nothing was changed.
+      Mount its disk, or restore or replace the node as ops/operators/recover.md says.
     quiet: true
 
 - name: Join with a token that lies on the machine
