@@ -43,7 +43,8 @@ extension ProcessTests {
         }
 
         /// The restored centre gives the new node the keys that the territory had before the new authority.
-        @Test func aNewNodeTakesTheKeysThatTheCentreHasLostFromTheAdoptedDirectory() throws {
+        @Test(.enabled(if: LongRun.isWanted))
+        func aNewNodeTakesTheKeysThatTheCentreHasLostFromTheAdoptedDirectory() throws {
             let house = try BackupHouse()
             let (centre, old) = (house.cluster.centre, house.seat)
             _ = try house.backUp(centre)

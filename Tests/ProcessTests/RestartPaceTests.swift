@@ -9,18 +9,12 @@ struct RestartPaceTests {
         let script = try #require(unit.firstMatch(of: /ExecStopPost=\/bin\/sh -c '(.*)'/)).1.replacing("$$", with: "$")
         let folder = try TemporaryFolder()
         func pause(after result: String, _ status: String) throws -> String {
-            let (shell, output) = (Process(), Pipe())
-            shell.executableURL = URL(fileURLWithPath: "/bin/sh")
-            shell.arguments = ["-c", "sleep() { printf %s \"$1\"; }; " + script]
-            shell.currentDirectoryURL = folder.url
-            shell.environment = [
-                "PATH": "/usr/bin:/bin", "RUNTIME_DIRECTORY": folder.url.path, "SERVICE_RESULT": result,
-                "EXIT_STATUS": status,
-            ]
-            shell.standardOutput = output
-            try shell.run()
-            defer { shell.waitUntilExit() }
-            return String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+            let shell = try Child(
+                "/bin/sh",
+                ["-c", "cd \"$RUNTIME_DIRECTORY\"; : >pause; sleep() { printf %s \"$1\" >pause; }; " + script],
+                environment: ["RUNTIME_DIRECTORY": folder.url.path, "SERVICE_RESULT": result, "EXIT_STATUS": status])
+            #expect(shell.wait(seconds: 60) == 0)
+            return String(decoding: try TestFile.bytes(folder.path("pause")), as: UTF8.self)
         }
         let raft = folder.path("raft")
         try FileManager.default.createDirectory(atPath: raft, withIntermediateDirectories: false)
