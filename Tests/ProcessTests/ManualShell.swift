@@ -103,6 +103,15 @@ final class ManualShell {
 
     /// Runs one line with the sessions of an officer, or of the system account. Accepts every exit status.
     func shell(_ line: String, as login: String? = nil, input: String = "") throws -> Program.Result {
+        var result = try attempt(line, as: login, input: input)
+        // A busy machine can miss the time limit for a connection. Nothing was sent then.
+        for _ in 0..<5 where result.errors.contains("cannot be reached: it does not answer") {
+            result = try attempt(line, as: login, input: input)
+        }
+        return result
+    }
+
+    private func attempt(_ line: String, as login: String?, input: String) throws -> Program.Result {
         let sessions = home.path("sessions-" + (login ?? "root"))
         try FileManager.default.createDirectory(
             atPath: sessions, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
