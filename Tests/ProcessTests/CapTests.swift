@@ -40,7 +40,7 @@ extension ProcessTests {
             try bench.seat.waitForEmptyBacklog(tries: 4_000)
             let seconds = Double((ContinuousClock.now - begin).components.seconds + 1)
             let carried = bench.line.carried - before
-            // The cap does not apply to frontiers, keep-alives and the frames of TLS. It allows the bytes of one second
+            // The cap charges keep-alives and the frames of TLS only afterwards. It allows the bytes of one second
             // at the beginning, and one batch of two seconds can exceed it.
             let data = Double(carried) / 1.05 - 8_192
             #expect(data > 3 * Double(rate), "too little went over to tell: \(carried) bytes")
