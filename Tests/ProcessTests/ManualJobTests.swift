@@ -12,8 +12,8 @@ extension ProcessTests {
         private static func iin(_ number: Int) throws -> String {
             let valid = (0..<10).lazy.compactMap { last -> String? in
                 let digits = "8001013" + String(String(10_000 + number * 10 + last).suffix(4))
-                let check = Identification.checkDigit(ofFirstEleven: digits.utf8.map { $0 - 48 })
-                return check.map { digits + String($0) }
+                let check = Identification.checkDigit(ofFirstEleven: Array(digits.utf8))
+                return check.map { digits + String(UnicodeScalar($0)) }
             }
             return try #require(valid.first)
         }
@@ -98,8 +98,8 @@ extension ProcessTests {
             let joining = try firstWeek(shell)
             try expectGreen(shell)
             for address in ["10.0.0.2:443", "10.0.0.3:443"] {
-                let trusted = "--authority lib/centre-1/tls/web-authority.pem"
-                try shell.run("esep catalogue editions --address https://\(address) \(trusted)")
+                let trusted = "--noproxy '*' --cacert lib/centre-1/tls/web-authority.pem"
+                try shell.run("curl -fsS -o /dev/null \(trusted) https://\(address)/v1/catalogue")
             }
             try shell.run(
                 """
