@@ -79,7 +79,7 @@ extension ProcessTests {
             let sentence = try #require(asked.split(separator: "\"").dropFirst().first)
             _ = try moved.done(["node", "moved", "--complete", "--sentence", String(sentence)])
             try moved.start()
-            // Of two voters, both must store the token.
+            // The token needs both voters.
             try untilTrue("the moved node votes") { (try? cluster.token("KZ-75")) != nil }
             #expect(try centre.json(["centre", "member", "list"]).list.map { $0["number"].integer } == [1, 2])
         }

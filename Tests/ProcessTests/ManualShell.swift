@@ -7,7 +7,7 @@ import Vault
 /// Runs the command blocks of the operators' manual on one machine. Folders, addresses and ports are replaced. The
 /// shell does what systemd and people do: it starts nodes by their units, and types tokens, passwords and codes.
 final class ManualShell {
-    /// What an officer has been handed.
+    /// Password and one-time secret of an officer.
     struct Secrets {
         var password: String
         var codeKey: [UInt8] = []

@@ -12,7 +12,7 @@ extension SystemWorld {
 
     var hasDials: Bool { seed >= Self.withDials }
 
-    /// What the process of a territory has learned by dialling.
+    /// Knowledge that the process of a territory has gained by dialling.
     struct Dials {
         /// Node whose address the last list of the centre had first.
         var first: CentreHost?

@@ -9,8 +9,8 @@ package import Storage
 /// After the copy was made, the original node may have acknowledged entries or given votes that the copy does not
 /// contain. The copy could contradict them. So a new node must replace it. If the node was the only voter, no other
 /// node has the missing entries. Its operator can then continue from the copy under a new number
-/// (`LocalNodeFactory.declareMoved`). Only an operator can know that a copy is the node's last state, as after a move to
-/// another disk (`LocalNodeFactory.declareComplete`).
+/// (`LocalNodeFactory.declareMoved`). Only an operator can know that a copy is the node's last state, as after a move
+/// to another disk (`LocalNodeFactory.declareComplete`).
 package struct CentreDirectoryTrust {
     package let directory: NodeDirectory
     let configuration: NodeConfiguration

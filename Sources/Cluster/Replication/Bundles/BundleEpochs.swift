@@ -31,7 +31,7 @@ package struct BundleEpochs {
         do {
             return try await begin(after: nil, closing: false, officer: peers.own.name)
         } catch {
-            // Of two nodes that join at once, the other has begun it.
+            // Another node that joins at the same time has begun the epoch.
             guard error.code == .conflict, let newest = try NodeError.translated(store.bundleEpochs()).last else {
                 throw error
             }

@@ -52,7 +52,7 @@ package struct TerritoryOverview {
         // A refused session brings no data.
         var heard = max(contact.flatMap { $0.refusal == nil ? $0.heardMilliseconds : nil } ?? 0, saved?.heard ?? 0)
         if contact?.isConnected != true {
-            // An entry arrives after it was written, by line or in a bundle. If it cannot be read, the earlier time stays.
+            // An entry arrives after it was written, by line or bundle. If it is unreadable, the earlier time stays.
             heard = max(heard, (try? store.newestEntryTime(of: seat)) ?? 0)
         }
         var view = TerritoryAnswer(

@@ -62,7 +62,7 @@ package struct BackupRehearsal {
         defer { try? FileManager.default.removeItem(atPath: folder) }
         var outcome = Outcome(seconds: 0, checks: [], fault: nil, warnings: [])
         do throws(NodeError) {
-            // The secret lies beside the directory, as it should at a real node. Otherwise the check advises to move it.
+            // The secret lies beside the directory, as at a real node. Otherwise the check advises to move it.
             let options = OpenOptions(directory: folder + "/node", secretFile: folder + "/secret")
             _ = try restore.run(to: options.directory, secretFile: options.secretFile, progress: progress)
             outcome.checks = try await house.verify(options, accountsOnly: false) { _, _ in }.checks

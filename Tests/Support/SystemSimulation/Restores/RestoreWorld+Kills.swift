@@ -1,7 +1,7 @@
 import Foundation
 import Simulation
 
-/// Kills of nodes in the middle of later steps. A killed node has closed no file, and has sent nothing of its last turn.
+/// Kills of nodes in the middle of later steps. A killed node has closed no file, and sent nothing of its last turn.
 extension RestoreWorld {
     /// Kill that a step has drawn.
     struct Kill {

@@ -168,8 +168,8 @@ extension RestoreWorld {
         try require(.authorityReplaced(AuthorityChange(number: number, key: key, refused: [])))
     }
 
-    /// Notes which nodes use the present authority, as `RenewedCertificates` does. Their earlier certificates are refused
-    /// from then on. Returns true if there was such a node.
+    /// Notes which nodes use the present authority, as `RenewedCertificates` does. Their earlier certificates are
+    /// refused from then on. Returns true if there was such a node.
     func noteRenewals() throws -> Bool {
         for territory in territories {
             let key = try territory.running.own.identity.certificate.keyDigest.hex
