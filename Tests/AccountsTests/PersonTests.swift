@@ -202,7 +202,7 @@ import Testing
         let (one, two) = (try register.group(own), try register.group(other))
         #expect(one.question(about: two) == nil && one.mayBe(two) && two.mayBe(one))
         let comparison = one.comparison(with: two)
-        let asked = PartyIdentity("Karimov Ali - 1880-05-07")
+        let asked = PartyIdentity("Karimov Ali - 1896-05-07")
         let question = try #require(SoughtPerson(asked, hash: PersonRegister.hash)).comparison(with: one)
         #expect(question.same == [.surname, .name] && question.different == [.birth])
         #expect(comparison.same == [.name, .birth])

@@ -20,6 +20,8 @@ struct CentreResumeTests {
         private var digests: [UInt64] = []
         private var pass: [UInt8] = []
         private var session: Session?
+        /// Broken sessions that are still open at the centre.
+        private var unnoticed: [Session] = []
         private var sessions: UInt64 = 0
         private var immediateSeen = 0
         private var afterCommitSeen = 0
@@ -66,22 +68,22 @@ struct CentreResumeTests {
 
         /// Breaks the line.
         ///
-        /// - Parameter noticed: true if the centre notices the break at once; otherwise it does when the node connects
-        ///   again.
+        /// - Parameter noticed: true if the centre notices the break at once; otherwise it does after the node has
+        ///   connected again, and the hello waits until then.
         mutating func cut(noticed: Bool) {
             guard let lost = session else { return }
             breaks += 1
             session = nil
             (toCentre, toTerritory, reads, digests) = ([], [], [], [])
             _ = sender.disconnected()
-            if noticed { bench.give(.linkDown(lost)) }
+            if noticed { bench.give(.linkDown(lost)) } else { unnoticed.append(lost) }
             performEffects()
         }
 
         /// Performs one possible next event.
         mutating func step(_ dice: inout Dice) {
             bench.now += 1
-            switch dice.below(5) {
+            switch dice.below(6) {
             case 0 where !reads.isEmpty:
                 let read = reads.removeFirst()
                 var taken: [[UInt8]] = []
@@ -103,6 +105,9 @@ struct CentreResumeTests {
             case 3 where !toTerritory.isEmpty:
                 perform(sender.received(toTerritory.removeFirst(), now: bench.now))
             case 4 where !bench.toApply.isEmpty: bench.give(.applied(bench.applyHeld()))
+            case 5 where !unnoticed.isEmpty:
+                bench.give(.linkDown(unnoticed.removeFirst()))
+                bench.give(.tick)
             default: return
             }
             performEffects()

@@ -19,6 +19,7 @@ struct GoldenTests {
         + Samples.messages.map { ($0.name, $0.message.encoded()) }
         + [("message-batch-slim", SlimBatchTests.sample.encoded()), ("packed-items", PackedItemsTests.sample)]
         + [("message-node-report", Message.nodeReport(PeerMessageTests.report).encoded())]
+        + [("message-web-certificate", Message.webCertificate(Array("PEM".utf8)).encoded())]
         + MessageTests.all.enumerated().map { ("message-\($0.offset + 1)", $0.element.encoded()) }
 
     @Test(arguments: cases.map(\.name)) func bytesMatchTheGoldenFile(name: String) throws {
