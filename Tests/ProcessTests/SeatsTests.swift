@@ -38,7 +38,7 @@ extension ProcessTests {
             try untilTrue("the form is complete") { try centre.run(complete).status == 0 }
             try untilTrue("its log is back") { try restored.nodeStatus()["seating"]["state"].text == "restored" }
 
-            // One node loses its line, and the centre restarts.
+            // A node loses its line, and the centre restarts.
             second.stop()
             centre.stop()
             try centre.start()

@@ -4,7 +4,7 @@ package struct OfficerListRequest: PlainRequest, DescribedValue {
     /// Largest number of officers. Each password costs the leader a tenth of a second.
     package static let most = 1_000
 
-    /// One officer, with the members of `OfficerChangeRequest` that belong to the verb.
+    /// Change of one officer, with the members of `OfficerChangeRequest` that belong to the verb.
     package struct Row: PlainRequest {
         package var login: String
         @OptionalMember package var name: String?

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOPosix
 
-/// One socket of a relay. It writes what it reads to the other socket, and reads only while that one can take more.
+/// Socket at one end of a relay. It passes its bytes to the other socket, and reads only while that one can take more.
 /// Both sockets run on one event loop.
 final class RelayEnd: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer

@@ -19,7 +19,8 @@ __attribute__((constructor)) static void read_paths(void) {
 }
 
 static int sync_later(const char *name, int descriptor) {
-    while (syncs && access(syncs, F_OK) == 0) usleep(20000);
+    // The disk hangs while the file exists, for ten minutes at most.
+    for (int round = 0; round < 30000 && syncs && access(syncs, F_OK) == 0; round++) usleep(20000);
     return ((int (*)(int))dlsym(RTLD_NEXT, name))(descriptor);
 }
 

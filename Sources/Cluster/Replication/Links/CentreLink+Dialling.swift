@@ -7,7 +7,7 @@ import Transport
 import Uplink
 import Wire
 
-/// One dial of a territory, up to the first message of the other end. `DialPlan` has chosen the route.
+/// Dials the centre once, and reads the first message of the other end. `DialPlan` has chosen the route.
 extension CentreLink {
     /// Connection whose first message has been read. The messages of a connection can have only one reader, so
     /// `converse` continues with the same iterator.

@@ -14,7 +14,7 @@ struct PasswordSlips {
 
     var text: String { text(of: officers) }
 
-    /// One file for each territory, so that a courier carries only the passwords of that territory.
+    /// Each territory gets its own file, so that a courier carries only the passwords of that territory.
     var files: [SecretFolder.File] {
         let isHalved = officers.contains { $0.firstHalfWith != nil }
         let content = areFirstHalves ? "first-halves" : isHalved ? "second-halves" : "passwords"

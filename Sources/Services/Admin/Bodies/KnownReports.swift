@@ -176,7 +176,7 @@ package final class KnownReports: Sendable {
         state.withLock { state in
             for other in others {
                 let own = state.known[other.key] ?? other
-                // All times are in UTC and have the same length.
+                // Times compare as text, because they are in UTC and have the same length.
                 var merged = own.report.at < other.report.at ? other : own
                 merged.line = own.line?.heard ?? 0 > other.line?.heard ?? 0 ? own.line : other.line
                 if state.known.updateValue(merged, forKey: other.key) != merged { state.isSaved = false }

@@ -32,7 +32,7 @@ struct TheftRemains {
     /// Number of names in one warning.
     private static let namedMost = 25
 
-    /// One sentence for each step, with the names that are left and the command.
+    /// Sentences about the open steps, each with the names that are left and the command.
     var warnings: [String] {
         guard authority.last != nil else { return [] }
         let refused = seats.filter { authority.isRefused($0.key) }
