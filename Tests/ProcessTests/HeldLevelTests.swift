@@ -73,7 +73,11 @@ extension ProcessTests {
             (second.extra, seat.extra) = (Self.hold, Self.hold)
             for node in [second, seat] { try node.start() }
             _ = try centre.done(["centre", "member", "add", second.name])
-            try untilTrue("the learner has the group's keys") { try second.status()["leader"].text == centre.name }
+            // The learner restarts when it gets the keys, and has no line meanwhile.
+            try untilTrue("the learner has restarted with the group's keys") {
+                try second.log.contains("restarting with the group's keys")
+                    && second.status()["leader"].text == centre.name
+            }
             func raise(_ level: Int) throws -> Program.Result {
                 try centre.run(["cluster", "config", "--level", "\(level)", "--json"])
             }

@@ -91,6 +91,10 @@
       ansible.builtin.command: esep cluster config --level {{ esep_level | int }} --json --data {{ node_data }}
       when: esep_level is defined
       register: raised
+      # A member that has just restarted may have no line to the leader yet.
+      until: raised.rc == 0
+      retries: 5
+      delay: 2
       changed_when: raised.rc == 0 and (raised.stdout | from_json).changed
 
     - name: Name the territories that keep their program

@@ -25,7 +25,10 @@ package enum Program {
         package var output: String { String(decoding: bytes, as: UTF8.self) }
 
         package var json: Reading {
-            get throws { try Reading(bytes) }
+            get throws {
+                guard !bytes.isEmpty else { throw Child.Failure(description: "no output: \(self)") }
+                return try Reading(bytes)
+            }
         }
 
         /// Output as JSON, with one value for each line.

@@ -37,10 +37,11 @@ package struct GroupLevel {
 
     /// Follows the decision in the report of another member, which supports that level from now on.
     func heed(_ state: PeerState) {
-        guard node.published.isMember(state.replica) else { return }
-        if let known = node.published.supportedLevels[state.replica], known < state.decidedLevel {
-            node.give(.greeted(state.replica, state.decidedLevel))
-        }
+        let published = node.published
+        guard published.isMember(state.replica), let greeted = peers.greetedLevel(of: state.replica) else { return }
+        // The turns forget a level when a line ends, and can learn of that end after the greeting of the next line.
+        let supported = max(greeted, state.decidedLevel)
+        if published.supportedLevels[state.replica] != supported { node.give(.greeted(state.replica, supported)) }
         do { try follow(decision: state.decidedLevel) } catch { peers.refuse(state.replica, "\(error)") }
     }
 

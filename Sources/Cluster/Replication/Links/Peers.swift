@@ -108,6 +108,9 @@ package final class Peers: Sendable {
     /// Returns the highest level of a node's program, or nil if the node has no line now.
     package func programLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.programLevel }
 
+    /// Returns the level with which a node has greeted, or nil if the node has no line now.
+    func greetedLevel(of replica: ReplicaID) -> Level? { newest(replica)?.greeting.level }
+
     package func address(of replica: ReplicaID) -> String? {
         replica == own.replica
             ? own.address : state.withLock { $0.known[replica]?.address ?? $0.states[replica]?.state.address }
