@@ -56,6 +56,32 @@ extension ProcessTests.CentreGroup {
         #expect(try leader.confirmed(territory: "KZ-75").count == 20)
     }
 
+    /// A leader with a backlog is in this state when its disk begins to hang: it has nothing more to store in its log.
+    @Test func aDiskThatHangsIsNoticedIfOnlyTheApplierWaitsForIt() throws {
+        let shim = try ShimLibrary("stall")
+        let cluster = try TestCluster()
+        let (centre, stores, syncs) = (cluster.centre, shim.folder.path("stores"), shim.folder.path("syncs"))
+        #expect(centre.stop() == 0)
+        centre.environment = ["LD_PRELOAD": shim.path, "ESEP_STALL_STORES": stores, "ESEP_STALL_SYNCS": syncs]
+        try centre.start()
+        let seat = try cluster.join("KZ-75")
+        let card = try cluster.generate("KZ-75", count: 1, seed: 1)
+        try seat.waitForEmptyBacklog()
+        func isReady() throws -> Bool { try RawHTTP.exchange(socket: centre.socket, "GET", "/readyz").status == 200 }
+
+        try TestFile.write([], to: stores)
+        #expect(try seat.register(card)["accepted"].integer == 1)
+        try untilTrue("an entry is committed and not applied") {
+            let group = try centre.nodeStatus()["health"]["group"]
+            return try #require(group["committed"].integer) > #require(group["applied"].integer)
+        }
+        try TestFile.write([], to: syncs)
+        try untilTrue("the centre is not ready") { try !isReady() }
+
+        for file in [stores, syncs] { try FileManager.default.removeItem(atPath: file) }
+        try untilTrue("the card has its number") { try isReady() && seat.confirmed().count == 1 }
+    }
+
     private func deliver(_ cards: String, from seat: Seat, _ circumstance: String) throws {
         let begun = ContinuousClock.now
         #expect(try seat.register(cards)["accepted"].integer == 20)

@@ -1,6 +1,7 @@
 // Library for LD_PRELOAD. Imitates a disk that hangs and a firewall that drops packets, for one process.
 //
 // While the file ESEP_STALL_SYNCS exists, no sync returns.
+// While the file ESEP_STALL_STORES exists, no write to a database returns.
 // While the file ESEP_STALL_PORT contains a port, all bytes that the process sends to this port are lost.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -11,16 +12,28 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-static const char *syncs, *port;
+static const char *syncs, *stores, *port;
 
 __attribute__((constructor)) static void read_paths(void) {
     syncs = getenv("ESEP_STALL_SYNCS");
+    stores = getenv("ESEP_STALL_STORES");
     port = getenv("ESEP_STALL_PORT");
 }
 
+// Waits while the file exists, for ten minutes at most.
+static void hang(const char *file) {
+    for (int round = 0; round < 30000 && file && access(file, F_OK) == 0; round++) usleep(20000);
+}
+
+// SQLite writes with this function; the Raft log uses `pwrite`.
+ssize_t pwrite64(int descriptor, const void *bytes, size_t length, off64_t offset) {
+    hang(stores);
+    return ((ssize_t(*)(int, const void *, size_t, off64_t))dlsym(RTLD_NEXT, "pwrite64"))(
+        descriptor, bytes, length, offset);
+}
+
 static int sync_later(const char *name, int descriptor) {
-    // The disk hangs while the file exists, for ten minutes at most.
-    for (int round = 0; round < 30000 && syncs && access(syncs, F_OK) == 0; round++) usleep(20000);
+    hang(syncs);
     return ((int (*)(int))dlsym(RTLD_NEXT, name))(descriptor);
 }
 

@@ -98,6 +98,15 @@ final class Applier: Sendable {
         queue.async { [self] in runCheckpoint(listener) { () throws(StorageError) in try store.checkpoint() } }
     }
 
+    /// Returns true once for every 3 seconds in which the applier has worked without a result.
+    func takeStandstill() -> Bool {
+        state.withLock { state in
+            guard state.isRunning, state.idleness.length >= .seconds(3) else { return false }
+            state.idleness = Idleness()
+            return true
+        }
+    }
+
     /// Returns when all entries that wait now are applied. While the index lacks rows, that could take hours. Then the
     /// next start applies them.
     func finish() {
@@ -222,7 +231,7 @@ extension Applier.State {
     /// Marks the applier as running if it has work and no `run` is active. True if the caller must then start `run`.
     fileprivate mutating func startRunning() -> Bool {
         guard !waiting.isEmpty || whenIndexed != nil, !isRunning, !isPaused, !isClosed else { return false }
-        isRunning = true
+        (isRunning, idleness) = (true, Idleness())
         return true
     }
 

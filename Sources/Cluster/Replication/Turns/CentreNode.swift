@@ -184,13 +184,16 @@ package actor CentreNode: TurnTaking {
         for remark in turn.remarks { logger.warning("\(remark)") }
         for effect in turn.immediateEffects { perform(effect) }
         var committed: Duration?
-        if !turn.storesNothing {
+        // A leader whose applier waits for a hung disk proposes nothing more, so its turns would never meet the fault.
+        // With this commit they stand still, too. Long work on a sound disk only costs a sync.
+        let triesDisk = applier.takeStandstill()
+        if !turn.storesNothing || triesDisk {
             let own = role.replica.pulse.map { (pulse: $0, since: ContinuousClock.now) }
             pulse.withLock { $0 = own }
             defer { pulse.withLock { $0 = nil } }
             let decided = ContinuousClock.now
             do throws(StorageError) {
-                try log.commit(turn.persist, seats: turn.seats, synced: turn.isDurable)
+                try log.commit(turn.persist, seats: turn.seats, synced: turn.isDurable || triesDisk)
             } catch {
                 return fail(error, inputs: inputs, before: before)
             }

@@ -43,5 +43,7 @@ struct Idleness {
 
     private let since = ContinuousClock.now
 
-    var isLong: Bool { .now - since >= Self.long }
+    var isLong: Bool { length >= Self.long }
+
+    var length: Duration { .now - since }
 }
