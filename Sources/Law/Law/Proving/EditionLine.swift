@@ -77,6 +77,8 @@ struct EditionLine {
 
     // MARK: Fields
 
+    fileprivate var contradictsEarlierFields: Bool { !changedFields(among: earlier, withMembers: true).isEmpty }
+
     /// Finds fields whose number, path, type or place differs from that in another edition.
     ///
     /// - Parameter others: for each field, the first of these editions that has its number or its path decides.
@@ -248,5 +250,15 @@ extension Catalogue {
     package func readsCards(of other: Edition) -> Bool {
         guard let own = editions.first(where: { $0.from == other.from }) else { return false }
         return adding(other).defect(ofReplacingBy: own) == nil
+    }
+
+    /// Names the parts that editions have added up to `earlier`, and that `later` lacks.
+    package func additions(upTo earlier: Edition, lackingIn later: Edition) -> [String] {
+        EditionParts(earlier).additions(since: EditionParts(editions[0]), lackingIn: EditionParts(later)).map(\.name)
+    }
+
+    /// Returns true if a field of the edition has another meaning in an earlier one.
+    package func contradictsEarlierFields(_ edition: Edition) -> Bool {
+        EditionLine(edition: edition, base: self).contradictsEarlierFields
     }
 }
