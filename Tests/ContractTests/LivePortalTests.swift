@@ -179,7 +179,7 @@ import esep
                 .bytes(Array("{\"doc_id\":\"plain\"}\n{\"doc_id\":\"odd 3\"}".utf8)))
             #expect(checked.lines == [#"{"line":2,"sound":true,"# + warning])
             let read = try DocumentAnswer(line: Array(stream.lines[0].utf8))
-            guard case .registered(1, _, let warnings) = read else {
+            guard case .registered(1, _, let warnings, _) = read else {
                 Issue.record("the program reads \(read)")
                 return
             }

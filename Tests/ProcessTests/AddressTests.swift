@@ -31,8 +31,8 @@ extension ProcessTests {
             #expect(seat.stop() == 0)
             try seat.start()
             try untilTrue("it finds the centre where it was") { try seat.status()["centre"]["connected"].flag ?? false }
-            let refused = try seat.run(["node", "address", wrong])
-            #expect(refused.status == 1 && refused.errors.contains("--centre"), "\(refused)")
+            let mistaken = try seat.done(["node", "address", wrong])
+            #expect(mistaken.output.contains("for its partner") && mistaken.output.contains("--centre"), "\(mistaken)")
         }
 
         @Test func aTerritoryKeepsTheAddressOfItsStartCommandAndFollowsLaterMoves() throws {

@@ -9,17 +9,20 @@ import JSON
 ///     {"line":0,"totals":{…}}       last line for a counted stream
 ///     {"line":4,"stopped":{…}}      problem that ended the stream before this line; always the last line
 ///
+/// A node with a partner adds `"copies":2` to a number, or `"copies":1` if the partner may lack the document.
+///
 /// Line numbers count all lines of the upload from 1. Empty lines are counted, but get no answer.
 package enum DocumentAnswer: Hashable, Sendable {
-    case registered(line: Int, number: String, warnings: [DocumentProblemAnswer] = [])
-    case repeated(line: Int, number: String)
+    case registered(line: Int, number: String, warnings: [DocumentProblemAnswer] = [], copies: Int? = nil)
+    case repeated(line: Int, number: String, copies: Int? = nil)
     case sound(line: Int, warnings: [DocumentProblemAnswer])
     case refused(line: Int, problems: [DocumentProblemAnswer])
     case stopped(line: Int, ProblemAnswer)
     case totals(BatchTotalsAnswer)
 
     /// Appends `{"line":N,"number":"…"}` and a line end, without creating a `JSONValue`.
-    package static func append(line: Int, number: String, isRepeat: Bool, to output: inout [UInt8]) {
+    package static func append(line: Int, number: String, isRepeat: Bool, copies: Int? = nil, to output: inout [UInt8])
+    {
         output.append(contentsOf: "{\"line\":".utf8)
         output.append(contentsOf: String(line).utf8)
         if isRepeat {
@@ -28,6 +31,7 @@ package enum DocumentAnswer: Hashable, Sendable {
         }
         output.append(contentsOf: ",\"number\":".utf8)
         JSONWriting.append(number, to: &output)
+        if let copies { output.append(contentsOf: ",\"copies\":\(copies)".utf8) }
         output.append(UInt8(ascii: "}"))
         output.append(UInt8(ascii: "\n"))
     }
@@ -35,13 +39,14 @@ package enum DocumentAnswer: Hashable, Sendable {
     package func append(to output: inout [UInt8]) {
         let json: JSONValue
         switch self {
-        case .registered(let line, let number, let warnings):
+        case .registered(let line, let number, let warnings, let copies):
             guard !warnings.isEmpty else {
-                return Self.append(line: line, number: number, isRepeat: false, to: &output)
+                return Self.append(line: line, number: number, isRepeat: false, copies: copies, to: &output)
             }
-            json = .members(["line": .integer(Int64(line)), "number": .string(number)]).with(warnings: warnings)
-        case .repeated(let line, let number):
-            return Self.append(line: line, number: number, isRepeat: true, to: &output)
+            json = .members(["line": .integer(Int64(line)), "number": .string(number)]).with(copies: copies).with(
+                warnings: warnings)
+        case .repeated(let line, let number, let copies):
+            return Self.append(line: line, number: number, isRepeat: true, copies: copies, to: &output)
         case .sound(let line, let warnings):
             json = .members(["line": .integer(Int64(line)), "sound": .bool(true)]).with(warnings: warnings)
         case .refused(let line, let problems):
@@ -63,10 +68,11 @@ package enum DocumentAnswer: Hashable, Sendable {
         let json = try JSONReader.read(bytes)
         let fields = try JSONFields(json)
         let line = Int(try fields.count("line"))
+        let copies = try fields.value("copies") == nil ? nil : Int(clamping: fields.count("copies"))
         if let number = try fields.optionalText("repeat") {
-            self = .repeated(line: line, number: number)
+            self = .repeated(line: line, number: number, copies: copies)
         } else if let number = try fields.optionalText("number") {
-            self = .registered(line: line, number: number, warnings: try fields.values("warnings"))
+            self = .registered(line: line, number: number, warnings: try fields.values("warnings"), copies: copies)
         } else if fields.value("sound") != nil {
             self = .sound(line: line, warnings: try fields.values("warnings"))
         } else if let totals = fields.value("totals") {
@@ -79,11 +85,20 @@ package enum DocumentAnswer: Hashable, Sendable {
     }
 
     /// Parses the two most frequent forms without creating a `JSONValue`. Returns nil for other lines.
-    private static func quick(_ bytes: [UInt8]) -> DocumentAnswer? {
+    private static func quick(_ whole: [UInt8]) -> DocumentAnswer? {
         let head = Array("{\"line\":".utf8)
-        guard bytes.count > head.count + 12, bytes.starts(with: head), bytes.suffix(2) == [0x22, 0x7D] else {
+        guard whole.count > head.count + 12, whole.starts(with: head), whole.last == UInt8(ascii: "}") else {
             return nil
         }
+        var bytes = whole.dropLast()
+        var copies: Int?
+        let mark = ",\"copies\":".utf8
+        if let digit = bytes.last, (0x31...0x39).contains(digit),
+            bytes.dropLast().suffix(mark.count).elementsEqual(mark)
+        {
+            (bytes, copies) = (bytes.dropLast(mark.count + 1), Int(digit) - 0x30)
+        }
+        guard bytes.count > head.count + 11, bytes.last == UInt8(ascii: "\"") else { return nil }
         var position = head.count
         var line = 0
         while position < head.count + 12, case let digit = Int(bytes[position]) - 0x30, (0...9).contains(digit) {
@@ -94,9 +109,11 @@ package enum DocumentAnswer: Hashable, Sendable {
         guard isNumber || bytes[position...].starts(with: ",\"repeat\":\"".utf8) else { return nil }
         let text = bytes[(position + 11)...].prefix { $0 != UInt8(ascii: "\"") }
         // A repeat continues with the same number. Any other line must end here.
-        guard !text.contains(UInt8(ascii: "\\")), !isNumber || text.endIndex == bytes.count - 2 else { return nil }
+        guard !text.contains(UInt8(ascii: "\\")), !isNumber || text.endIndex == bytes.count - 1 else { return nil }
         let number = String(decoding: text, as: UTF8.self)
-        return isNumber ? .registered(line: line, number: number) : .repeated(line: line, number: number)
+        return isNumber
+            ? .registered(line: line, number: number, copies: copies)
+            : .repeated(line: line, number: number, copies: copies)
     }
 }
 
@@ -109,11 +126,21 @@ package struct AcknowledgementAnswer: PlainAnswer, DescribedValue {
     package var isRepeat: Bool
     /// Doubtful values of the accepted document.
     @OptionalMember package var warnings: [DocumentProblemAnswer]
+    /// Disks that have the document: 2, or 1 if the node's partner may lack it. Absent at a node without a partner.
+    @OptionalMember package var copies: UInt64?
 
     package init(number: String, isRepeat: Bool, warnings: [DocumentProblemAnswer] = []) {
         self.number = number
         self.isRepeat = isRepeat
         self.warnings = warnings
+    }
+}
+
+extension JSONValue {
+    /// Returns this object with the member `copies`, or unchanged for nil.
+    package func with(copies: Int?) -> JSONValue {
+        guard let copies, case .object(let members) = self else { return self }
+        return .object(members + [Member("copies", .integer(Int64(copies)))])
     }
 }
 
@@ -123,7 +150,7 @@ extension DocumentAnswer: DescribedValue {
         .object(
             ["line": .count],
             optional: [
-                "number": .string, "repeat": .string, "sound": .flag,
+                "number": .string, "repeat": .string, "sound": .flag, "copies": .count,
                 "warnings": .list(.reference(DocumentProblemAnswer.self)),
                 "problems": .list(.reference(DocumentProblemAnswer.self)),
                 "stopped": .reference(ProblemAnswer.self), "totals": .anyObject,

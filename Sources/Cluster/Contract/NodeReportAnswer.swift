@@ -38,6 +38,10 @@ package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var lastError: LogMessageAnswer?
     /// First end of a certificate that the operator gave for HTTPS, if it is near.
     @OptionalMember package var webCertificateEnd: String?
+    /// Disks that have a new number: 2, or 1 while the node's partner is away or behind. Absent without a partner.
+    @OptionalMember package var copies: UInt64?
+    /// Time since which `copies` is 1.
+    @OptionalMember package var oneCopySince: String?
 
     package init(at: String, release: String, highestLevel: UInt64) {
         self.at = at

@@ -154,6 +154,30 @@ package struct TerritoryStatusAnswer: PlainAnswer {
     package var centreAddress: String { centre.address }
 }
 
+/// Member `partner` of `GET /v1/node`: the other node of the territory, which keeps a copy of this node's log.
+package struct PartnerAnswer: PlainAnswer, DescribedValue {
+    package static let schema = Schema("Partner", Self.self)
+
+    /// Name of the partner; empty if it is not known.
+    package var node: String
+    /// `paired`, `catching-up` or `alone`.
+    package var state: String
+    /// Time since which numbers have one copy; nil while the nodes are paired.
+    package var oneCopySince: String?
+    /// Reason why there is no connection, as a clause; empty if there is one.
+    package var reason: String
+    /// 2 if the node refuses documents while it is not paired, otherwise 1.
+    package var requiredCopies: UInt64
+
+    package init(node: String, state: String, oneCopySince: String?, reason: String, requiredCopies: UInt64) {
+        self.node = node
+        self.state = state
+        self.oneCopySince = oneCopySince
+        self.reason = reason
+        self.requiredCopies = requiredCopies
+    }
+}
+
 /// `GET /v1/node`: state of the node that answers.
 package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("NodeStatus", Self.self)
@@ -203,12 +227,15 @@ package struct NodeStatusAnswer: PlainAnswer, DescribedValue {
     /// Least number of records or entries with sealed data that this node cannot read, although no act has closed
     /// them; nil if it knows none. A warning names the first ones.
     @OptionalMember package var unreadRecords: UInt64?
+    /// Disks that have a new number: 2, or 1 while the node's partner is away or behind. Absent without a partner.
+    @OptionalMember package var copies: UInt64?
+    @OptionalMember package var partner: PartnerAnswer?
 
     private enum CodingKeys: String, CodingKey {
         case name, role, territory, cluster, version, state, reason, uptimeSeconds, records, entries, lineBytesRaw,
             lineBytesSent, residentBytes, diskFreeBytes, certificateDays, refusedMessages, health, seating, level,
             highestLevel, derivedPercent, warnings, cap = "line_cap", backup, lineFaults, damage, rehearsal,
-            unreadRecords
+            unreadRecords, copies, partner
     }
 
     /// Creates the status of a node in operation. The node sets the other values afterwards.

@@ -29,7 +29,8 @@ package enum Dialer {
                     try SessionPipeline.add(
                         to: channel, .client, tls: tls,
                         verifier: PeerVerifier(
-                            cluster: cluster, trust: trust, takesLapsed: configuration.takesLapsed, isCaller: true),
+                            cluster: cluster, trust: trust, takesLapsed: configuration.takesLapsed, isCaller: true,
+                            admitsByKey: configuration.admitsByKey),
                         configuration: configuration, counters: counters
                     ) { result in
                         switch result {

@@ -78,8 +78,10 @@ package final class Listener: Sendable {
                     let session = try SessionPipeline.add(
                         to: channel, .server, tls: tls,
                         verifier: PeerVerifier(
-                            cluster: cluster, trust: .authorities(authorities), takesLapsed: configuration.takesLapsed,
-                            earlier: configuration.takesLapsed ? earlier : []),
+                            cluster: cluster,
+                            trust: .authorities(authorities + (configuration.admitsByKey ? earlier : [])),
+                            takesLapsed: configuration.takesLapsed, earlier: configuration.takesLapsed ? earlier : [],
+                            admitsByKey: configuration.admitsByKey),
                         configuration: configuration, counters: traffic
                     ) { outcome in
                         switch outcome {

@@ -24,6 +24,8 @@ struct PeerVerifier: Sendable {
     var isCaller = false
     /// Earlier authorities (DER). A peer with a certificate of one of them is accepted without a name, too.
     var earlier: [[UInt8]] = []
+    /// As in `Configuration`. Both ends then follow the authority's replacements, and no certificate lapses.
+    var admitsByKey = false
 
     func verify(_ chain: [NIOSSLCertificate]) async throws(TransportError) -> VerifiedPeer {
         var presented: [Certificate] = []
@@ -37,7 +39,7 @@ struct PeerVerifier: Sendable {
         let authorities: [[UInt8]]
         switch trust {
         case .authorities(let known):
-            authorities = try isCaller ? Succession.authorities(after: known, among: ders[1...]) : known
+            authorities = try isCaller || admitsByKey ? Succession.authorities(after: known, among: ders[1...]) : known
         case .pinned(let fingerprint):
             guard let pinned = ders.dropFirst().first(where: { Digest.of($0) == fingerprint }) else {
                 throw .badCertificate("the peer does not send the authority that the token names")
@@ -52,6 +54,7 @@ struct PeerVerifier: Sendable {
         if let refusal, !isEarlier { throw .badCertificate(refusal) }
         let certificate = try PeerCertificate(
             der: ders[0], cluster: cluster, authorities: isEarlier ? earlier : authorities)
+        if admitsByKey { return VerifiedPeer(certificate: certificate, isLapsed: false) }
         let isLapsed =
             isEarlier || !certificate.life.isValid(at: UInt64(max(0, Date().timeIntervalSince1970)))
         guard takesLapsed || !isLapsed else { throw .badCertificate("it has expired, or is not valid yet") }

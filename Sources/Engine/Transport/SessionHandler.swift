@@ -28,6 +28,9 @@ package struct Configuration: Sendable {
     /// True if peers with an expired certificate are accepted. A listener renews the certificate. A caller reads only
     /// the time in the greeting.
     package var takesLapsed = false
+    /// True if the owner admits a peer by the key in its certificate, which it knows beforehand. The certificate may
+    /// then have ended, or come from an earlier or a later authority: without the centre, nodes cannot renew theirs.
+    package var admitsByKey = false
     package var software = "esep"
     /// The highest level that this program supports.
     package var level = Level.newest

@@ -54,6 +54,10 @@ package struct NodeReport: Hashable, Sendable {
     /// First end of a certificate that the operator gave for HTTPS, in Unix seconds, if it is near. Otherwise 0.
     package var webCertificateEnd: UInt64
     package var refused: [Refused]
+    /// Disks that have a new number: 1 or 2. It is 0 for a node without a partner.
+    package var copies: UInt32 = 0
+    /// Time since which `copies` is 1, in Unix milliseconds. Otherwise 0.
+    package var oneCopySince: UInt64 = 0
 
     package init(
         freeBytes: UInt64, certificateEnd: UInt64, backup: Outcome = Outcome(), rehearsal: Outcome = Outcome(),
@@ -91,6 +95,9 @@ extension NodeReport: WireMessage {
         try coder.value(6, &webCertificateEnd, "web certificate")
         try coder.check(webCertificateEnd <= Self.latest / 1_000, .outOfRange("time"))
         try coder.list(7, &refused, "refused cards", most: Refused.most)
+        try coder.value(8, &copies, "copies")
+        try coder.value(9, &oneCopySince, "time")
+        try coder.check(oneCopySince <= Self.latest, .outOfRange("time"))
     }
 
     /// Latest time that a report can name, in Unix milliseconds: the year 9999. Later ones cannot be written as a date.

@@ -78,7 +78,8 @@ package struct Answering: Sendable {
     func answerHere(_ question: Question) async throws(ProblemAnswer) -> Reply {
         do throws(NodeError) {
             let answer = try await handlers.answer(question.call)
-            var reply = Reply(await completed(answer, question), status: question.row.status)
+            var reply = Reply(
+                await completed(answer, question), status: question.row.status, copies: node.condition.copies)
             reply.isIncomplete = Operation.readingRecords.contains(question.call.operation) && node.hasUnreadRecords
             return reply
         } catch {

@@ -52,22 +52,24 @@ package struct Reply: Hashable, Sendable {
 }
 
 extension Reply {
-    /// - Parameter status: HTTP status of the operation's success. An acknowledgement has its own.
-    init(_ answer: Answer, status: Int) {
+    /// - Parameters:
+    ///   - status: HTTP status of the operation's success. An acknowledgement has its own.
+    ///   - copies: disks that have an acknowledged document, as in `NodeCondition`.
+    init(_ answer: Answer, status: Int, copies: @autoclosure () -> Int?) {
         switch answer {
         case .value(let value): self = .json(value, status: status)
         case .json(let json): self = .json(json, status: status)
         case .text(let bytes, let type): self.init(status: status, contentType: type, body: bytes)
-        case .document(let outcome, let language): self = .acknowledgement(outcome, in: language)
+        case .document(let outcome, let language): self = .acknowledgement(outcome, copies(), in: language)
         }
     }
 
-    private static func acknowledgement(_ outcome: SubmissionOutcome, in language: Language) -> Reply {
+    private static func acknowledgement(_ outcome: SubmissionOutcome, _ copies: Int?, in language: Language) -> Reply {
         switch outcome {
         case .registered(let number, let warnings):
-            let answer = acknowledgement(number, isRepeat: false)
+            let answer = acknowledgement(number, isRepeat: false).with(copies: copies)
             return .json(answer.with(warnings: warnings.map { $0.answer(in: language) }), status: 201)
-        case .repeated(let number): return .json(acknowledgement(number, isRepeat: true))
+        case .repeated(let number): return .json(acknowledgement(number, isRepeat: true).with(copies: copies))
         case .refused(let problems): return .problem(.refused(problems, in: language))
         case .sound(let warnings):
             return .json(.members(["sound": .bool(true)]).with(warnings: warnings.map { $0.answer(in: language) }))

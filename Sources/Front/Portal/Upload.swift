@@ -125,7 +125,8 @@ struct Upload {
                 progress.step()
                 if !isOnlyChecked { Instruments.count(outcomes) }
                 output.removeAll(keepingCapacity: true)
-                for outcome in outcomes { progress.answer(outcome, to: &output) }
+                let copies = node.condition.copies
+                for outcome in outcomes { progress.answer(outcome, copies: copies, to: &output) }
                 try await writer.write(ByteBuffer(bytes: output))
             }
         } catch let error as NodeError {
@@ -179,7 +180,7 @@ private final class Progress: Sendable {
     }
 
     /// Appends the answer for the next document, after answers for refused lines before it.
-    func answer(_ outcome: SubmissionOutcome, to output: inout [UInt8]) {
+    func answer(_ outcome: SubmissionOutcome, copies: Int?, to output: inout [UInt8]) {
         let line = state.withLock { state -> Int in
             answerRefused(&state, to: &output)
             guard state.first < state.plan.count, case .document(let line) = state.plan[state.first] else { return 0 }
@@ -197,12 +198,11 @@ private final class Progress: Sendable {
             guard !warnings.isEmpty else { return }
             DocumentAnswer.sound(line: line, warnings: warnings.map { $0.answer(in: language) }).append(to: &output)
         case .registered(let number, let warnings):
-            guard !warnings.isEmpty else {
-                return DocumentAnswer.append(line: line, number: number, isRepeat: false, to: &output)
-            }
-            DocumentAnswer.registered(line: line, number: number, warnings: warnings.map { $0.answer(in: language) })
-                .append(to: &output)
-        case .repeated(let number): DocumentAnswer.append(line: line, number: number, isRepeat: true, to: &output)
+            let warnings = warnings.map { $0.answer(in: language) }
+            DocumentAnswer.registered(line: line, number: number, warnings: warnings, copies: copies).append(
+                to: &output)
+        case .repeated(let number):
+            DocumentAnswer.repeated(line: line, number: number, copies: copies).append(to: &output)
         case .refused(let problems):
             DocumentAnswer.refused(line: line, problems: problems.map { $0.answer(in: language) }).append(
                 to: &output)

@@ -62,7 +62,7 @@ enum Load {
             var start = 0
             while let end = carry[start...].firstIndex(of: UInt8(ascii: "\n")) {
                 switch try DocumentAnswer(line: Array(carry[start..<end])) {
-                case .registered(_, let number, _): stream.lastNumber = number
+                case .registered(_, let number, _, _): stream.lastNumber = number
                 case .repeated: stream.repeated += 1
                 case .totals, .sound:
                     // The totals of the batch are no answer to a document.

@@ -18,7 +18,10 @@ enum NodeReportText {
         let errors = territories.compactMap { one in
             one.report?.lastError.map { "\(territories.title(of: one)): last error \(text($0))" }
         }
-        return ([table.text] + errors).joined(separator: "\n")
+        let single = territories.compactMap { one in
+            one.report?.oneCopySince.map { "\(territories.title(of: one)): \(oneCopy(since: $0))" }
+        }
+        return ([table.text] + single + errors).joined(separator: "\n")
     }
 
     /// Returns names and values of a report, for a table of one node.
@@ -31,6 +34,13 @@ enum NodeReportText {
             ("reported", LocalTime.text(report.at) + " (UTC+5)"),
         ]
     }
+
+    /// Returns `rows`, and for a node with a partner the copies of new numbers.
+    static func all(_ report: NodeReportAnswer) -> [(name: String, value: String)] {
+        rows(report) + (report.copies.map { [("copies", report.oneCopySince.map(oneCopy) ?? "\($0)")] } ?? [])
+    }
+
+    private static func oneCopy(since: String) -> String { "one copy since \(LocalTime.text(since)) (UTC+5)" }
 
     static func text(_ error: LogMessageAnswer) -> String { "\(LocalTime.text(error.at)): \(error.text)" }
 

@@ -41,7 +41,7 @@ struct TerritoryShow: NodeCommand {
         table.add("entries at the centre", DisplayText.grouped(territory.frontier))
         table.add("entries that wait for the line", territory.backlog.map(DisplayText.grouped) ?? "?")
         if let cap = territory.cap { table.add("cap", FreshnessText.text(cap)) }
-        for row in territory.report.map(NodeReportText.rows) ?? [] { table.add(row.name, row.value) }
+        for row in territory.report.map(NodeReportText.all) ?? [] { table.add(row.name, row.value) }
         if let error = territory.report?.lastError { table.add("last error", NodeReportText.text(error)) }
         return table.text + (territory.seating.map { "\n\n" + SeatingText.text($0, of: territory.territory) } ?? "")
     }
@@ -53,7 +53,7 @@ struct TerritoryShow: NodeCommand {
         for fault in territory.lineFaults { head.add(LineFaultText.title, LineFaultText.text(fault)) }
         if let cap = territory.cap { head.add("cap", FreshnessText.text(cap)) }
         head.add("entries that wait for the line", DisplayText.grouped(territory.waiting))
-        for row in territory.report.map(NodeReportText.rows) ?? [] { head.add(row.name, row.value) }
+        for row in territory.report.map(NodeReportText.all) ?? [] { head.add(row.name, row.value) }
         guard let owed = territory.owed else {
             return head.text + "\n\nThe centre knows the owed cards. Repeat the command when there is a line."
         }

@@ -10,7 +10,7 @@ package enum StatusMetrics {
         if let health = node.health { families += own(health) }
         switch cluster {
         case .centre(let centre): families += group(centre) + group(node) + territories(centre, node)
-        case .territory(let territory): families += line(territory, node.health)
+        case .territory(let territory): families += line(territory, node.health) + [copies(node)]
         }
         return families
     }
@@ -211,6 +211,9 @@ package enum StatusMetrics {
                 "esep_territory_rehearsal_timestamp_seconds",
                 "Time of the last rehearsed restore of the territory's node; 0 if there is none."
             ) { report in report.rehearsal.map { seconds($0.succeededAt) } },
+            family("esep_territory_copies", "Disks that have a new number, for a node with a partner.") {
+                $0.copies.map { Double($0) }
+            },
             family("esep_territory_reported_timestamp_seconds", "Time of the last report of the territory's node.") {
                 seconds($0.at)
             },
@@ -218,6 +221,10 @@ package enum StatusMetrics {
     }
 
     // MARK: Territory
+
+    private static func copies(_ node: NodeStatusAnswer) -> MetricFamily {
+        gauge("esep_copies", "Disks that have a new number, if this node has a partner.", node.copies)
+    }
 
     private static func line(_ territory: TerritoryStatusAnswer, _ health: HealthAnswer?) -> [MetricFamily] {
         [

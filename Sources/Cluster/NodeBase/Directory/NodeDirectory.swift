@@ -122,8 +122,10 @@ package struct NodeConfiguration: Codable, Sendable, Equatable {
     package var author: UInt32
     /// Number of this seat among the seats of the territory. From 2 on, provisional numbers contain it.
     package var seat: UInt32
-    /// Address (`HOST:PORT`) at which a node of the centre accepts other nodes. Nil at a territory.
+    /// Address (`HOST:PORT`) at which the node accepts other nodes. A territory's node accepts only its partner.
     package var listen: String?
+    /// Address at which a territory's node dials its partner.
+    package var partner: String?
     /// Address at which the node serves `/v1`, in addition to its socket.
     package var http: String?
     /// Routes that the network API serves, as in `NodeIdentity.Routes`. Absent in directories of the first release,

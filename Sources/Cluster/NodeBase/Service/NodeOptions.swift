@@ -15,11 +15,14 @@ package struct JoinOptions: Hashable, Sendable {
     /// Names of the connected nodes that the centre may fence in favour of this one, separated by commas; nil if it
     /// must fence none.
     package var replaces: String?
+    /// Address of the territory's node that becomes the partner of this one.
+    package var partner: String?
 
     package init(
         directory: String, token: String, name: String?, listen: String?, http: String?, peer: String?,
-        secretFile: String?, isRebuild: Bool = false, replaces: String? = nil
+        secretFile: String?, isRebuild: Bool = false, replaces: String? = nil, partner: String? = nil
     ) {
+        self.partner = partner
         self.replaces = replaces
         self.isRebuild = isRebuild
         self.directory = directory
@@ -59,11 +62,15 @@ package struct OpenOptions: Hashable, Sendable {
     package var highestLevel: UInt32?
     /// False if a leader must propose neither deferred work nor a raise of the level.
     package var doesOwnWork: Bool
+    /// Disks that must have a number before a territory's node gives it: 1 or 2.
+    package var copies: Int
 
     package init(
         directory: String, secretFile: String? = nil, peer: String? = nil, httpNames: [String]? = nil,
-        httpAuthority: SigningAuthority? = nil, highestLevel: UInt32? = nil, doesOwnWork: Bool = true
+        httpAuthority: SigningAuthority? = nil, highestLevel: UInt32? = nil, doesOwnWork: Bool = true,
+        copies: Int = 1
     ) {
+        self.copies = copies
         self.doesOwnWork = doesOwnWork
         self.httpAuthority = httpAuthority
         self.highestLevel = highestLevel

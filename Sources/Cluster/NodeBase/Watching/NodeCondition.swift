@@ -9,6 +9,9 @@ package struct NodeCondition: Hashable, Sendable {
     package var hindrance: String?
     /// False if the node's turns stand still, so that only a restart can help.
     package var isAlive: Bool = true
+    /// Disks that have every number given so far: 2, or 1 while the partner is away or behind. Nil without a partner.
+    /// An answer that reads this after it got its number never claims a copy too many.
+    package var copies: Int?
 
     package init(hindrance: String? = nil, isAlive: Bool = true) {
         self.hindrance = hindrance

@@ -15,7 +15,9 @@ struct RegisteredCard: Page {
     ) -> String {
         let number = PercentCoding.encode(answer.number, keepSlashes: true)
         let notes = answer.warnings.map { $0.code + ":" + $0.field }.joined(separator: ",")
-        let flags = [("repeat", answer.isRepeat), ("zero", isZeroReport)].map { ($0.0, $0.1 ? "true" : "") }
+        let flags = [("repeat", answer.isRepeat), ("zero", isZeroReport), ("single", answer.copies == 1)].map {
+            ($0.0, $0.1 ? "true" : "")
+        }
         let id = CardDraft.isDocumentID(draft.documentID) ? draft.documentID : ""
         let query = ([(document, id), ("notes", notes)] + flags).filter { !$0.1.isEmpty }
             .map { $0.0 + "=" + PercentCoding.encode($0.1) }
@@ -37,8 +39,10 @@ struct RegisteredCard: Page {
         let head: HTML = "<div class=\"head wide\">\(over)<h1>\(title)</h1></div>"
         let shown: HTML = "<p class=\"number\"><span data-copy=\"\(visit(Self.copy))\">\(number)</span></p>"
         let safe: HTML = "<p>\(visit(Self.safe))</p>"
+        let single: HTML = "<p class=\"remark warn\">\(visit(Self.oneCopy))</p>"
+        let state: HTML = "\(safe)\(single, if: visit.query["single"] != nil)"
         let panel: HTML =
-            "<div class=\"panel\">\(shown)\(safe)\(notes(draft))\(next(draft, number), if: !isZeroReport)</div>"
+            "<div class=\"panel\">\(shown)\(state)\(notes(draft))\(next(draft, number), if: !isZeroReport)</div>"
         return .page(title: title, "\(head)<div class=\"wide\">\(panel)</div>")
     }
 
@@ -96,6 +100,11 @@ struct RegisteredCard: Page {
         en: "It is stored safely, even if the power fails now. The centre will confirm the number.",
         kk: "Ол қазір жарық өшсе де сақталады. Нөмірді орталық растайды.",
         ru: "Она сохранена и не пропадёт при отключении электричества. Номер подтвердит центр.")
+    private static let oneCopy = Labels(
+        en: "The card has one copy now, because the partner node is away or behind. Keep the paper.",
+        kk: "Карточканың әзірге бір ғана көшірмесі бар: серіктес торап байланыста емес не артта қалған. "
+            + "Қағазын сақтаңыз.",
+        ru: "Карточка пока в одном экземпляре: парный узел недоступен или отстаёт. Сохраните бумагу.")
     private static let notes = Labels(en: "Please check", kk: "Тексеріңіз", ru: "Проверьте")
     private static let new = Labels(en: "Next card", kk: "Келесі карточка", ru: "Следующая карточка")
     private static let sameCase = Labels(

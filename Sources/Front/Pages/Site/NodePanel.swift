@@ -15,6 +15,7 @@ struct NodePanel {
             (Self.certificate, visit.number(Int(clamping: node.certificateDays)) + " " + visit(ClusterWords.days)),
             (Self.records, visit.number(Int(clamping: node.records))),
         ]
+        if let copies = node.copies { rows.append((Self.copies, "\(copies)")) }
         if let backup = node.backup {
             rows.append((Self.backup, LookWords(visit).moment(backup.madeAt)))
         }
@@ -38,5 +39,7 @@ struct NodePanel {
         en: "Certificate valid for", kk: "Сертификаттың қалған мерзімі", ru: "Сертификат действителен ещё")
     static let backup = Labels(
         en: "Last backup", kk: "Соңғы сақтық көшірме", ru: "Последняя резервная копия")
+    static let copies = Labels(
+        en: "Copies of a new number", kk: "Жаңа нөмірдің көшірмелері", ru: "Экземпляров нового номера")
     private static let records = Labels(en: "Records", kk: "Жазбалар", ru: "Записей")
 }

@@ -40,6 +40,10 @@ struct NodeReportRows {
 
     var all: [Row] {
         var rows = main + [row(Self.rehearsal, report.rehearsal, isDue: false)]
+        if let copies = report.copies {
+            let since = report.oneCopySince.map { " (\(LookWords(visit).moment($0)))" } ?? ""
+            rows.append(Row(name: NodePanel.copies, text: "\(copies)" + since, isUrgent: copies < 2))
+        }
         if let error = report.lastError {
             let text = LookWords(visit).moment(error.at) + ": " + error.text
             rows.append(Row(name: Self.error, text: text))

@@ -259,6 +259,7 @@ package struct RegisterCommand: NodeCommand {
         table.add(RegisterWords.seconds[words], run.secondsText)
         Console.say(table.text)
         if let first = run.first, let last = run.last { Console.say("\(first) … \(last)") }
+        if let count = run.withOneCopy, count > 0 { Console.say(RegisterWords.oneCopy(count)[words]) }
         if run.warned > 0 {
             Console.say(RegisterWords.warned(run.warned)[words])
             Console.say(run.warnings.text)

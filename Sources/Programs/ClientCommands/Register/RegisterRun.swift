@@ -22,6 +22,8 @@ struct RegisterRun {
     private(set) var accepted: UInt64 = 0
     private(set) var duplicates: UInt64 = 0
     private(set) var rejected: UInt64 = 0
+    /// Numbers that the node gave while its partner was away or behind; nil if the node has no partner.
+    private(set) var withOneCopy: UInt64?
     private(set) var first: String?
     private(set) var last: String?
     /// Totals that the node counted; nil without control totals.
@@ -74,7 +76,8 @@ struct RegisterRun {
         var stopped: ProblemAnswer?
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
             switch try DocumentAnswer(line: Array(line)) {
-            case .registered(let position, let number, let found):
+            case .registered(let position, let number, let found, let copies):
+                count(copies)
                 answered = position
                 accepted += 1
                 if !found.isEmpty {
@@ -84,7 +87,8 @@ struct RegisterRun {
                 first = first ?? number
                 last = number
                 acknowledged += receipt(line, position)
-            case .repeated(let position, _):
+            case .repeated(let position, _, let copies):
+                count(copies)
                 answered = position
                 duplicates += 1
                 acknowledged += receipt(line, position)
@@ -111,6 +115,10 @@ struct RegisterRun {
                 "The node stopped accepting documents after line \(lastLine): \(problem.detail)",
                 remedy: "\(problem.remedy) Acknowledged documents are registered. Run the same command again.")
         }
+    }
+
+    private mutating func count(_ copies: Int?) {
+        if let copies { withOneCopy = (withOneCopy ?? 0) + (copies < 2 ? 1 : 0) }
     }
 
     /// Line of the file from which the last answered document came.
@@ -162,6 +170,6 @@ struct RegisterRun {
         .members([
             "accepted": .count(accepted), "rejected": .count(rejected), "duplicates": .count(duplicates),
             "first": .text(first), "last": .text(last), "seconds": .number(secondsText), "warned": .count(warned),
-        ])
+        ]).with(copies: withOneCopy.map { $0 > 0 ? 1 : 2 })
     }
 }

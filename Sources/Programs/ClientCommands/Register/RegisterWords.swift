@@ -21,6 +21,16 @@ enum RegisterWords {
             ru: "Принято с предупреждением: \(count); в центре их показывает `esep finding list`:")
     }
 
+    static func oneCopy(_ count: UInt64) -> Labels {
+        let count = DisplayText.grouped(count)
+        return Labels(
+            en: "Numbers with one copy now: \(count). The partner node is away or behind: see `esep node status`.",
+            kk: "Әзірге бір ғана көшірмесі бар нөмірлер: \(count). Серіктес торап байланыста емес не артта қалған: "
+                + "`esep node status` қараңыз.",
+            ru: "Номеров пока в одном экземпляре: \(count). Парный узел недоступен или отстаёт: "
+                + "смотрите `esep node status`.")
+    }
+
     static func rejects(_ path: String) -> Labels {
         Labels(
             en: "Rejected documents and the reasons are in \(path)\nCorrect them there and register that file.",

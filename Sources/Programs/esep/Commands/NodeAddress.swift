@@ -18,18 +18,27 @@ struct NodeAddress: Command {
             its start. A territory's node tries the new addresses first, then the old ones.
 
               esep node address --centre 10.0.0.9:7510 --data /var/lib/esep/kz-75-1
+
+            A territory's node listens only for its partner. One of the two needs the address of the other. Both \
+            changes take effect within a second.
+
+              esep node address 10.0.75.1:7511 --data /var/lib/esep/kz-75-1
+              esep node address --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2
             """)
 
-    @Argument(help: ArgumentHelp("New address of this node of the centre, for other nodes.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("New address of this node, for other nodes.", valueName: "host:port"))
     var listen: String?
     @Option(help: ArgumentHelp("Addresses of the centre's nodes, separated by commas.", valueName: "host:port"))
     var centre: String?
+    @Option(help: ArgumentHelp("Address of this node's partner; '' removes it.", valueName: "host:port"))
+    var partner: String?
     @Option(help: ArgumentHelp("Address of the HTTP API on the network.", valueName: "host:port"))
     var http: String?
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String
 
     mutating func validate() throws {
         if let listen { try checkListening(listen, "The address") }
+        if let partner, !partner.isEmpty { try checkPartner(partner) }
         if let http { try checkAddress(http, "--http") }
         for one in centre?.split(separator: ",", omittingEmptySubsequences: false) ?? [] {
             try checkAddress(String(one), "--centre")
@@ -40,16 +49,22 @@ struct NodeAddress: Command {
         let addresses = try await Wiring.house.changeAddresses(
             AddressChange(
                 directory: absolute(data), listen: listen, http: http,
-                centre: centre.map { $0.split(separator: ",").map(String.init) }))
+                centre: centre.map { $0.split(separator: ",").map(String.init) }, partner: partner))
         var table = Table(.text("node"), .text(addresses.name))
         if let listen = addresses.listen { table.add("reached at", HostAndPort.announced(listen)) }
+        if let partner = addresses.partner { table.add("partner at", partner) }
         if let http = addresses.http { table.add("HTTP API at", http) }
         table.add("centre at", addresses.centre.joined(separator: ", "))
         if !addresses.formerCentre.isEmpty {
             table.add("centre before", addresses.formerCentre.joined(separator: ", "))
         }
         Console.say(table.text)
-        if let listen { warnOfWildcard(listen) }
-        if listen != nil || http != nil { Console.say("The node uses the new address from its next start.") }
+        if let listen, addresses.isOfCentre { warnOfWildcard(listen) }
+        if listen != nil, !addresses.isOfCentre {
+            Console.say("The node listens there for its partner. To change the address of the centre, give --centre.")
+        }
+        if listen != nil && addresses.isOfCentre || http != nil {
+            Console.say("The node uses the new address from its next start.")
+        }
     }
 }

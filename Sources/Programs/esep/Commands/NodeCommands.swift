@@ -113,6 +113,13 @@ struct NodeJoin: Command {
             To replace it anyway, name it with --replace. The centre then fences it. Without --rebuild, --replace \
             replaces the named node alone, and restores only its records.
 
+            With --partner, the new node and a node of the same territory keep each other's logs, so that every \
+            number is on two disks. That node needs an address (`esep node address`), and must reach the centre once \
+            after the join, by line or bundle.
+
+              esep node join --token "$token" --listen 10.0.75.2:7511 \\
+                --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2
+
             A node of the centre needs a name and an address. After the join, add it at a member of the centre. It \
             then receives the group's keys.
 
@@ -126,8 +133,12 @@ struct NodeJoin: Command {
     @Option(help: "A token from `esep cluster token`; - reads it from standard input.") var token: String
     @Option(help: ArgumentHelp("An empty or new directory for the node.", valueName: "dir")) var data: String
     @Option(help: "The node's name. Default: the territory's code and seat, such as kz-75-1.") var name: String?
-    @Option(help: ArgumentHelp("The node's address for other nodes. A territory needs none.", valueName: "host:port"))
+    @Option(
+        help: ArgumentHelp("The node's address for other nodes. At a territory: for a partner.", valueName: "host:port")
+    )
     var listen: String?
+    @Option(help: ArgumentHelp("The address of the territory's node that becomes the partner.", valueName: "host:port"))
+    var partner: String?
     @Option(help: ArgumentHelp("Also serve the HTTP API at this address.", valueName: "host:port")) var http: String?
     @Option(
         help: ArgumentHelp(
@@ -147,6 +158,7 @@ struct NodeJoin: Command {
 
     mutating func validate() throws {
         if let listen { try checkListening(listen, "--listen") }
+        if let partner { try checkPartner(partner) }
         guard replace?.isEmpty != true else { throw ValidationError("--replace needs the name of a node.") }
         for (address, option) in [(http, "--http"), (peer, "--peer")] {
             for one in address?.split(separator: ",") ?? [] { try checkAddress(String(one), option) }
@@ -158,7 +170,7 @@ struct NodeJoin: Command {
         let token = try SecretWord.read(token, "--token")
         let options = JoinOptions(
             directory: absolute(data), token: token, name: name, listen: listen, http: http, peer: peer,
-            secretFile: secretFile.map(absolute), isRebuild: rebuild, replaces: replace)
+            secretFile: secretFile.map(absolute), isRebuild: rebuild, replaces: replace, partner: partner)
         if let present = try Wiring.house.joinedNode(options) { return say(present, isChanged: false, json: json) }
         let identity = try await Wiring.house.join(options)
         say(identity, isChanged: true, json: json)
@@ -225,6 +237,12 @@ struct NodeStatusCommand: NodeCommand {
         table.add("entries\(scope)", DisplayText.grouped(status.entries))
         table.add("line", lineText(raw: status.lineBytesRaw, sent: status.lineBytesSent))
         for fault in status.lineFaults { table.add(LineFaultText.title, LineFaultText.text(fault)) }
+        if let copies = status.copies, let partner = status.partner {
+            table.add(
+                "copies", "\(copies)" + (partner.requiredCopies > 1 ? ", \(partner.requiredCopies) required" : ""))
+            let since = partner.oneCopySince.map { ", one copy since \(LocalTime.text($0)) (UTC+5)" } ?? ""
+            table.add("partner", (partner.node.isEmpty ? "" : partner.node + ": ") + partner.state + since)
+        }
         if let cap = status.cap { table.add("cap", FreshnessText.text(cap)) }
         table.add("memory", DisplayText.bytes(status.residentBytes))
         table.add("disk free", DisplayText.bytes(status.diskFreeBytes))
@@ -342,6 +360,15 @@ func checkListening(_ address: String, _ option: String) throws {
     try checkAddress(address, option)
     guard HostAndPort.isDialable(HostAndPort.announced(address)) else {
         throw ValidationError("\(option): no node can dial \(address). Give an address of this machine, and a port.")
+    }
+}
+
+/// Throws unless a node can dial its partner at this address.
+func checkPartner(_ address: String) throws {
+    try checkAddress(address, "--partner")
+    guard HostAndPort.isDialable(address) else {
+        throw ValidationError(
+            "--partner: no node can dial \(address). Give the address of the other machine, and a port.")
     }
 }
 

@@ -27,6 +27,9 @@ struct NodeStart: Command {
 
             A changed certificate is used without a restart.
 
+            If the partner of a territory's node is away, the node works on, and new numbers have one copy. With \
+            --copies 2 it refuses documents instead.
+
             During an upgrade, --highest-level holds the centre at the level of the older program, until \
             `esep cluster config --level` raises it:
 
@@ -79,6 +82,8 @@ struct NodeStart: Command {
                 + "program stays open. Without this option, the node supports all levels of its program.",
             valueName: "n"))
     var highestLevel: UInt32?
+    @Option(help: ArgumentHelp("At a territory: 2 refuses documents while the partner has no copy.", valueName: "1|2"))
+    var copies = 1
     @Flag(help: "At the centre: begin no deferred work and no raise of the level, because the node stops at them.")
     var holdWork = false
     @Option(help: "The least severe messages to log: debug, info, notice, warning, error.") var logLevel = "info"
@@ -100,6 +105,7 @@ struct NodeStart: Command {
             throw ValidationError("Give --http-name or --http-cert: a certificate already contains its names.")
         }
         try checkLevel(highestLevel)
+        guard (1...2).contains(copies) else { throw ValidationError("--copies is 1 or 2.") }
         guard Logger.Level(rawValue: logLevel) != nil else {
             throw ValidationError("--log-level is debug, info, notice, warning or error.")
         }
@@ -128,7 +134,7 @@ struct NodeStart: Command {
                 directory: absolute(data), secretFile: secretFile.map(absolute), peer: peer,
                 httpNames: httpCert == nil ? httpName : nil,
                 httpAuthority: httpAuthority.flatMap { SigningAuthority(rawValue: $0) }, highestLevel: highestLevel,
-                doesOwnWork: !holdWork))
+                doesOwnWork: !holdWork, copies: copies))
         let identity = node.identity
         let restart = Restart(directory: absolute(data))
         let access = NetworkAccess(

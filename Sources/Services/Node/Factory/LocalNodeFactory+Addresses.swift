@@ -8,8 +8,13 @@ package struct AddressChange: Hashable, Sendable {
     package var listen: String?
     package var http: String?
     package var centre: [String]?
+    /// Address at which a territory's node dials its partner; empty to remove it.
+    package var partner: String?
 
-    package init(directory: String, listen: String? = nil, http: String? = nil, centre: [String]? = nil) {
+    package init(
+        directory: String, listen: String? = nil, http: String? = nil, centre: [String]? = nil, partner: String? = nil
+    ) {
+        self.partner = partner
         self.directory = directory
         self.listen = listen
         self.http = http
@@ -24,6 +29,8 @@ package struct NodeAddresses: Hashable, Sendable {
     package var http: String?
     package var centre: [String]
     package var formerCentre: [String]
+    package var partner: String?
+    package var isOfCentre: Bool
 }
 
 extension LocalNodeFactory {
@@ -35,10 +42,9 @@ extension LocalNodeFactory {
         let configuration: NodeConfiguration
         do {
             configuration = try NodeConfiguration.change(directory) { configuration in
-                if let listen = change.listen {
-                    guard configuration.role == .centre else { throw NodeError.listensOnlyAtCentre }
-                    configuration.listen = listen
-                }
+                if let listen = change.listen { configuration.listen = listen }
+                if let partner = change.partner { configuration.partner = partner.isEmpty ? nil : partner }
+                try Self.checkPartner(configuration)
                 if let http = change.http { configuration.http = http }
                 if let centre = change.centre { configuration.move(centreTo: centre) }
             }
@@ -51,12 +57,28 @@ extension LocalNodeFactory {
         }
         return NodeAddresses(
             name: configuration.name, listen: configuration.listen, http: configuration.http,
-            centre: configuration.centre, formerCentre: configuration.formerCentre ?? [])
+            centre: configuration.centre, formerCentre: configuration.formerCentre ?? [],
+            partner: configuration.partner,
+            isOfCentre: configuration.role == .centre)
+    }
+
+    /// Throws if the node cannot have a partner at the given address.
+    static func checkPartner(_ configuration: NodeConfiguration) throws(NodeError) {
+        guard let partner = configuration.partner else { return }
+        guard configuration.role == .territory else { throw .partnersOnlyAtTerritories("partner") }
+        guard partner != configuration.listen else {
+            throw NodeError(
+                .invalid, "\(partner) is the address of this node itself. Nothing was changed.",
+                remedy: "Give --partner the address at which the territory's other node listens.", field: "partner")
+        }
     }
 }
 
 extension NodeError {
-    fileprivate static let listensOnlyAtCentre = NodeError(
-        .wrongRole, "A territory's node has no address for other nodes. Nothing was changed.",
-        remedy: "To change the address of the centre, give --centre.", field: "listen")
+    static func partnersOnlyAtTerritories(_ option: String) -> NodeError {
+        NodeError(
+            .wrongRole, "--\(option) is only for the nodes of territories. Nothing was changed.",
+            remedy: "The centre gets its copies from further voters: see `esep centre member add --help`.",
+            field: option)
+    }
 }

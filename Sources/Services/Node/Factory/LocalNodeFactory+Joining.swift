@@ -92,6 +92,8 @@ extension LocalNodeFactory {
             name: options.name ?? token.name, role: token.role == .centre ? .centre : .territory, place: token.place,
             cluster: Hex.encode(token.cluster), author: 0, seat: 0, listen: options.listen, http: options.http,
             centre: addresses, centreIsPinned: options.peer == nil ? nil : true, secretFile: options.secretFile)
+        configuration.partner = options.partner
+        try Self.checkPartner(configuration)
         let (keyring, attempt, seed) = try prepare(directory, configuration, token, isRepeat: isRepeat)
         defer { try? keyring.close() }
         let (answer, extras) = try await seat(
@@ -100,7 +102,8 @@ extension LocalNodeFactory {
                 signingRequest: attempt.signingRequest, treeSeed: seed,
                 address: options.listen.map { HostAndPort.announced($0) } ?? "",
                 wallMilliseconds: SystemClock.wallMilliseconds, isRebuild: options.isRebuild,
-                replaces: options.replaces ?? ""), token: token, addresses: addresses)
+                replaces: options.replaces ?? ""), token: token, addresses: addresses, isPartner: options.partner != nil
+        )
         (configuration.name, configuration.author, configuration.seat) = (answer.name, answer.author, answer.seat)
         configuration.centre = options.peers ?? answer.peers.map(\.address)
         configuration.catalogueLevel = answer.catalogue.first
@@ -200,14 +203,14 @@ extension LocalNodeFactory {
 
     /// Sends the request to the centre's nodes, one after another, until one of them accepts or refuses it.
     private func seat(
-        _ request: JoinRequest, token: JoinToken, addresses: [String]
+        _ request: JoinRequest, token: JoinToken, addresses: [String], isPartner: Bool
     ) async throws(NodeError) -> (JoinAnswer, JoinExtras) {
         var reasons: [String] = []
         var refused: NodeError?
         for address in addresses {
             guard let (host, port) = HostAndPort.parse(address) else { continue }
             do throws(TransportError) {
-                let (first, extras) = try await ask(request, host: host, port: port, token: token)
+                let (first, extras) = try await ask(request, host: host, port: port, token: token, isPartner: isPartner)
                 switch first {
                 case .joined(let answer):
                     guard extras.keys != nil || !extras.awaitsKeys(of: answer, request) else {
@@ -243,7 +246,7 @@ extension LocalNodeFactory {
     /// - Returns: the answer, with the keys and the bundle key if they came. If this program does not support the level
     ///   of the centre, the centre's greeting instead of an answer.
     private func ask(
-        _ request: JoinRequest, host: String, port: Int, token: JoinToken
+        _ request: JoinRequest, host: String, port: Int, token: JoinToken, isPartner: Bool
     ) async throws(TransportError) -> (Message?, JoinExtras) {
         let connection = try await Dialer.connect(
             host: host, port: port, cluster: token.cluster, identity: nil, trust: .pinned(token.authority),
@@ -255,6 +258,11 @@ extension LocalNodeFactory {
         guard request.isRebuild || request.replaces.isEmpty || extras.level >= .fifth else {
             let reason =
                 "below level 5, `--replace` needs `--rebuild`, which replaces all nodes. The token was not used"
+            return (.joinRefused(JoinRefusal(code: .badRequest, reason: reason)), extras)
+        }
+        guard !isPartner || extras.level >= .fifth else {
+            let reason =
+                "partners need level 5, and the centre works at level \(extras.level.number). The token was not used"
             return (.joinRefused(JoinRefusal(code: .badRequest, reason: reason)), extras)
         }
         connection.post(.join(request), .control)

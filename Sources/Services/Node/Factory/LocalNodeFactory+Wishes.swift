@@ -30,7 +30,8 @@ extension LocalNodeFactory {
             [
                 ("cluster", own.cluster, Hex.encode(token.cluster)), ("place", own.place, token.place),
                 ("name", own.name, options.name), ("--listen", own.listen, options.listen),
-                ("--http", own.http, options.http), ("--secret-file", own.secretFile, options.secretFile),
+                ("--partner", own.partner, options.partner), ("--http", own.http, options.http),
+                ("--secret-file", own.secretFile, options.secretFile),
             ]
         }
     }
