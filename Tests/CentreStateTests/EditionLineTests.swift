@@ -246,6 +246,8 @@ extension CentreFixture {
             return actions
         }
 
+        func gaps() throws -> [String] { try centre.store.editionGaps(on: CentreFixture.today) }
+
         func isBatchApplied() throws -> Bool {
             guard case .advanced = try centre.apply([batch]).entries[0].result else { return false }
             return try centre.store.subjects.find(.iin("850707100017")).count == 1
@@ -264,7 +266,7 @@ extension CentreFixture {
         #expect(try !loss.isBatchApplied())
         #expect(try loss.decideAgain() == ["edition.enacted", "sender.earlier"])
         #expect(try loss.isBatchApplied())
-        #expect(try loss.decideAgain() == [])
+        #expect(try loss.decideAgain() == [] && loss.gaps() == [])
     }
 
     @Test func aLostReplacementComesBackAfterItsFirstDay() throws {
@@ -287,6 +289,55 @@ extension CentreFixture {
         #expect(try loss.centre.decide(lost.withCode("CALL").decision) == nil)
         #expect(try loss.isBatchApplied())
         #expect(try loss.decideAgain() == [])
+    }
+
+    /// The lost edition begins after the new one, or before it. Both have begun.
+    @Test(arguments: [true, false])
+    func aGapBesideAReturnedEditionIsNamedUntilAReplacementClosesIt(isLostLater: Bool) throws {
+        let (earlier, later) = (EditionDraft(3, 1, hasNewKind: true).withField("day"), EditionDraft(3, 2))
+        let (lost, new) = isLostLater ? (later, earlier) : (earlier, later)
+        let loss = try Loss(of: lost)
+        #expect(try loss.centre.decide(new.decision) == nil)
+        #expect(try loss.gaps() == [])
+        try loss.report([lost.decision])
+        #expect(try loss.decideAgain() == ["edition.enacted"])
+        let gap = "the edition of 2026-03-02 lacks what the edition of 2026-03-01 has"
+        #expect(try loss.gaps().map { $0.contains(gap + " (field extra of DS-1, card kind ZZ-1)") } == [true])
+        #expect(try loss.isBatchApplied())
+        try loss.centre.reopen()
+        #expect(try loss.centre.decide(later.withCode("CALL").decision)?.contains("ZZ-1 is missing") == true)
+        var united = earlier
+        united.from = later.from
+        #expect(try loss.centre.reasons(against: united) == [])
+        #expect(try loss.centre.decide(united.decision) == nil)
+        #expect(try loss.gaps() == [] && loss.decideAgain() == [])
+        #expect(try loss.centre.decide(united.withCode("CALL").decision)?.contains("never changed") == true)
+    }
+
+    @Test func aClosedGapMovesOnToTheNextEditionThatHasIt() throws {
+        let loss = try Loss(of: EditionDraft(3, 1))
+        #expect(try loss.centre.decide(EditionDraft(2, 27, hasNewKind: true).decision) == nil)
+        try loss.report([EditionDraft(3, 1).decision, EditionDraft(3, 2).decision])
+        #expect(try loss.decideAgain().count == 2)
+        for day in 1...2 {
+            #expect(try loss.gaps().map { $0.contains("the edition of 2026-03-0\(day) lacks") } == [true])
+            #expect(try loss.centre.decide(EditionDraft(3, day, hasNewKind: true).decision) == nil)
+        }
+        #expect(try loss.gaps() == [])
+    }
+
+    /// A replacement with the earlier meaning would misread the cards of the returned edition.
+    @Test func aReturnedEditionThatContradictsAFieldIsNamedAndNotReplaced() throws {
+        let lost = EditionDraft(3, 2).withField("day")
+        let loss = try Loss(of: lost)
+        #expect(try loss.centre.decide(EditionDraft(3, 1).withField("text:10").decision) == nil)
+        try loss.report([lost.decision])
+        #expect(try loss.decideAgain() == ["edition.enacted"])
+        #expect(try loss.gaps().map { $0.contains("another meaning") } == [true])
+        let replacement = EditionDraft(3, 2).withField("text:10")
+        #expect(try loss.centre.decide(replacement.decision)?.contains("never changed") == true)
+        #expect(try loss.centre.decide(EditionDraft(3, 3).withField("day").decision) == nil)
+        #expect(try loss.gaps() == [])
     }
 
     @Test func aDecisionAfterTheLossOverridesALostOne() throws {

@@ -113,10 +113,12 @@ struct ReturnedActRows: CentreDuty {
             """)
     }
 
-    /// Ends the wait of cards, if the edition that was just enacted can read them.
-    func noteEnacted(from day: Day) throws {
-        guard try apply.counters.value(Self.awaited(day)) != 0 else { return }
+    /// Notes the gaps beside an edition that was just enacted, and ends the wait of the cards that it can read.
+    func noteEnacted(_ text: EditionText) throws {
+        let day = text.from
         let texts = try Self.others(connection).compactMap(\.editionText).filter { $0.from == day }
+        try EditionGaps(catalogue: law.catalogue).note(enacted: day, isReturned: texts.contains(text), &apply.counters)
+        guard try apply.counters.value(Self.awaited(day)) != 0 else { return }
         if texts.allSatisfy(law.nation.readsCards) { apply.counters.set(Self.awaited(day), 0) }
     }
 
@@ -148,10 +150,11 @@ struct ReturnedActRows: CentreDuty {
     }
 
     /// Returns the day as of which a new edition is compared with the others. An edition that cannot read the cards of
-    /// a returned one can be replaced although it has begun.
+    /// a returned one, or that has a gap, can be replaced although it has begun.
     fileprivate static func day(ofEnacting from: Day, on today: Day, _ counters: CentreCounters) throws -> Day {
         var counters = counters
-        return try counters.value(awaited(from)) != 0 ? min(today, from.adding(days: -1)) : today
+        let isReplaceable = try counters.value(awaited(from)) != 0 || EditionGaps.isReplaceable(from, &counters)
+        return isReplaceable ? min(today, from.adding(days: -1)) : today
     }
 }
 

@@ -25,7 +25,7 @@ struct NationalDecisions: CentreDuty {
         apply.move(to: nation)
         if case .editionEnacted(let text) = decision.matter {
             try makeTables()
-            try ReturnedActRows(apply: apply).noteEnacted(from: text.from)
+            try ReturnedActRows(apply: apply).noteEnacted(text)
             try apply.proceedings.moveTerms(from: text.from)
         }
         try apply.derivation.follow(decision, since: before)

@@ -52,12 +52,12 @@ struct CentreStatus {
         return health
     }
 
-    /// Returns warnings if the keys of this node do not fit its data, or if it holds work back.
+    /// Returns warnings if the keys of this node do not fit its data, if it holds work back, or if editions have gaps.
     private func ownWarnings() throws(NodeError) -> [String] {
         let fit = try NodeError.translated(
             AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
         return [fit.olderKeys, lead.isOpen ? fit.olderData : nil, files.doesOwnWork ? nil : Self.heldWork]
-            .compactMap(\.self)
+            .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))
     }
 
     private static let heldWork =

@@ -10,7 +10,7 @@ import TerritoryShard
 /// Clerks who register cards about persons. The node's own intake checks and seals the cards.
 extension RestoreWorld {
     /// Submits a card of the program's own kinds, and one of each kind that an edition has added and none has ended. A
-    /// later edition must not have dropped such a kind.
+    /// later edition must not have dropped such a kind. Only a lost edition can, until operators follow the warning.
     func register(at territory: TerritoryMachine, _ dice: inout SplitMix) throws {
         let parts = try territory.running.parts
         let begun = parts.law.catalogue.editions.filter { $0.from <= today }
@@ -24,6 +24,12 @@ extension RestoreWorld {
                 parts.drafters.using { $0.draft(line, kind: nil, receivedMilliseconds: moment.wallMilliseconds) }
             }
             if case .drafted(.refused(let problems)) = reading {
+                if parts.law.catalogue.edition(on: today).kind(kind) == nil,
+                    hadEditionGap || !parts.law.current.lost.isEmpty
+                {
+                    say("\(territory.label) refuses a \(kind), because the editions are not united yet")
+                    continue
+                }
                 let reasons = problems.map { "\($0.code) at \($0.path)" }.joined(separator: ", ")
                 throw Violation("editions", "\(territory.label) refuses a \(kind) on \(today.text): \(reasons)")
             }

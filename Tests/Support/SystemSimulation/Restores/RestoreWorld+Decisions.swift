@@ -111,6 +111,23 @@ extension RestoreWorld {
             hasFailed = hasFailed || reason != nil
         }
         if !hasFailed, !round.isWaiting { centre.settledReturns = count }
+        if try !store.editionGaps(on: today).isEmpty { hadEditionGap = true }
+    }
+
+    /// Follows the centre's last warning about a gap: operators replace the edition by one with the lacking cards.
+    ///
+    /// - Returns: the warning; nil if there is none.
+    func closeEditionGap() throws -> String? {
+        guard let warning = try centre.store.editionGaps(on: today).last else { return nil }
+        say(warning)
+        let editions = try centre.law.catalogue.editions
+        for (before, edition) in zip(editions, editions.dropFirst())
+        where warning.contains("\(edition.from.text) lacks") {
+            var draft = EditionDraft(from: edition.from, exporting: edition)
+            draft.addKinds(of: before)
+            try enact(draft)
+        }
+        return warning
     }
 
     /// Follows the centre's advice if a new edition has taken the first day of a lost one: operators enact an edition

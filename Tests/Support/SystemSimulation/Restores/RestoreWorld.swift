@@ -32,6 +32,8 @@ final class RestoreWorld {
     var kills: [Kill] = []
     /// Generation of the last restore of the centre.
     var lastGeneration: UInt32 = 0
+    /// True if the centre has named a gap between editions since the cluster was last at rest.
+    var hadEditionGap = false
     private var lastNumber: UInt64 = 0
     /// Outcomes of acts at the centre that nobody has read yet, by ticket.
     var outcomes: [UInt64: [OwnOutcome]] = [:]
@@ -151,12 +153,13 @@ final class RestoreWorld {
         for _ in 0..<Self.ticksToRest {
             try passTick()
             try replaceRefusedNodes()
-            let lack = try missingToRest()
+            let lack = try missingToRest() ?? closeEditionGap()
             (calm, missing) = (lack == nil ? calm + 1 : 0, lack ?? missing)
             if calm == 2, try noteRenewals() { calm = 0 }
             guard calm > 3 else { continue }
             for territory in territories { try territory.eraseKeys() }
             say("the cluster is at rest")
+            hadEditionGap = false
             return try persons.check(centre, territories)
         }
         throw Violation("liveness", "the cluster does not come to rest: \(missing)")
