@@ -115,21 +115,21 @@ struct CollectionDeliveryTests {
         let today = SystemClock.today
         let next = try #require(
             ReportSchedule.collections(of: service.law.catalogue, due: today...today.adding(days: 120)).first)
-        func warnings(daysBefore days: Int) -> [ExpiryWarning] {
+        func warnings(daysBefore days: Int) throws -> [ExpiryWarning] {
             let day = next.due.adding(days: -days)
-            return CollectionDelivery(
+            return try CollectionDelivery(
                 store: service.store, law: service.law, acts: service.acts, access: service.outboxAccess,
                 clock: { day }
-            ).warnings
+            ).warnings()
         }
-        #expect(warnings(daysBefore: 5).isEmpty, "the nation has never handed a collection over")
+        #expect(try warnings(daysBefore: 5).isEmpty, "the nation has never handed a collection over")
         let known = try #require(try await Self.copies(at: service).first { $0.collection == "DRUGS" })
         let request = CollectionRequest(
             verb: "take", collection: "DRUGS", period: known.period, proof: Self.file)
         _ = try await Self.copies(at: service, .changeCollections, request.bytes)
-        try await centre.until("the node has applied the journal entry") { !warnings(daysBefore: 5).isEmpty }
-        #expect(warnings(daysBefore: 5).contains { $0.sentence.contains("CRIME for \(next.period.text)") })
-        #expect(warnings(daysBefore: 6).isEmpty)
+        try await centre.until("the node has applied the journal entry") { try !warnings(daysBefore: 5).isEmpty }
+        #expect(try warnings(daysBefore: 5).contains { $0.sentence.contains("CRIME for \(next.period.text)") })
+        #expect(try warnings(daysBefore: 6).isEmpty)
         try await centre.close()
     }
 

@@ -32,20 +32,25 @@ package struct CentreExpiries {
     }
 
     package var warnings: [ExpiryWarning] {
-        let known = renewal.warnings
-        let nodes = known + reportedCertificates.filter { !known.contains($0) }
-        return nodes.map { ExpiryWarning(kind: .node, sentence: $0) } + webCertificatesOfOthers
-            + ExpiryWarning.all(in: law.current, on: SystemClock.today) + collections.warnings
-            + endingCards(on: SystemClock.today)
+        let (own, today) = (renewal.warnings.map { ExpiryWarning(kind: .node, sentence: $0) }, SystemClock.today)
+        return own + Self.read(.node, certificatesOfOthers).filter { !own.contains($0) }
+            + ExpiryWarning.all(in: law.current, on: today) + Self.read(.collection, collections.warnings)
+            + Self.read(.card) { () throws(NodeError) in try endingCards(on: today) }
+    }
+
+    /// Turns a failure into a warning, because an empty list would say that nothing ends.
+    static func read(_ kind: ExpiryWarning.Kind, _ list: () throws(NodeError) -> [ExpiryWarning]) -> [ExpiryWarning] {
+        do {
+            return try list()
+        } catch {
+            return [ExpiryWarning(kind: kind, sentence: "Some last days cannot be checked. \(error.description)")]
+        }
     }
 
     /// Warnings about cards that are valid until a day. Later, the centre refuses what they allow.
-    func endingCards(on today: Day) -> [ExpiryWarning] {
+    func endingCards(on today: Day) throws(NodeError) -> [ExpiryWarning] {
         let days = today.adding(days: -ExpiryWarning.days)...today.adding(days: ExpiryWarning.days)
-        guard let cards = try? store.proceedings.ending(in: days, by: law.current.catalogue.edition(on: today)) else {
-            let sentence = "The cards with a last day cannot be read: stop the node, and run `esep node verify`."
-            return [ExpiryWarning(kind: .card, sentence: sentence)]
-        }
+        let cards = try NodeError.translated(store.proceedings.ending(in: days, by: law.catalogue.edition(on: today)))
         return cards.map { card in
             let number = ConfirmedNumber(card.number).text
             return ExpiryWarning(
@@ -57,20 +62,24 @@ package struct CentreExpiries {
         }
     }
 
-    /// Warnings about the certificates of territories by their last reports. Without a line, no certificate is renewed.
-    private var reportedCertificates: [String] {
-        territoryReports.compactMap { node, report in
+    /// Warnings about the certificates of other nodes, by their last reports. Without a line, none is renewed.
+    private func certificatesOfOthers() throws(NodeError) -> [ExpiryWarning] {
+        let reports = try NodeError.translated(store.seats()).filter(\.isInUse).compactMap { seat in
+            nodeReports.report(of: seat.name, in: seat.territory).map { (seat.name, $0) }
+        }
+        let sentences: [String] = reports.compactMap { node, report in
             guard let end = NodeReportAnswer.milliseconds(report.certificateEnd) else { return nil }
             let life = CertificateLife(signed: 0, end: UInt64(max(0, end)) / 1_000)
             return CertificateWarning(of: node, life, at: SystemClock.wallSeconds)?.sentence
         }
+        return sentences.map { ExpiryWarning(kind: .node, sentence: $0) } + webCertificates(territories: reports)
     }
 
     /// Warnings about the certificates that operators gave for the network APIs of other nodes. Nodes report only the
     /// ends that are near.
-    private var webCertificatesOfOthers: [ExpiryWarning] {
+    private func webCertificates(territories reports: [(String, NodeReportAnswer)]) -> [ExpiryWarning] {
         let members = peers.connected().compactMap { peers.lastState(of: $0) }.map { ($0.name, $0.webEndMilliseconds) }
-        let territories = territoryReports.map { node, report in
+        let territories = reports.map { node, report in
             (node, UInt64(max(0, NodeReportAnswer.milliseconds(report.webCertificateEnd) ?? 0)))
         }
         return (members + territories).filter { $0.1 > 0 }.map { node, end in
@@ -80,14 +89,6 @@ package struct CentreExpiries {
                     A certificate that the network API of \(node) needs is valid until \(Day(milliseconds: end).text): \
                     `esep node status` names its file there.
                     """)
-        }
-    }
-
-    /// Last reports of the territories' nodes, by name.
-    private var territoryReports: [(node: String, report: NodeReportAnswer)] {
-        let seats = (try? store.seats()) ?? []
-        return seats.filter(\.isInUse).compactMap { seat in
-            nodeReports.report(of: seat.name, in: seat.territory).map { (seat.name, $0) }
         }
     }
 }

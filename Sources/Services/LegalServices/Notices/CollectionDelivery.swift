@@ -258,18 +258,18 @@ package struct CollectionDelivery {
 
     /// Collections for which a recipient waits, from five days before the due day on. A nation that has never handed a
     /// collection over has none.
-    package var waiting: [(collection: String, period: String, due: String)] {
-        guard let known = try? known(), let begin = known.copies.values.map(\.first).min(),
-            let copies = try? copies(from: max(begin, today.adding(days: -Self.days)), known)
-        else { return [] }
+    package func waiting() throws(NodeError) -> [(collection: String, period: String, due: String)] {
+        let known = try known()
+        guard let begin = known.copies.values.map(\.first).min() else { return [] }
+        let copies = try copies(from: max(begin, today.adding(days: -Self.days)), known)
         let near = today.adding(days: 5).text
         let waiting = copies.filter { $0.state == State.due.rawValue && $0.due <= near }
         let due = Set(waiting.map { [$0.collection, $0.period, $0.due] })
         return due.sorted { $0.lexicographicallyPrecedes($1) }.map { ($0[0], $0[1], $0[2]) }
     }
 
-    var warnings: [ExpiryWarning] {
-        waiting.map { row in
+    func warnings() throws(NodeError) -> [ExpiryWarning] {
+        try waiting().map { row in
             ExpiryWarning(
                 kind: .collection,
                 sentence: """

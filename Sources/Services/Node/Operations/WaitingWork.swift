@@ -72,7 +72,7 @@ struct WaitingWork {
         case .senderCertificates:
             let ends = law.current.senders.list.compactMap { ExpiryWarning.certificateEnd(of: $0, on: today) }
             return Self.count(ends.map { $0.adding(days: -ExpiryWarning.days) })
-        case .collections: return Self.count(collections.waiting.map { Day(text: $0.due) })
+        case .collections: return Self.count(try collections.waiting().map { Day(text: $0.due) })
         case .territories: return Self.count(try silentTerritories())
         case .members: return Self.count(try failedMembers())
         case .warnings: return WaitingCounts.Count(number: members.warnings().count)
