@@ -83,16 +83,20 @@ struct ReportFiguresTests {
             .init(code: "COURT-75", name: "City court", territory: "KZ-75"),
         ]
         report.unfinished = ["2026-11"]
+        report.unreadRecords = 3
         let lines = [
             "1-M,2026-11,2024-01-01,,Abai Region,,KZ-10,missing,KZ-10,",
             "1-M,2026-11,2024-01-01,,City court,,KZ-75,missing,COURT-75,",
             "1-M,2026-11,2024-01-01,,,,,unfinished,2026-11,",
+            "1-M,2026-11,2024-01-01,,INCOMPLETE: some records could not be read when these figures were counted,,,"
+                + "unread,3,",
         ]
         #expect(report.csv() == complete + lines.map { $0 + "\r\n" }.joined())
         let sheet = try #require(try Workbook(ZipFile(ReportFigures.workbook(report)))?.sheets.first)
         let heading = sheet.rows.flatMap(\.texts)
         #expect(heading.contains { $0.contains("KZ-10 Abai Region, COURT-75 City court") })
         #expect(heading.contains { $0.contains("2026-11 is not over") })
+        #expect(heading.contains { $0.hasPrefix("INCOMPLETE") })
         #expect(try ReportRunAnswer(json: report.json) == report)
     }
 }

@@ -174,6 +174,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var missing: [MissingSource] = []
     /// Periods that were not over at `moment`. Their figures can still grow.
     @OptionalMember package var unfinished: [String] = []
+    /// Least number of records that the centre cannot read. The figures can lack them; absent if there are none.
+    @OptionalMember package var unreadRecords: UInt64? = nil
     /// Codes of the form's sections. Each is counted only on request.
     @OptionalMember package var sections: [String] = []
     /// The section that was asked for.

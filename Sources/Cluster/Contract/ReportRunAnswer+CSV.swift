@@ -1,4 +1,12 @@
+package import Law
+
 extension ReportRunAnswer {
+    /// Mark of figures that have `unreadRecords`, in every file and letter.
+    package static let unreadMark = Labels(
+        en: "INCOMPLETE: some records could not be read when these figures were counted",
+        kk: "ТОЛЫҚ ЕМЕС: бұл сандар есептелгенде кейбір жазбалар оқылмады",
+        ru: "НЕПОЛНО: при подсчёте этих цифр часть записей не удалось прочитать")
+
     package enum CSVStyle {
         /// Commas between cells and decimal points (RFC 4180).
         case programs
@@ -44,6 +52,10 @@ extension ReportRunAnswer {
         for period in unfinished {
             let line = Figure(indicator: "", label: "", unit: "", territory: "", value: .null, period: period)
             add(line, cut: "unfinished", code: period)
+        }
+        if let unreadRecords {
+            let line = Figure(indicator: "", label: Self.unreadMark.en, unit: "", territory: "", value: .null)
+            add(line, cut: "unread", code: String(unreadRecords))
         }
         let text = lines.map { $0 + "\r\n" }.joined()
         return style == .excel ? "\u{FEFF}" + text : text

@@ -1,4 +1,5 @@
 package import Contract
+import Law
 import Foundation
 import Sheets
 package import Terminal
@@ -94,6 +95,7 @@ extension ReportRunAnswer {
         var gaps = unfinished.map { "\($0) is not over, and its figures can still grow" }
         let sources = missing.map { $0.code == $0.name ? $0.code : "\($0.code) \(DisplayText.printable($0.name))" }
         if !sources.isEmpty { gaps.append("data missing, wholly or in part: " + sources.joined(separator: ", ")) }
+        if unreadRecords != nil { gaps.append(Self.unreadMark.en) }
         return gaps
     }
 }

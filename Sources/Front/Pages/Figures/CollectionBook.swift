@@ -124,16 +124,17 @@ private struct FiledForm {
     var standing: Labels {
         let acts = acts.joined(separator: "; ")
         let missing = figures.incomplete.sorted().joined(separator: ", ")
-        func text(_ filed: String, _ preliminary: String, _ without: String) -> String {
+        func text(_ language: Language, _ filed: String, _ preliminary: String, _ without: String) -> String {
             [
                 acts.isEmpty ? "" : filed + ": " + acts, isPreliminary ? preliminary : "",
                 missing.isEmpty ? "" : without + ": " + missing,
+                figures.report.unreadRecords == nil ? "" : ReportRunAnswer.unreadMark[language],
             ].filter { !$0.isEmpty }.joined(separator: ". ")
         }
         return Labels(
-            en: text("Filed", "Preliminary", "Data can be missing"),
-            kk: text("Орналастырылды", "Алдын ала дерек", "Дерегі толық болмауы мүмкін"),
-            ru: text("Размещено", "Предварительные данные", "Данные могут быть неполными"))
+            en: text(.en, "Filed", "Preliminary", "Data can be missing"),
+            kk: text(.kk, "Орналастырылды", "Алдын ала дерек", "Дерегі толық болмауы мүмкін"),
+            ru: text(.ru, "Размещено", "Предварительные данные", "Данные могут быть неполными"))
     }
 
     /// Returns the row of a figure, and a row for each part of its breakdowns.

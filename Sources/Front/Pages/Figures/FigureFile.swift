@@ -78,6 +78,7 @@ enum GeoJSON {
             .init("period", .string(report.period)), .init("missing", .values(report.missing)),
             .init("unfinished", .texts(report.unfinished)),
         ]
+        if let count = report.unreadRecords { members.append(.init("unread_records", .integer(Int64(count)))) }
         if let table {
             // The licence of the places requires their source.
             members += [

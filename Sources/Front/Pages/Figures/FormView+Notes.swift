@@ -147,6 +147,7 @@ extension FormView {
         }
         let bodies = figures.report.missing.filter { !$0.isTerritory }.map(\.name)
         if !bodies.isEmpty { gaps.append(visit(Self.bodiesOwe) + " " + short(bodies, most: most) + ".") }
+        if figures.report.unreadRecords != nil { gaps.append(visit(ReportRunAnswer.unreadMark) + ".") }
         return gaps
     }
 

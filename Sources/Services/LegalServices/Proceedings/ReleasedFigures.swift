@@ -31,6 +31,7 @@ struct ReleasedFigures {
             ru: "По этим территориям данных нет или они неполные: \(territories).")
         return (report.unfinished.isEmpty ? [] : [Self.preliminary[language]])
             + (territories.isEmpty ? [] : [incomplete[language]])
+            + (report.unreadRecords == nil ? [] : [ReportRunAnswer.unreadMark[language] + "."])
     }
 
     private static let preliminary = Labels(

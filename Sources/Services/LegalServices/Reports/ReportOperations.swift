@@ -161,6 +161,8 @@ package struct ReportOperations {
         answer.unfinished = series.periods.filter { period in
             position.milliseconds.map { Day(milliseconds: $0) <= period.lastDay } ?? true
         }.map(\.text)
+        let unread = try NodeError.translated(store.unread.count())
+        if unread > 0 { answer.unreadRecords = UInt64(unread) }
         answer.sections = newest.form.sections.map(\.code)
         answer.section = tables.first { $0.section.code == question.section }.map {
             ReportSection($0, territory: question.territory, language: language)
@@ -295,9 +297,14 @@ package struct ReportOperations {
         digests += tables.map { FiledReport.Figure($0) }.filter { section in
             !note.isEmpty || newest?.figures.contains { $0.indicator == section.indicator } ?? true
         }
-        let report = FiledReport(
+        var report = FiledReport(
             form: key, period: answer.period, note: note, position: answer.position,
             figures: answer.figures.map { FiledReport.Figure($0) } + digests)
+        // The act keeps the mark after the damage is repaired. The mark does not replace the reason for a revision.
+        if answer.unreadRecords != nil, !law.current.placed.lacksNote(report) {
+            let marks = Language.allCases.map { ReportRunAnswer.unreadMark[$0] }
+            report.note = ((note.isEmpty ? [] : [note]) + marks).joined(separator: ". ")
+        }
         try await decisions.decide([.reportPlaced(report)], act, caller)
         return try await runReport(question)
     }

@@ -128,6 +128,8 @@ extension FormFigures {
         open.position = 0
         open.moment = ""
         open.openQuestions = nil
+        // The figures equal the filed ones, and the note of the act says if records were unread then.
+        open.unreadRecords = nil
         open.placed = openPlacings(hidden: hidden, pages)
         // Indicators that the catalogue lacks were not checked for small counts.
         let known = Set(heads.map(\.code))
