@@ -199,7 +199,7 @@ struct Link {
                 }
                 cut()
                 return
-            case .acknowledged, .welcomed, .answered, .reseated, .former, .recovered: continue
+            case .acknowledged, .welcomed, .answered, .reseated, .former, .recovered, .logs: continue
             }
         }
     }
@@ -222,7 +222,7 @@ struct Link {
             case .readDownlink(let first, let maximumBytes): downlinkReads.append((first, maximumBytes))
             case .refused(let refusal): refusals.append(refusal)
             case .downlinkTaken, .backlogReported, .question, .close, .reseat, .readFormer, .waits, .sendNotice,
-                .numbersReported:
+                .numbersReported, .copies, .carried:
                 continue
             }
         }

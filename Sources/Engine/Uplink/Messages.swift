@@ -31,6 +31,12 @@ package enum UplinkMessage: Hashable, Sendable {
     /// Sent once before the welcome, after the centre was recovered with loss. One or more `told` answer it.
     case recovered(RecoveryNotice)
     case told(ReceivedNumbers)
+    /// The other logs of the territory, from level 5 on. Sent before the welcome if there are any, and after changes.
+    case logs([TerritoryLog])
+    /// The node's copies of those logs. Sent after the first `logs`, and after changes.
+    case copies([LogCopy])
+    /// Entries of another log of the territory, whose own node is absent. `logs` answers.
+    case carried(BundledBatch)
 }
 
 /// First message of a territory in a session.

@@ -46,6 +46,10 @@ package struct UplinkReceiver: Sendable {
         case waits(SeatClaim)
         /// Read entries of a former log of the same territory, and call `formerRead`.
         case readFormer(FormerLogRequest)
+        /// The node's report on its copies of the territory's other logs.
+        case copies([LogCopy])
+        /// Judge and propose these entries of another log of the territory.
+        case carried(BundledBatch)
         /// Show the refusal to the operator. `close` follows.
         case refused(Refusal)
         case close(reason: String)
@@ -297,11 +301,13 @@ package struct UplinkReceiver: Sendable {
             isReadingFormer = true
             heldRequest = ask
             return usePass() + readFormer()
-        case (.streaming, .told(let told)) where told.author == author:
+        case (.streaming, .told(let told)):
             // The node can send a report or a question before the welcome arrives, so neither uses the pass.
             return [.numbersReported(told)]
         case (.streaming, .batch(let batch)):
             return usePass() + received(batch, digests)
+        case (.streaming, .copies(let copies)): return usePass() + [.copies(copies)]
+        case (.streaming, .carried(let piece)): return usePass() + [.carried(piece)]
         case (.streaming, .downlinkTaken(let position)):
             return usePass() + taken(position, now: now)
         case (.streaming, .keepAlive(let wall, let backlog, let isRestoring)):
@@ -312,6 +318,9 @@ package struct UplinkReceiver: Sendable {
         case (.streaming, .refused(let refusal)):
             state = .refused(refusal)
             return [.refused(refusal), .close(reason: refusal.reason)]
+        case (.reseating, .carried):
+            // The request has overtaken these entries on the line.
+            return []
         case (.awaitingHello, _), (.judging, _), (.reseating, _), (.streaming, _):
             return refuse(.badMessage, "the node sent a message that is not allowed at this point")
         }

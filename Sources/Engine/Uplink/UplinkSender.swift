@@ -44,6 +44,8 @@ package struct UplinkSender: Sendable {
         case former(Batch)
         /// The centre has lost data. It asks for the confirmed numbers that this node received.
         case recovered(RecoveryNotice)
+        /// The other logs of the territory, as the centre has them.
+        case logs([TerritoryLog])
         case close(reason: String)
     }
 
@@ -54,6 +56,9 @@ package struct UplinkSender: Sendable {
     package private(set) var held: Frontier
     /// True while this node may still add earlier entries with their old stamps. The keep-alives report it.
     package var isRestoring = false
+
+    /// Last entry that may be sent now; nil for no limit. Later ones wait for earlier entries of another log.
+    package var sendsUpTo: UInt64?
 
     /// Last entry sent in this session. The next batch continues after it.
     private var sent: Frontier
@@ -167,6 +172,15 @@ package struct UplinkSender: Sendable {
     /// Notes the bytes that this node has sent to the centre since its start, on all connections.
     package mutating func count(sent total: Int) { meter.count(total: total, isSettled: underWay.isEmpty) }
 
+    /// Bytes of another log's entries that the next batch may have; nil while the cap allows none.
+    package var roomForCarried: Int? { meter.mayGo ? meter.batchBytes(batchSize.bytes) : nil }
+
+    /// Charges entries of another log to the line's cap.
+    package mutating func spend(carried bytes: Int) { meter.spend(bytes) }
+
+    /// Adapts the size of batches to the time that the centre took to acknowledge entries of another log.
+    package mutating func carriedArrived(after milliseconds: UInt64) { batchSize.adapt(to: milliseconds) }
+
     /// True if the centre has sent nothing for so long that the session counts as lost.
     package func isSilent(now: UInt64) -> Bool { now >= lastHeard + UplinkLimits.deadMilliseconds }
 
@@ -234,9 +248,11 @@ package struct UplinkSender: Sendable {
             hasDelivered = true
             return [.reseated(answer), .close(reason: "this node has a new seat, as author \(answer.author)")]
         case (.reseating, .frontier), (.reseating, .downlink), (.reseating, .answer), (.reseating, .keepAlive),
-            (.reseating, .former):
+            (.reseating, .former), (.reseating, .logs):
             // The centre sent this before it had read the request.
             return []
+        case (.helloSent, .logs(let logs)), (.comparing, .logs(let logs)), (.streaming, .logs(let logs)):
+            return [.logs(logs)]
         case (.streaming, .former(let batch)):
             return [.former(batch)]
         case (.streaming, .frontier(let frontier)):
@@ -362,6 +378,7 @@ package struct UplinkSender: Sendable {
     package mutating func read(first: UInt64, entries: [[UInt8]], now: UInt64) -> [Action] {
         guard case .streaming = state, isReading else { return [] }
         isReading = false
+        let entries = sendsUpTo.map { Array(entries.prefix(Int(clamping: $0 - min($0, sent.index)))) } ?? entries
         guard first == sent.index + 1, !entries.isEmpty else { return [] }
         var digest = sent.digest
         var bytes = 0
@@ -390,7 +407,7 @@ package struct UplinkSender: Sendable {
     /// Reads the next range if there are entries to send and the window has room for a batch of useful size.
     private mutating func next() -> [Action] {
         guard case .streaming = state, !isReading, sent.index < held.index, meter.mayGo else { return [] }
-        guard underWay.count < UplinkLimits.batchesUnderWay else { return [] }
+        guard sent.index < sendsUpTo ?? .max, underWay.count < UplinkLimits.batchesUnderWay else { return [] }
         let room = windowBytes - underWayBytes
         guard underWay.isEmpty || room >= min(batchSize.bytes, windowBytes / 4) else { return [] }
         isReading = true

@@ -31,6 +31,9 @@ extension UplinkMessage: FieldChoice {
         case .former(let batch): writer.present(27, batch)
         case .recovered(let notice): writer.present(28, notice)
         case .told(let numbers): writer.present(29, numbers)
+        case .logs: writer.message(40, self)
+        case .copies: writer.message(41, self)
+        case .carried(let piece): writer.present(42, piece)
         }
     }
 
@@ -53,6 +56,9 @@ extension UplinkMessage: FieldChoice {
         case 28: self = .recovered(try reader.value("notice"))
         case 29: self = .told(try reader.value("numbers"))
         case 30: self = .batch(SlimEntry.whole(try reader.value("batch")))
+        case 40: self = try reader.fill(.logs([]))
+        case 41: self = try reader.fill(.copies([]))
+        case 42: self = .carried(try reader.value("batch"))
         default: return nil
         }
     }
@@ -76,6 +82,12 @@ extension UplinkMessage: FieldList {
         case .answer(var number, var bytes):
             try coder.numbered(&number, &bytes)
             self = .answer(number: number, bytes: bytes)
+        case .logs(var logs):
+            try coder.list(1, &logs, "logs")
+            self = .logs(logs)
+        case .copies(var copies):
+            try coder.list(1, &copies, "copies")
+            self = .copies(copies)
         default: return
         }
     }
@@ -259,5 +271,6 @@ extension ReceivedNumbers: WireMessage {
         try coder.lastIndex(2, &through)
         try coder.list(3, &items, "told", most: Limits.downlinkItems, limit: Limits.frameBytes)
         try coder.value(4, &isLast, "last")
+        try coder.value(5, &isByPartner, "by partner")
     }
 }

@@ -129,6 +129,10 @@ struct NumberLedger: CentreDuty {
         apply.changed(number)
         apply.hasReservedNumbers = nil
         guard told.isLast else { return }
+        // The author's own node can still hold items of the lost downlink, so it is asked when it returns.
+        if told.isByPartner {
+            return try connection.statement("UPDATE gathering SET waived = 1 WHERE author = ?").run(Int64(told.author))
+        }
         let heard = try connection.statement("UPDATE gathering SET told = ? WHERE author = ?")
         try heard.run(Int64(told.through), Int64(told.author))
     }

@@ -57,7 +57,7 @@ package final class CentreKeys: Sendable {
     let keyring: Keyring
     let opener: BlockOpener
     let store: CentreStore
-    private let logger: Logger
+    let logger: Logger
 
     struct State {
         var next: UInt64 = 1

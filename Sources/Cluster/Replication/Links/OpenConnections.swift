@@ -138,9 +138,9 @@ extension UplinkMessage {
     var priority: Priority {
         switch self {
         case .hello, .welcome, .refused, .frontier, .downlinkTaken, .keepAlive, .question, .answer, .reseat, .reseated,
-            .formerAsked, .recovered:
+            .formerAsked, .recovered, .logs, .copies:
             .control
-        case .batch, .downlink, .former, .told: .data
+        case .batch, .downlink, .former, .told, .carried: .data
         }
     }
 }

@@ -139,14 +139,14 @@ package struct Sessions {
                     connection.close(reason)
                     break
                 }
+                if let fault = uplink.batch.flatMap(levelInForce.fault) {
+                    peers.refuse(from: peer.name, fault)
+                    connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
+                    connection.close(fault)
+                    break
+                }
                 var digests: ChainDigests?
                 if case .batch(let batch) = uplink {
-                    if let fault = levelInForce.fault(in: batch) {
-                        peers.refuse(from: peer.name, fault)
-                        connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
-                        connection.close(fault)
-                        break
-                    }
                     digests = end.map { ChainDigests(before: $0, batch.entries) }
                     end = batch.digest
                 }
@@ -158,5 +158,17 @@ package struct Sessions {
         }
         node.lines.remove(session)
         node.give(.linkDown(session))
+    }
+}
+
+extension UplinkMessage {
+    /// Entries that a node sends in this message, of its own log or of another.
+    fileprivate var batch: Batch? {
+        switch self {
+        case .batch(let batch): batch
+        case .carried(let piece):
+            Batch(author: piece.author, first: piece.first, entries: piece.entries, digest: piece.digest)
+        default: nil
+        }
     }
 }

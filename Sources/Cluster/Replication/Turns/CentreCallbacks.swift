@@ -19,6 +19,8 @@ package struct CentreCallbacks: Sendable {
     var plant: @Sendable (AuthorNumber) throws(Failure) -> Void
     /// Assigns a new seat to the node of a territory and gives the answer to the role.
     var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
+    /// Adds the keys to the logs that are marked with `hasKeys`.
+    var addKeys: @Sendable ([TerritoryLog]) -> [TerritoryLog]
     var became: @Sendable (Replica.RoleStatus) -> Void
     /// Tells that the start entry of this lead is applied. From now on every node of the centre can open what this one
     /// seals.
@@ -29,6 +31,7 @@ package struct CentreCallbacks: Sendable {
         copyNeeded: @escaping @Sendable (ReplicaID) -> Void, install: @escaping @Sendable (LogWrite) -> Void,
         plant: @escaping @Sendable (AuthorNumber) throws(Failure) -> Void,
         reseat: @escaping @Sendable (Session, CentrePeer, Reseat) -> Void,
+        addKeys: @escaping @Sendable ([TerritoryLog]) -> [TerritoryLog],
         became: @escaping @Sendable (Replica.RoleStatus) -> Void, opened: @escaping @Sendable () -> Void
     ) {
         self.send = send
@@ -37,6 +40,7 @@ package struct CentreCallbacks: Sendable {
         self.install = install
         self.plant = plant
         self.reseat = reseat
+        self.addKeys = addKeys
         self.became = became
         self.opened = opened
     }

@@ -356,6 +356,9 @@ package actor CentreNode: TurnTaking {
             }
         case .committed(let ticket): looks.give(ticket.number, nil)
         case .drawElectionTicks(let range): give(.electionTicks(Int.random(in: range)))
+        case .send(let session, .logs(let logs)):
+            // An older program closes the connection at this message.
+            if lines.level(of: session) >= .fifth { lines.send(.logs(duties.addKeys(logs)), to: session) }
         case .send(let session, let message): lines.send(message, to: session)
         case .prepare(let mark, let payload): lane.begin(mark, payload)
         case .reseat(let session, let peer, let reseat): duties.reseat(session, peer, reseat)

@@ -23,12 +23,14 @@ struct QueuedBatch: Sendable {
     /// Source within which batches keep their order: one line or one bundle.
     enum Source: Hashable, Sendable {
         case line(Session)
+        case copy(Session)
         case other(Ticket)
     }
 
     var source: Source? {
         switch origin {
         case .batch(let session): .line(session)
+        case .copy(let session): .copy(session)
         case .carried(let ticket): .other(ticket)
         case .own, .start, .time, .level, .numberReport: nil
         }
@@ -81,6 +83,11 @@ struct BatchQueue: Sendable {
     /// Adds a batch from a bundle.
     mutating func add(_ batch: Batch, previous: Digest, for ticket: Ticket) {
         batches.append(QueuedBatch(origin: .carried(ticket), batch: batch, previous: previous, digests: nil))
+    }
+
+    /// Adds a batch of another log that a node has sent on its line. The batch stays if the line ends.
+    mutating func add(_ batch: Batch, previous: Digest, carriedOn session: Session) {
+        batches.append(QueuedBatch(origin: .copy(session), batch: batch, previous: previous, digests: nil))
     }
 
     /// Removes all batches, and returns the callers of those from bundles.

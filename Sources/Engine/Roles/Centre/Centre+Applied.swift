@@ -39,6 +39,7 @@ extension Centre {
             for territory in links.territories { downlinkGrew(territory, &turn, moment) }
         }
         for territory in Set(result.seats.map(\.territory)).sorted() { downlinkGrew(territory, &turn, moment) }
+        for session in links.sessions { sendLogs(to: session, &turn, moment) }
         reads.answer(applied: applied, &turn)
         let isWhole = levels.areConnected(replica.membership.members, own: replica.id)
         if let point = cutting.point(applied: applied, durable: result.durable, replica, isWhole: isWhole) {
@@ -47,7 +48,8 @@ extension Centre {
     }
 
     private mutating func answer(_ one: CentreApplied.One, _ turn: inout CentreTurn, _ moment: Moment) {
-        switch (one.result, underWay.apply(one.mark)?.origin) {
+        let proposed = underWay.apply(one.mark)
+        switch (one.result, proposed?.origin) {
         case (.own(let outcomes), .own(let shares)):
             var rest = outcomes[...]
             for share in shares {
@@ -72,6 +74,8 @@ extension Centre {
             turn.effectsAfterCommit.append(.carried(ticket, .repeated(frontier)))
         case (.rejected(_, let reason), .carried(let ticket)):
             turn.effectsAfterCommit.append(.carried(ticket, .rejected(reason)))
+        case (.rejected(_, let reason), .copy(let session)):
+            if let author = proposed?.last?.author { decline(author, reason, session, &turn) }
         case (.repeated(let frontier), let origin):
             guard case .batch(let session)? = origin else { return }
             with(session, &turn, moment) {

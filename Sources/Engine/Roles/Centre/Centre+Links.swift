@@ -22,6 +22,7 @@ extension Centre {
             seats.keep(record, of: author, &turn)
             seats.certify(author, links[session]?.peer, at: level, &turn)
             turn.isDurable = true
+            sendLogs(to: session, &turn, moment)
             turn.effectsAfterCommit.append(.send(session, .welcome(welcome)))
         case .passUsed(let record):
             guard let author = links[session]?.author else { return }
@@ -30,7 +31,9 @@ extension Centre {
             queue.add(batch, digests, of: session)
         case .send(let message): turn.immediateEffects.append(.send(session, message))
         case .sendNotice(let recovered): turn.immediateEffects.append(.send(session, .recovered(recovered)))
-        case .numbersReported(let numbers): numberReports.append((session, numbers))
+        case .numbersReported(let numbers): take(numbers, session, moment)
+        case .copies(let copies): take(copies, session, &turn, moment)
+        case .carried(let piece): take(carried: piece, session, &turn, moment)
         case .readDownlink(let first, let maximumBytes):
             guard let peer = links[session]?.peer else { return }
             turn.immediateEffects.append(
@@ -101,9 +104,13 @@ extension Centre {
         }
     }
 
-    /// Returns the last entry of this log that is queued or proposed; nil if there is none.
+    /// Returns the last entry of this log for which a hello waits; nil if there is none.
     private func lastUnderWay(of author: AuthorNumber) -> EntryIndex? {
-        guard !seats.mayLackEntries(of: seats[author]) else { return nil }
+        seats.mayLackEntries(of: seats[author]) ? nil : lastQueued(of: author)
+    }
+
+    /// Returns the last entry of this log that is queued or proposed; nil if there is none.
+    func lastQueued(of author: AuthorNumber) -> EntryIndex? {
         let all = queue.batches.map(\.last) + underWay.all.compactMap(\.last)
         return all.filter { $0.author == author }.map(\.index).max()
     }

@@ -87,7 +87,7 @@ extension Centre {
     /// Handles a proposal that the log refused or replaced, or whose fate is unknown.
     private mutating func lost(_ proposed: Proposed, _ turn: inout CentreTurn, _ moment: Moment) {
         switch proposed.origin {
-        case .batch(let session), .numberReport(let session):
+        case .batch(let session), .copy(let session), .numberReport(let session):
             with(session, &turn, moment) { $0.dropped("the lead of the centre changed: send again") }
         case .carried(let ticket): turn.effectsAfterCommit.append(.carried(ticket, .notNow))
         case .own(let shares):
@@ -118,7 +118,7 @@ extension Centre {
             guard let proposed = underWay.take(context, at: first) else { return }
             if case .start = proposed.origin, let term = lead.term { lead = .ready(term) }
             switch proposed.origin {
-            case .batch, .carried: turn.immediateEffects.append(.prepare(first, payload: proposed.payload))
+            case .batch, .copy, .carried: turn.immediateEffects.append(.prepare(first, payload: proposed.payload))
             case .own where proposed.isLong: turn.immediateEffects.append(.prepare(first, payload: proposed.payload))
             case .own, .start, .time, .level, .numberReport: break
             }
@@ -149,7 +149,7 @@ extension Centre {
             if !proposed.numbers.isEmpty { ownActs.rewind(underWay: underWay.all) }
             let outcome = OwnOutcome.refused(code: "not-now", reason: "the centre takes nothing now: \(refusal)")
             for share in shares { turn.answer(share.ticket, outcome, acts: share.acts) }
-        case .batch, .carried, .start, .time, .level, .numberReport:
+        case .batch, .copy, .carried, .start, .time, .level, .numberReport:
             lost(proposed, &turn, moment)
         }
     }

@@ -1,6 +1,7 @@
 import Consensus
 import Records
 import Uplink
+import Wire
 
 /// New seats for territories whose log cannot continue, and the return of their former logs. The centre deletes nothing
 /// to reconcile logs. The former log stays unchanged and receives no more entries.
@@ -20,7 +21,9 @@ extension Centre {
             if refusal == .replaced { return turnAway(session, refusal, &turn) }
             return with(session, &turn, moment) { $0.refuseSeat(refusal.code, refusal.reason) }
         }
-        guard !isConnected else { return with(session, &turn, moment) { $0.wait(now: moment.steadyMilliseconds) } }
+        guard !isConnected, !awaitsCopy(before: reseat, on: session, now: moment.steadyMilliseconds) else {
+            return with(session, &turn, moment) { $0.wait(now: moment.steadyMilliseconds) }
+        }
         seats.keepReported(reseat.last, of: former, &turn)
         turn.immediateEffects.append(.reseat(session, link.peer, reseat))
     }
@@ -43,11 +46,13 @@ extension Centre {
         }
     }
 
-    /// Reads entries of a former log. Only the territory that wrote the log receives them.
+    /// Reads entries of a former log, or from level 5 on of a seat in use. Only the territory that wrote the log
+    /// receives them.
     mutating func readFormer(
         _ ask: FormerLogRequest, _ session: Session, _ turn: inout CentreTurn, _ moment: Moment
     ) {
-        guard let link = links[session], let former = seats[AuthorNumber(ask.author)], former.successor != nil,
+        guard let link = links[session], let former = seats[AuthorNumber(ask.author)],
+            former.successor != nil || level >= .fifth,
             former.territory == link.peer.territory, ask.after < former.frontier
         else { return with(session, &turn, moment) { $0.formerRead(nil, now: moment.steadyMilliseconds) } }
         turn.immediateEffects.append(.readFormer(session, ask))

@@ -135,7 +135,8 @@ package struct Centre: Sendable {
         case .linkUp(let session, let peer, let pass):
             let receiver = UplinkReceiver(
                 cluster: cluster, territory: peer.territory, now: moment.steadyMilliseconds)
-            links.open(session, TerritorySession(peer: peer, receiver: receiver, pass: pass))
+            let carrier = CarrierSession(openedAt: moment.steadyMilliseconds)
+            links.open(session, TerritorySession(peer: peer, receiver: receiver, pass: pass, carrier: carrier))
             queue.open(session)
         case .linkDown(let session):
             drop(session, keepingBatches: true)
@@ -197,6 +198,7 @@ package struct Centre: Sendable {
             with(session, &turn, moment) {
                 $0.tick(now: moment.steadyMilliseconds, wallMilliseconds: moment.wallMilliseconds)
             }
+            sendLogs(to: session, &turn, moment)
         }
     }
 

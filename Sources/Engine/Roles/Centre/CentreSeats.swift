@@ -8,10 +8,21 @@ package struct CentreSeats: Sendable {
     private var seats: [AuthorNumber: CentreSeat]
     /// True while the centre, after a recovery with loss, waits for reports of the numbers that it had assigned.
     private(set) var isRecoveringNumbers: Bool
+    /// Result of `[CentreSeat].others` for each author that has any. Every tick needs it, and it seldom changes.
+    private var others: [AuthorNumber: [AuthorNumber]] = [:]
 
     init(_ seats: [CentreSeat]) {
         self.seats = Dictionary(uniqueKeysWithValues: seats.map { ($0.author, $0) })
         isRecoveringNumbers = seats.contains(where: \.holdsNumbersBack)
+        for territory in Set(seats.map(\.territory)) { findOthers(in: territory) }
+    }
+
+    /// Returns the seats of an author's territory whose logs it neither writes nor continues.
+    func others(beside author: AuthorNumber) -> [CentreSeat] { others[author]?.compactMap { seats[$0] } ?? [] }
+
+    private mutating func findOthers(in territory: String) {
+        let own = all.filter { $0.territory == territory }
+        for seat in own { others[seat.author] = own.others(beside: seat.author).map(\.author) }
     }
 
     package subscript(author: AuthorNumber) -> CentreSeat? { seats[author] }
@@ -37,6 +48,8 @@ package struct CentreSeats: Sendable {
     /// leader, its pass is unknown here. That is stored as well, so that it survives a restart.
     mutating func take(_ seat: CentreSeat, isFromOtherLead: Bool, _ turn: inout CentreTurn) {
         var seat = seat
+        let isNew = seats[seat.author].map { $0.successor != seat.successor } ?? true
+        defer { if isNew { findOthers(in: seat.territory) } }
         if seats[seat.author] == nil, seat.pass.isEmpty, isFromOtherLead {
             seat.pass = CentreSeat.unknownPass
             return save(seat, &turn)

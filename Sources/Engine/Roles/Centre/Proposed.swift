@@ -9,6 +9,8 @@ struct Proposed: Sendable {
         case batch(Session)
         /// A batch that arrived in a bundle.
         case carried(Ticket)
+        /// A batch that another node of the author's territory has sent on its line.
+        case copy(Session)
         /// Acts of the centre. The shares assign the outcomes to the tickets, in order.
         case own([Share])
         /// The start entry of this leader.

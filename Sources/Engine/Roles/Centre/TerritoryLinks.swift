@@ -7,6 +7,9 @@ struct TerritorySession: Sendable {
     var receiver: UplinkReceiver
     /// Random pass for the welcome of this session. It is used once.
     var pass: [UInt8]
+    var carrier: CarrierSession
+
+    var isStreaming: Bool { receiver.state == .streaming }
 
     /// Author that the centre has welcomed; nil before that.
     var author: AuthorNumber? { receiver.author.map { AuthorNumber($0) } }
@@ -40,6 +43,19 @@ struct TerritoryLinks: Sendable {
     var territories: [String] { Set(links.values.map(\.peer.territory)).sorted() }
 
     mutating func open(_ session: Session, _ link: TerritorySession) { links[session] = link }
+
+    mutating func keep(_ carrier: CarrierSession, of session: Session) { links[session]?.carrier = carrier }
+
+    /// True if a node of this author has a session, or waits for the answer to its hello.
+    func isClaimed(_ author: AuthorNumber) -> Bool {
+        links.values.contains { link in
+            if case .judging(let hello) = link.receiver.state {
+                hello.author == author.number
+            } else {
+                link.author == author
+            }
+        }
+    }
 
     /// Changes a session's receiver. Returns the actions that the caller must perform.
     mutating func change(

@@ -77,6 +77,7 @@ extension Territory {
                 reportLostDecisions(on: session, &work)
             case .former(let batch):
                 take(former: batch, &work)
+            case .logs: continue
             case .recovered(let recovered):
                 take(recovered, on: session, &work)
             case .reseated(let answer):

@@ -462,6 +462,7 @@ final class Wiring: Sendable {
             install: { self.service?.restart.leave(for: $0) },
             plant: { author throws(StorageError) in try keys.plant(author) },
             reseat: { self.service?.seats.reseat($0, $1, $2) },
+            addKeys: { keys.addingKeys(to: $0) },
             became: { self.service?.lead.became($0) },
             opened: { self.service?.lead.opened() })
     }

@@ -1,0 +1,168 @@
+package import Records
+package import Uplink
+import Wire
+
+/// State of a session in which a node also delivers the other logs of its territory.
+struct CarrierSession: Sendable {
+    /// Time at which the session opened, by the steady clock.
+    let openedAt: UInt64
+    /// Last list that the node was sent, and the time of that.
+    fileprivate var sent: [TerritoryLog] = []
+    fileprivate var sentAt: UInt64 = 0
+    /// The node's last report. Nil before the first one: an older program sends none.
+    fileprivate var copies: [LogCopy]?
+    /// Authors whose keys were sent in this session.
+    fileprivate var keyed: Set<UInt32> = []
+    /// Authors of whom the centre has rejected entries from this node. The next session tries again.
+    fileprivate var declined: Set<UInt32> = []
+
+    init(openedAt: UInt64) { self.openedAt = openedAt }
+}
+
+/// Delivery of a log by another node of its territory (design, "Partners").
+///
+/// 1. Each node is sent the frontiers and states of the other logs of its territory, and reports its copies.
+/// 2. While a seat has no session, another node of the territory may send its entries. They need no pass, as in a
+///    bundle: the chain decides.
+/// 3. The owner is preferred. Its hello waits for the batch under way, and no further one is accepted.
+extension Centre {
+    /// Sends a node the other logs of its territory if they have changed. A frontier that has only grown waits for the
+    /// interval of keep-alives, unless the node delivers that log.
+    mutating func sendLogs(to session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
+        guard level >= .fifth, let link = links[session], let own = link.author, link.isStreaming else { return }
+        let now = moment.steadyMilliseconds
+        var carrier = link.carrier
+        var logs = seats.others(beside: own).map { $0.log(state(of: $0, for: carrier, own, now: now)) }
+        let held = carrier.copies.map { Set($0.map(\.author)) }
+        let unkeyed = held.map { Set(logs.map(\.author)).subtracting($0).subtracting(carrier.keyed) } ?? []
+        guard logs != carrier.sent || !unkeyed.isEmpty else { return }
+        let canWait =
+            unkeyed.isEmpty
+            && logs.elementsEqual(carrier.sent) {
+                $0 == $1 || $0.state == .connected && $1.state == .connected && $0.key == $1.key
+            }
+        guard !canWait || now >= carrier.sentAt + UplinkLimits.keepAliveMilliseconds else { return }
+        (carrier.sent, carrier.sentAt) = (logs, now)
+        carrier.keyed.formUnion(unkeyed)
+        links.keep(carrier, of: session)
+        for place in logs.indices { logs[place].hasKeys = unkeyed.contains(logs[place].author) }
+        turn.immediateEffects.append(.send(session, .logs(logs)))
+    }
+
+    private func state(
+        of seat: CentreSeat, for carrier: CarrierSession, _ own: AuthorNumber, now: UInt64
+    ) -> TerritoryLog.State {
+        guard seat.isInUse else { return .ended }
+        guard !links.isClaimed(seat.author), !carrier.declined.contains(seat.author.number), !seats.isRecoveringNumbers
+        else { return .connected }
+        guard seat.awaitsReport else { return .absent }
+        // The seat's own node can have received more numbers than its partner, so it gets the time to connect.
+        let isLate = now >= carrier.openedAt + UplinkLimits.deadMilliseconds
+        return isLate && !seats.mayLackEntries(of: seats[own]) ? .unreported : .connected
+    }
+
+    /// Returns the seat of another log of the session's territory, if the centre has it in this state now.
+    private func other(
+        _ author: UInt32, in wanted: TerritoryLog.State, _ session: Session, _ moment: Moment
+    ) -> CentreSeat? {
+        guard level >= .fifth, let link = links[session], let own = link.author,
+            let seat = seats.others(beside: own).first(where: { $0.author.number == author }),
+            state(of: seat, for: link.carrier, own, now: moment.steadyMilliseconds) == wanted
+        else { return nil }
+        return seat
+    }
+
+    /// Notes a node's copies. Their ends show how many entries of a lost node are still to come.
+    mutating func take(_ copies: [LogCopy], _ session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
+        guard var carrier = links[session]?.carrier else { return }
+        carrier.copies = copies
+        links.keep(carrier, of: session)
+        for copy in copies where other(copy.author, in: .absent, session, moment) != nil {
+            seats.keepReported(copy.last, of: AuthorNumber(copy.author), &turn)
+        }
+        sendLogs(to: session, &turn, moment)
+    }
+
+    /// Queues entries of an absent seat. The next list of logs answers: it has the new frontier, or another state.
+    mutating func take(carried piece: BundledBatch, _ session: Session, _ turn: inout CentreTurn, _ moment: Moment) {
+        defer { sendLogs(to: session, &turn, moment) }
+        guard let seat = other(piece.author, in: .absent, session, moment), lastQueued(of: seat.author) == nil else {
+            return
+        }
+        let rest = piece.rest(after: Frontier(author: piece.author, index: seat.frontier, digest: seat.digest))
+        guard rest != .passed else { return }
+        guard piece.first <= seat.frontier + 1, piece.isWhole, case .continues(let batch, let previous) = rest else {
+            return decline(seat.author, "they do not continue its log", session, &turn)
+        }
+        queue.add(batch, previous: previous, carriedOn: session)
+    }
+
+    /// Accepts no more entries of this author in this session. The node then continues with its own.
+    mutating func decline(_ author: AuthorNumber, _ reason: String, _ session: Session, _ turn: inout CentreTurn) {
+        guard let link = links[session] else { return }
+        var carrier = link.carrier
+        carrier.declined.insert(author.number)
+        links.keep(carrier, of: session)
+        turn.remarks.append("entries of author \(author.number) from \(link.peer.name) are refused: \(reason)")
+    }
+
+    /// Proposes a report of received numbers: the node's own, or one for a seat that the centre has asked it for.
+    mutating func take(_ report: ReceivedNumbers, _ session: Session, _ moment: Moment) {
+        var report = report
+        report.isByPartner = report.author != links[session]?.author?.number
+        guard !report.isByPartner || other(report.author, in: .unreported, session, moment) != nil else { return }
+        numberReports.append((session, report))
+    }
+
+    /// True if the log of a node that asks for a new seat must not end yet, because another node of the territory can
+    /// have more of it than the centre. Entries that miss this are moved to another log, under other numbers.
+    func awaitsCopy(before reseat: Reseat, on session: Session, now: UInt64) -> Bool {
+        guard level >= .fifth, let seat = seats[AuthorNumber(reseat.author)], seat.isInUse, !seat.awaitsReport,
+            let openedAt = links[session]?.carrier.openedAt
+        else { return false }
+        // After a break of the line, the partner dials within its longest usual pause.
+        let isExpected = reseat.last > seat.frontier && now <= openedAt + UplinkLimits.dialPauses.upperBound + 1_000
+        return seats.others(beside: seat.author).filter(\.isInUse).contains { partner in
+            guard let carrier = links.sessions(of: partner.author).first.flatMap({ links[$0]?.carrier }),
+                let copies = carrier.copies
+            else { return isExpected }
+            return !carrier.declined.contains(reseat.author)
+                && copies.contains { $0.author == reseat.author && !$0.isDelivered }
+        }
+    }
+
+    /// Entries that connected nodes still deliver for absent seats, by author.
+    package var undelivered: [AuthorNumber: UInt64] {
+        var counts: [AuthorNumber: UInt64] = [:]
+        for carrier in links.sessions.compactMap({ links[$0]?.carrier }) {
+            for copy in carrier.copies ?? [] where !carrier.declined.contains(copy.author) {
+                guard let seat = seats[AuthorNumber(copy.author)], seat.isInUse, copy.last > seat.frontier else {
+                    continue
+                }
+                counts[seat.author] = max(counts[seat.author] ?? 0, copy.last - seat.frontier)
+            }
+        }
+        return counts
+    }
+}
+
+extension [CentreSeat] {
+    /// Returns the seats of an author's territory whose logs it neither writes nor continues, in their order.
+    package func others(beside author: AuthorNumber) -> [CentreSeat] {
+        guard let territory = first(where: { $0.author == author })?.territory else { return [] }
+        let own = Set(succeeded(by: author).map(\.author) + [author])
+        return filter { $0.territory == territory && !own.contains($0.author) }
+    }
+}
+
+extension CentreSeat {
+    /// Returns this seat's log as another node of the territory is told it.
+    package func log(_ state: TerritoryLog.State) -> TerritoryLog {
+        TerritoryLog(
+            frontier: Frontier(author: author.number, index: frontier, digest: digest), seat: seat, name: name,
+            key: key, state: state)
+    }
+
+    /// True if the centre has lost data, and accepts no entries of this log before the report of their numbers.
+    package var awaitsReport: Bool { gathering.map { $0.told == nil && !$0.isWaived } ?? false }
+}
