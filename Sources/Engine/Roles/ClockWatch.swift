@@ -125,7 +125,7 @@ package struct ClockWatch: Hashable, Sendable {
         return "this machine's clock is \(days) days after the last entry, and no other clock is known: \(remedy)"
     }
 
-    private static func span(_ milliseconds: Int64) -> String {
+    static func span(_ milliseconds: Int64) -> String {
         let minutes = milliseconds.magnitude / 60_000
         return minutes >= 2_880 ? "\(minutes / 1_440) days" : "\(minutes) minutes"
     }

@@ -7,6 +7,7 @@ package import Uplink
 package enum Message: Hashable, Sendable {
     case greeting(Greeting)
     case uplink(UplinkMessage)
+    case partner(PartnerMessage)
     case consensus(RaftMessage)
     case join(JoinRequest)
     case joined(JoinAnswer)
@@ -50,6 +51,7 @@ extension Message {
         case .nodeReport(let report): writer.present(32, report)
         case .webCertificate(let bytes): writer.present(33, Certificate(bytes: bytes))
         case .uplink(let message): message.put(into: &writer)
+        case .partner(let message): message.put(into: &writer)
         }
         return writer.bytes
     }
@@ -79,6 +81,10 @@ extension Message {
         case 32: self = .nodeReport(try reader.value("report"))
         case 33: self = .webCertificate(try (reader.value("certificate") as Certificate).bytes)
         default:
+            if let message = try PartnerMessage(tag, reading: &reader) {
+                self = .partner(message)
+                return
+            }
             guard let message = try UplinkMessage(tag, reading: &reader) else {
                 throw .unknownField(tag.field, of: "message")
             }

@@ -158,7 +158,7 @@ extension SystemWorld {
             callers.isAnswered(ticket.number)
             try host.took(ticket, outcome)
         case .startDecided: host.erasure.isSettled = true
-        case .readTold: break
+        case .readTold, .partner: break
         }
     }
 

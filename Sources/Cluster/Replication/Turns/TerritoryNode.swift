@@ -296,6 +296,7 @@ package actor TerritoryNode: TurnTaking {
         case .reseated(let answer): try reseating.reseat(answer, store)
         case .restartProcess: reseating.reopen()
         case .startDecided: settled.reach()
+        case .partner: break
         }
     }
 
@@ -335,7 +336,7 @@ extension TerritoryInput {
         case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead: true
         case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .space, .seed,
             .moved,
-            .clockHeard, .clockTrusted, .indexed, .tick:
+            .clockHeard, .clockTrusted, .indexed, .partner, .tick:
             false
         }
     }

@@ -1,9 +1,19 @@
 package import Records
-import Uplink
+package import Uplink
 package import Vault
 
-/// Progress of one former log on its way back from the centre (design, "Lost data").
+/// Progress of one former log on its way back from the centre (design, "Lost data"), or of the copy of a log that
+/// another node of the territory writes.
 package struct FormerProgress: Hashable, Sendable {
+    package enum Kind: UInt8, Hashable, Sendable {
+        /// An earlier seat that this node continues.
+        case continued = 0
+        /// A seat in use by another node.
+        case partner = 1
+        /// An ended seat of another node.
+        case ended = 2
+    }
+
     package var author: AuthorNumber
     package var seat: UInt32
     /// Last entry up to which the stored log and the centre's log are equal, and the chained digest there.
@@ -15,6 +25,14 @@ package struct FormerProgress: Hashable, Sendable {
     package var goal: EntryIndex
     /// Highest index that the log's node ever reported.
     package var told: EntryIndex
+    package var kind = Kind.continued
+    /// Name of the seat's node and digest of its key, as the centre knows them. Unused for a continued log.
+    package var name = ""
+    package var key: Digest?
+    /// Last entry of this log that the centre has. Nil for a continued log.
+    package var frontier: Frontier?
+    /// Last entry of the own log that this log's node is known to have.
+    package var acknowledged: EntryIndex = 0
 
     package init(
         author: AuthorNumber, seat: UInt32, held: EntryIndex, digest: Digest, local: EntryIndex, goal: EntryIndex,
@@ -59,7 +77,9 @@ extension [FormerProgress] {
     /// Sets aside the entries after the end of the centre's log. They never reached the centre, so no request is
     /// needed. Returns true if there were any.
     mutating func setAsideEnds(_ work: inout TurnWork) -> Bool {
-        let places = indices.filter { self[$0].held >= self[$0].goal && !self[$0].isWhole }
+        let places = indices.filter {
+            self[$0].kind == .continued && self[$0].held >= self[$0].goal && !self[$0].isWhole
+        }
         for place in places { self[place].setAside(after: self[place].goal, &work) }
         guard !places.isEmpty else { return false }
         work.turn.formers = self

@@ -18,6 +18,13 @@ extension Territory {
                         again when the node has received the centre's data
                         """))
             }
+            if known.content == nil,
+                state.formers.contains(where: { $0.author == known.at.author && $0.kind == .partner })
+            {
+                return .unavailable(
+                    .readOnly("the partner has registered this document, and this node cannot open it: submit it there")
+                )
+            }
             guard known.content == draft.content else { return .otherContent }
             return .repeated(at: known.at, number: known.number)
         }
@@ -65,7 +72,7 @@ extension Territory {
         return .registered(at: at, number: number)
     }
 
-    /// Returns true for the author of the current seat or of an earlier seat of this territory.
+    /// Returns true for the author of the current seat or of another seat of this territory.
     func isOwn(_ author: AuthorNumber) -> Bool {
         author == seat.author || state.formers.contains { $0.author == author }
     }

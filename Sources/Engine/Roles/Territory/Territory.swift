@@ -42,6 +42,7 @@ package struct Territory: Sendable {
     /// Last session in which the centre has asked for the report after its recovery.
     var askedForReport: Session?
     var restoring = Restoring()
+    var partnership: Partnership?
     /// Start entry of this run until it is appended. It cannot be appended while the node must not write.
     var start: ControlEntry?
     var hasSpace = true
@@ -60,10 +61,12 @@ package struct Territory: Sendable {
     /// - told: the last reported index of this log. A shorter log was restored from a copy.
     /// - trust: whether the files are those that this node last wrote.
     /// - hasIndex: false if the search index lacks rows. `TerritoryInput.indexed` then follows.
+    /// - partner: nil for a node that neither has a partner nor listens for one.
     package init(
         seat: TerritorySeat, state: TerritoryState, told: EntryIndex = 0, trust: DirectoryTrust = .confirmed,
-        hasIndex: Bool = true
+        hasIndex: Bool = true, partner: PartnerSettings? = nil
     ) {
+        partnership = partner.map { Partnership(settings: $0) }
         self.hasIndex = hasIndex
         self.seat = seat
         self.state = state
@@ -103,11 +106,13 @@ package struct Territory: Sendable {
                 for downlink in uplink.unread { identities += downlink.records }
             case .received(_, .former(let batch)):
                 identities += batch.entries.compactMap { EntryCodec.record(of: $0) }
+            case .partner(.received(_, .entries(let batch))):
+                identities += batch.documents
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
                 .capped, .logRead, .toldRead,
-                .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed:
+                .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:
                 continue
             }
         }
@@ -126,6 +131,7 @@ package struct Territory: Sendable {
             }
             take(input, &work)
         }
+        settlePartnership(&work)
         perform(uplink.appended(to: held), &work)
         if let taken = work.takenUpTo, let session {
             work.turn.effectsAfterCommit.append(.send(session, .downlinkTaken(position: taken)))
@@ -136,7 +142,9 @@ package struct Territory: Sendable {
     }
 
     private func isFull(_ work: TurnWork, before input: TerritoryInput) -> Bool {
-        guard case .submit(_, let drafts) = input, work.drafts > 0 else { return false }
+        guard case .submit(_, let drafts) = input else { return false }
+        if !work.copied.isEmpty, drafts.contains(where: { work.copied.contains($0.identity) }) { return true }
+        guard work.drafts > 0 else { return false }
         return work.drafts + drafts.count > TerritoryLimits.turnDrafts || work.bytes >= TerritoryLimits.turnBytes
     }
 
@@ -145,6 +153,7 @@ package struct Territory: Sendable {
         switch input {
         case .started(let nonceSalt, let software):
             start = .started(nonceSalt: nonceSalt, software: software)
+            startPartnership(life: nonceSalt, work)
             beginStartCheck(&work)
             if unavailability == nil || isMoving { appendStart(&work) }
             if needsSeed { work.turn.immediateEffects.append(.drawSeed) }
@@ -184,6 +193,7 @@ package struct Territory: Sendable {
             hasIndex = true
             if restoring.trust == .unconfirmed { beginStartCheck(&work) }
             continueMoving(&work)
+        case .partner(let input): take(input, &work)
         case .tick:
             tick(&work)
         }
@@ -228,7 +238,7 @@ package struct Territory: Sendable {
 
     /// Reason why no document is registered now. A wrong clock stops only entries whose number contains the year.
     package var registrationStop: Unavailability? {
-        unavailability ?? (hasIndex ? clock.fault.map { .readOnly($0) } : .indexing)
+        unavailability ?? (hasIndex ? clock.fault.map { .readOnly($0) } ?? missingCopy : .indexing)
     }
 
     // MARK: Clock

@@ -46,6 +46,7 @@ package enum TerritoryInput: Sendable {
     case clockTrusted
     /// The search index is complete. It was not at the start.
     case indexed
+    case partner(PartnerInput)
     case tick
 }
 
@@ -123,6 +124,7 @@ extension TerritoryTurn {
         case restartProcess
         /// The check after the start has ended: the node assigns numbers, or refuses to.
         case startDecided
+        case partner(PartnerEffect)
     }
 }
 
@@ -176,7 +178,7 @@ package enum ShardChange: Sendable {
     /// The centre has lost its own entries after this one. The territory discards everything that it derived from them.
     /// From level 4 on, it sets the documents among them aside, and so brings them back.
     case givenUp(after: LogAddress)
-    /// An entry of a former log, received back from the centre.
+    /// An entry of a former log, received back from the centre, or of the copy of another node's log.
     case former(AppendedEntry, seat: UInt32)
     /// Removes the entries of a former log after this one, up to `last`, and keeps them in the table `aside`.
     case setAside(after: LogAddress, last: EntryIndex)
@@ -228,10 +230,10 @@ package struct TerritoryState: Hashable, Sendable {
     package var fence: String?
     /// True if the centre refused this directory as a second copy. Only an operator can end that.
     package var isCloned = false
-    /// Logs of the territory's former seats, ascending by author.
+    /// Logs of the territory's other seats, ascending by author.
     package var formers: [FormerProgress] = []
     /// True if this node has the centre's logs of all former seats, and no other entries of them.
-    package var hasAllFormerLogs: Bool { formers.allSatisfy(\.isWhole) }
+    package var hasAllFormerLogs: Bool { formers.allSatisfy { $0.kind != .continued || $0.isWhole } }
     /// True after a new seat, until the node has received the downlink as of its welcome.
     package var awaitsDownlink = false
     /// True if the next start must rebuild the index. Only then the node opens the entries that came back.

@@ -13,6 +13,11 @@ struct TurnWork {
     var written: [RecordID: KnownDocument] = [:]
     /// Last common entry of each former log whose later entries this turn sets aside.
     var asideAfter: [AuthorNumber: EntryIndex] = [:]
+    /// Documents that this turn has copied from another node's log. Their content is known only after the commit.
+    var copied: Set<RecordID> = []
+    /// True if the partner has shown entries of the own log that this node lacks.
+    var isOutrun = false
+    var isStopping = false
     var drafts = 0
     var bytes = 0
     var takenUpTo: DownlinkPosition?

@@ -103,7 +103,7 @@ extension RestoreWorld {
         case .close(let session, _): if territory.session == session { close(territory) }
         case .reseated(let answer): try process.reseating.reseat(answer, store)
         case .restartProcess: process.reseating.reopen()
-        case .recorded, .carried, .startDecided: break
+        case .recorded, .carried, .startDecided, .partner: break
         }
     }
 

@@ -1,0 +1,91 @@
+import Records
+import Uplink
+import Vault
+
+/// State of the partnership between turns. Only the copy and the acknowledged index are stored.
+struct Partnership: Sendable {
+    let settings: PartnerSettings
+    var pairing = Pairing()
+    /// Random number of this run.
+    var life: UInt64 = 0
+    /// Connections that wait for the other side's hello.
+    var greetings: [PartnerConnection] = []
+    var link: PartnerLink?
+    var held = HeldAnswers()
+    /// Time of the partner's last message by the steady clock; before the first one, the time of the start.
+    var heardAt: UInt64 = 0
+    /// Time of the next dial; nil during a dial.
+    var callAt: UInt64? = 0
+    /// True from the start until a known partner has compared its copy with this log, or the wait has ended. These
+    /// files can be an older image, whose next numbers are already on paper.
+    var isStarting = false
+    /// Last own entry that the partner must acknowledge before the node is paired. Answers wait from then on.
+    var goal: EntryIndex?
+    /// Phases that the journal has since the node was last paired, or `paired` alone.
+    var journalled: Set<Pairing.Phase> = []
+    /// Last reason in the operator's log. A dial that fails for the same reason is not logged again.
+    var remarked: String?
+    var rest = PartnerRest()
+
+    /// True if answers with numbers wait for the partner.
+    var holdsAnswers: Bool { pairing.phase == .paired || goal != nil || isStarting }
+}
+
+struct PartnerConnection: Sendable {
+    var session: Session
+    var key: Digest?
+    var isDialled: Bool
+    var openedAt: UInt64
+}
+
+/// Session with the partner. It also tracks the stream of the own log to the partner.
+struct PartnerLink: Sendable {
+    var connection: PartnerConnection
+    var author: AuthorNumber
+    var life: UInt64
+    /// Last entry of the partner's log at its hello.
+    var last: EntryIndex
+    var heardAt: UInt64
+    var aliveAt: UInt64 = 0
+    /// End of the copy in this node's last request.
+    var asked: EntryIndex?
+    /// Position of the partner's request while the own digest there is read.
+    var unchecked: Frontier?
+    /// Last own entry that was sent; nil until the partner's copy is known to be a prefix of the own log.
+    var sent: Frontier?
+    /// Ends and sizes of the batches without an acknowledgement.
+    var underWay: [(end: Frontier, bytes: Int)] = []
+    var isReading = false
+
+    var session: Session { connection.session }
+    var hasRoom: Bool { underWay.reduce(0) { $0 + $1.bytes } < PartnerLimits.windowBytes }
+}
+
+/// Rest before the next pairing. Each loss of the partner costs callers two seconds and the journal three entries, so a
+/// link that fails again and again is trusted later each time.
+struct PartnerRest: Sendable {
+    private(set) var until: UInt64 = 0
+    private var losses = 0
+    private var lostAt: UInt64 = 0
+    private var life: UInt64?
+
+    mutating func noteLoss(now: UInt64) {
+        if now >= max(lostAt, until) + PartnerLimits.longestRestMilliseconds { losses = 0 }
+        losses += 1
+        lostAt = now
+        let doublings = min(losses - PartnerLimits.freeLosses, 16)
+        until = now + (doublings > 0 ? min(2_000 << doublings, PartnerLimits.longestRestMilliseconds) : 0)
+    }
+
+    /// Forgets the losses if the partner is a new process: a restart is no fault of the link.
+    mutating func noteHello(life new: UInt64) {
+        if life != new { self = PartnerRest(life: new) }
+    }
+}
+
+extension PartnerRest {
+    fileprivate init(life: UInt64) {
+        self.init()
+        self.life = life
+    }
+}

@@ -1,0 +1,342 @@
+import Records
+import Uplink
+import Vault
+import Wire
+
+/// Sessions with the partner, the phase of the pairing, and the answers that wait for the second copy.
+///
+/// The functions get the partnership as a parameter. It is moved out of the role while they run.
+extension Territory {
+    /// State of the second copy; nil for a node without `PartnerSettings`.
+    package var pairing: Pairing? { partnership?.pairing }
+
+    /// Reason why a node that requires two copies registers nothing now.
+    var missingCopy: Unavailability? {
+        guard let partnership, partnership.settings.requiresCopy else { return nil }
+        guard partnership.pairing.phase != .paired || partnership.link == nil else { return nil }
+        let reason = partnership.pairing.reason ?? "the partner is catching up"
+        return .readOnly("two copies are required, and \(reason). Start the partner, or set `--copies 1`")
+    }
+
+    mutating func startPartnership(life: UInt64, _ work: TurnWork) {
+        let partners = state.formers.filter { $0.kind == .partner }
+        partnership?.life = life
+        partnership?.isStarting = !partners.isEmpty
+        partnership?.heardAt = work.now
+        partnership?.pairing.sinceMilliseconds = work.moment.wallMilliseconds
+        partnership?.pairing.acknowledged = min(state.last, partners.map(\.acknowledged).max() ?? 0)
+    }
+
+    mutating func take(_ input: PartnerInput, _ work: inout TurnWork) {
+        guard var pair = partnership.take() else { return }
+        defer { partnership = pair }
+        switch input {
+        case .tick: tick(&pair, &work)
+        case .up(let session, let key, let isDialled, let level):
+            if isDialled { pair.callAt = work.now + PartnerLimits.aliveMilliseconds }
+            greet(
+                PartnerConnection(session: session, key: key, isDialled: isDialled, openedAt: work.now), level, &pair,
+                &work)
+        case .down(let session): pair.forget(session, because: "the connection to the partner has closed")
+        case .callFailed(let reason):
+            pair.callAt = work.now + PartnerLimits.aliveMilliseconds
+            if pair.link == nil { pair.pairing.reason = "the partner cannot be reached: \(reason)" }
+        case .received(let session, let message): take(message, from: session, &pair, &work)
+        case .read(let session, let after, let entries):
+            if pair.link?.session == session { take(read: entries, after: after, &pair, &work) }
+        case .shows(let ticket, let index):
+            let at = LogAddress(author: seat.author, index: min(index, state.last))
+            pair.held.add(.shows(ticket, at: at), of: seat.author, now: work.now)
+        case .stopping: work.isStopping = true
+        }
+    }
+
+    private mutating func tick(_ pair: inout Partnership, _ work: inout TurnWork) {
+        for connection in pair.greetings where work.now >= connection.openedAt + UplinkLimits.deadMilliseconds {
+            pair.close(connection.session, because: "the other node has sent no hello", &work)
+        }
+        if let link = pair.link, work.now >= link.heardAt + UplinkLimits.deadMilliseconds {
+            pair.close(link.session, because: Self.silence, &work)
+        }
+        if let link = pair.link, work.now >= link.aliveAt + PartnerLimits.aliveMilliseconds {
+            pair.link?.aliveAt = work.now
+            work.send(.alive(wallMilliseconds: work.moment.wallMilliseconds), to: link.session)
+        }
+        if pair.settings.dials, hasIndex, pair.link == nil, pair.greetings.isEmpty, work.now >= pair.callAt ?? .max {
+            pair.callAt = nil
+            work.turn.effectsAfterCommit.append(.partner(.call))
+        }
+        // A stale value is safe, so the turns that answer callers need not store it.
+        if hasSpace, let place = state.formers.firstIndex(where: { $0.author == pair.pairing.partner }),
+            state.formers[place].acknowledged != pair.pairing.acknowledged
+        {
+            state.formers[place].acknowledged = pair.pairing.acknowledged
+            work.turn.formers = state.formers
+        }
+    }
+
+    private static let silence = "the partner has not answered for two seconds"
+
+    // MARK: Sessions
+
+    private func greet(
+        _ connection: PartnerConnection, _ level: Level, _ pair: inout Partnership, _ work: inout TurnWork
+    ) {
+        guard level >= .fifth else {
+            // An older program cannot read a refusal.
+            let reason = """
+                partners need level 5, and one of the nodes works at level \(level.number): upgrade both, and raise \
+                the level at the centre
+                """
+            return pair.close(connection.session, because: reason, isFault: true, &work)
+        }
+        if pair.greetings.count >= PartnerLimits.greetings {
+            pair.close(pair.greetings[0].session, because: "the other node has sent no hello", &work)
+        }
+        pair.greetings.append(connection)
+        let hello = PartnerHello(
+            cluster: seat.cluster, territory: seat.territory, author: seat.author.number, last: state.last,
+            life: pair.life)
+        work.send(.hello(hello), to: connection.session)
+    }
+
+    private mutating func take(
+        _ message: PartnerMessage, from session: Session, _ pair: inout Partnership, _ work: inout TurnWork
+    ) {
+        let greeting = pair.greetings.first { $0.session == session }
+        guard greeting != nil || pair.link?.session == session else { return }
+        switch (message, greeting) {
+        case (.refused(let reason), _): return pair.close(session, because: reason, isFault: true, &work)
+        case (.hello(let hello), let connection?): return take(hello, on: connection, &pair, &work)
+        case (.hello, nil), (_, .some): return pair.refuse(session, "a partner has sent a message out of order", &work)
+        case (.asked(let request), nil): take(request, &pair, &work)
+        case (.entries(let batch), nil): take(partner: batch, &pair, &work)
+        case (.alive(let wall), nil): pair.noteClock(wall, &work)
+        }
+        pair.link?.heardAt = work.now
+        if pair.link?.sent != nil { pair.noteAnswer(work) }
+    }
+
+    private func take(
+        _ hello: PartnerHello, on connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnWork
+    ) {
+        if let refusal = refusal(of: hello, key: connection.key) ?? refusal(of: hello, beside: pair.link, work.now) {
+            return pair.refuse(connection.session, refusal, &work)
+        }
+        if let old = pair.link {
+            // If both nodes have dialled, both keep the connection that the later author has dialled.
+            let keepsOld =
+                old.life == hello.life && old.connection.isDialled != connection.isDialled
+                && old.connection.isDialled == (seat.author.number > hello.author)
+                && work.now < old.heardAt + PartnerLimits.waitMilliseconds
+            pair.close(keepsOld ? connection.session : old.session, because: "another connection is used", &work)
+            if keepsOld { return }
+        }
+        let author = AuthorNumber(hello.author)
+        pair.greetings.removeAll { $0.session == connection.session }
+        pair.link = PartnerLink(
+            connection: connection, author: author, life: hello.life, last: hello.last, heardAt: work.now)
+        pair.rest.noteHello(life: hello.life)
+        pair.pairing.partner = author
+    }
+
+    /// Returns why the sender is no partner of this node. Both nodes show the sentence.
+    private func refusal(of hello: PartnerHello, key: Digest?) -> String? {
+        guard hello.cluster == seat.cluster else { return "the two nodes belong to different clusters" }
+        guard hello.territory == seat.territory else {
+            return
+                "a node of \(hello.territory) cannot be the partner of a node of \(seat.territory): check `--partner`"
+        }
+        guard hello.author != seat.author.number else {
+            return """
+                both ends have seat \(seat.seat): `--partner` names the node itself, or an image of it runs twice. \
+                Stop the copy, and join a partner with a token
+                """
+        }
+        guard let log = state.formers.first(where: { $0.author.number == hello.author }) else {
+            return """
+                the node of seat \(seat.seat) does not know author \(hello.author) yet: it needs a line to the centre, \
+                or a receipt
+                """
+        }
+        guard log.kind == .partner else { return "seat \(log.seat) has ended: join its machine again with a token" }
+        guard log.key ?? key == key else { return "the node that claims seat \(log.seat) has another key" }
+        return hasIndex ? nil : "the node of seat \(seat.seat) is still building its search index"
+    }
+
+    /// Returns why the sender cannot replace the present partner. A node has one partner at a time.
+    private func refusal(of hello: PartnerHello, beside link: PartnerLink?, _ now: UInt64) -> String? {
+        guard let link, now < link.heardAt + PartnerLimits.waitMilliseconds else { return nil }
+        guard link.author.number == hello.author else {
+            return "the node of seat \(seat.seat) has a partner already, author \(link.author.number): close one seat"
+        }
+        return link.life == hello.life ? nil : "author \(hello.author) runs twice: stop the copy of its machine"
+    }
+
+    // MARK: End of a turn
+
+    /// Exchanges entries, decides the phase and releases answers. It runs after all inputs, so an acknowledgement that
+    /// waited behind a long turn still counts.
+    mutating func settlePartnership(_ work: inout TurnWork) {
+        guard var pair = partnership.take() else { return }
+        defer { partnership = pair }
+        holdAnswers(&pair, &work)
+        askPartner(&pair, &work)
+        // The node registers nothing before its index is complete, so the wait of the start begins then.
+        if !hasIndex, pair.isStarting { pair.heardAt = work.now }
+        pair.held.release(upTo: pair.pairing.acknowledged, into: &work.turn.effectsAfterCommit)
+        decidePhase(&pair, &work)
+        journalPhase(&pair, &work)
+        sendToPartner(&pair, &work)
+        if let reason = withholding(pair, work) {
+            // The centre's copy is a second copy, too.
+            let last = LogAddress(author: seat.author, index: max(pair.pairing.acknowledged, state.frontier))
+            pair.held.withhold(after: last, because: reason, into: &work.turn.effectsAfterCommit)
+        } else if !pair.holdsAnswers {
+            pair.held.release(upTo: .max, into: &work.turn.effectsAfterCommit)
+        }
+    }
+
+    private func holdAnswers(_ pair: inout Partnership, _ work: inout TurnWork) {
+        var others: [TerritoryTurn.EffectAfterCommit] = []
+        for effect in work.turn.effectsAfterCommit {
+            switch effect {
+            case .answer(let ticket, let all): pair.held.add(.outcomes(ticket, all), of: seat.author, now: work.now)
+            case .recorded(let ticket, let at): pair.held.add(.recorded(ticket, at: at), of: seat.author, now: work.now)
+            default: others.append(effect)
+            }
+        }
+        work.turn.effectsAfterCommit = others
+    }
+
+    /// Returns why numbers without a second copy are not shown; nil if they wait or are shown.
+    private func withholding(_ pair: Partnership, _ work: TurnWork) -> String? {
+        if work.isOutrun { return "the partner has other entries of this log, so the number may be in use already" }
+        guard !pair.holdsAnswers else {
+            return work.isStopping ? "the node stopped before its partner had stored the document" : nil
+        }
+        return pair.settings.requiresCopy ? "two copies are required, and the partner has not stored the document" : nil
+    }
+
+    private func decidePhase(_ pair: inout Partnership, _ work: inout TurnWork) {
+        let limit = PartnerLimits.waitMilliseconds
+        let isLate = pair.holdsAnswers && pair.held.oldest.map { work.now >= $0 + limit } ?? false
+        if isLate || work.now >= pair.heardAt + limit || work.isOutrun {
+            guard pair.pairing.phase != .alone else { return pair.remark(&work) }
+            if pair.holdsAnswers { pair.rest.noteLoss(now: work.now) }
+            if pair.link != nil || pair.pairing.reason == nil { pair.pairing.reason = Self.silence }
+            (pair.goal, pair.isStarting) = (nil, false)
+            return pair.enter(.alone, &work)
+        }
+        guard let link = pair.link, let sent = link.sent else { return pair.remark(&work) }
+        guard pair.pairing.phase != .paired else { return pair.pairing.reason = nil }
+        pair.isStarting = false
+        guard work.now >= pair.rest.until else {
+            pair.pairing.reason = "the partner has failed several times in a row, and is trusted again within a minute"
+            return pair.remark(&work)
+        }
+        pair.pairing.reason = nil
+        if pair.pairing.phase == .alone { pair.enter(.catchingUp, &work) }
+        // Under load the partner never has the newest entry. So the goal is fixed when little is left to send.
+        if pair.goal == nil, sent.index >= work.before.last { pair.goal = state.last }
+        let copied = state.formers.first { $0.author == link.author }?.held ?? 0
+        guard let goal = pair.goal, pair.pairing.acknowledged >= goal, copied >= link.last else { return }
+        pair.goal = nil
+        pair.enter(.paired, &work)
+    }
+
+    /// Appends a journal entry for a new phase. While numbers have one copy, each phase gets one entry at most.
+    private mutating func journalPhase(_ pair: inout Partnership, _ work: inout TurnWork) {
+        let phase = pair.pairing.phase
+        guard !pair.journalled.contains(phase), phase != .catchingUp || pair.link?.sent != nil else { return }
+        guard unavailability == nil, hasIndex, clock.fault == nil else { return }
+        // Without a seat of a partner, the level can be below 5, and the territory has one node.
+        guard
+            let log = state.formers.last(where: {
+                $0.author == pair.pairing.partner ?? $0.author && $0.kind == .partner
+            })
+        else { return }
+        pair.journalled = phase == .paired ? [phase] : pair.journalled.subtracting([.paired]).union([phase])
+        appendStart(&work)
+        let control = ControlEntry.member(
+            action: Pairing.action + phase.rawValue, number: UInt64(log.seat), name: log.name, address: "", officer: "")
+        let stamp = state.stamp.next(now: work.moment.wallMilliseconds)
+        append(Entry(stamp: stamp, seen: state.downlink, body: .control(control)), indexed: nil, &work)
+    }
+}
+
+extension Pairing {
+    /// Start of the action of a `ControlEntry.member` that records a phase. The phase follows.
+    package static let action = "partner."
+}
+
+extension Partnership {
+    mutating func noteAnswer(_ work: TurnWork) {
+        heardAt = work.now
+        pairing.heardMilliseconds = work.moment.wallMilliseconds
+    }
+
+    /// Names a wrong clock. The copy continues, because the other clock changes nothing in this node's log.
+    fileprivate mutating func noteClock(_ wall: UInt64, _ work: inout TurnWork) {
+        let lead = Int64(clamping: wall) - Int64(clamping: work.moment.wallMilliseconds)
+        let isOff = lead.magnitude > ClockWatch.remarkMilliseconds
+        if isOff, pairing.clockOffset == nil {
+            let side = lead > 0 ? "ahead of" : "behind"
+            work.turn.remarks.append(
+                "the partner's clock is \(ClockWatch.span(lead)) \(side) this machine's: set the wrong one")
+        }
+        pairing.clockOffset = isOff ? lead : nil
+    }
+
+    fileprivate mutating func enter(_ phase: Pairing.Phase, _ work: inout TurnWork) {
+        if pairing.phase == .paired || phase == .paired { pairing.sinceMilliseconds = work.moment.wallMilliseconds }
+        pairing.phase = phase
+        if phase == .paired {
+            remarked = nil
+            work.turn.remarks.append("paired: each number is on two disks")
+        }
+        remark(&work)
+    }
+
+    fileprivate mutating func remark(_ work: inout TurnWork) {
+        guard pairing.phase == .alone, let reason = pairing.reason, reason != remarked else { return }
+        remarked = reason
+        let effect = settings.requiresCopy ? "documents are refused" : "new numbers have one copy"
+        work.turn.remarks.append("alone, \(effect): \(reason)")
+    }
+
+    /// Sends the reason to the other node, and closes the connection.
+    mutating func refuse(_ session: Session, _ reason: String, _ work: inout TurnWork) {
+        work.send(.refused(reason), to: session)
+        close(session, because: reason, isFault: true, &work)
+    }
+
+    /// - Parameter isFault: true if the next session would probably end in the same way.
+    mutating func close(_ session: Session, because reason: String, isFault: Bool = false, _ work: inout TurnWork) {
+        work.turn.effectsAfterCommit.append(.partner(.close(session, reason: reason)))
+        forget(session, because: reason)
+        guard isFault else { return }
+        if link == nil {
+            pairing.reason = reason
+            callAt = callAt.map { max($0, work.now + PartnerLimits.refusedMilliseconds) }
+        } else if reason != remarked {
+            remarked = reason
+            work.turn.remarks.append("a second connection beside the partner's is closed: \(reason)")
+        }
+    }
+
+    fileprivate mutating func forget(_ session: Session, because reason: String) {
+        greetings.removeAll { $0.session == session }
+        guard link?.session == session else { return }
+        link = nil
+        pairing.reason = reason
+    }
+}
+
+extension TurnWork {
+    var now: UInt64 { moment.steadyMilliseconds }
+
+    mutating func send(_ message: PartnerMessage, to session: Session) {
+        turn.effectsAfterCommit.append(.partner(.send(session, message)))
+    }
+}
