@@ -26,7 +26,8 @@ extension TerritoryStore {
         try adoptAside(of: other, &adoption)
         let state = other.recovered
         var end: Origin?
-        for former in state.formers where former.local > 0 {
+        // A log that another node still writes is not lost.
+        for former in state.formers where former.local > 0 && former.kind != .partner {
             let common = Frontier(author: former.author.number, index: former.held, digest: former.digest)
             end = try adopt(logOf: former.author, after: common, through: former.local, of: other, from: end, &adoption)
         }

@@ -25,6 +25,7 @@ extension TerritoryWriter {
         try save.run(
             Int64(former.author.number), Int64(former.seat), Int64(former.held), former.digest.bytes,
             Int64(former.local), Int64(former.goal), Int64(former.told))
+        try OtherLogRows(connection: connection).save(former)
         guard former.held > 0 else { return }
         let chain = try connection.statement("INSERT OR REPLACE INTO chain(at, digest) VALUES(?, ?)")
         try chain.run(LogAddress(author: former.author, index: former.held).packed, former.digest.bytes)
@@ -123,6 +124,7 @@ enum TerritorySeating {
                 (progress.held, progress.digest, progress.local) = (own.frontier, own.digest, own.last)
                 progress.told = told
             }
+            progress.kind = .continued
             progress.goal = former.last
             progress.told = max(progress.told, former.told)
             if progress.held > progress.goal {
@@ -137,7 +139,9 @@ enum TerritorySeating {
     }
 
     static func formers(_ connection: Connection) throws -> [FormerProgress] {
-        return try connection.rows("SELECT author, seat, held, digest, local, goal, told FROM former ORDER BY author") {
+        var logs = try connection.rows(
+            "SELECT author, seat, held, digest, local, goal, told FROM former ORDER BY author"
+        ) {
             select in
             guard let digest = Digest(select.bytes(3)) else {
                 throw StorageError.damaged(file: connection.file, what: "the digest of a former log")
@@ -148,6 +152,8 @@ enum TerritorySeating {
                 held: EntryIndex(select.integer(2)), digest: digest, local: EntryIndex(select.integer(4)),
                 goal: EntryIndex(select.integer(5)), told: EntryIndex(select.integer(6)))
         }
+        try OtherLogRows(connection: connection).complete(&logs)
+        return logs
     }
 
     static func aside(_ connection: Connection) throws -> UInt64 {

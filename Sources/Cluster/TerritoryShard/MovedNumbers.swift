@@ -62,7 +62,7 @@ final class MovedNumbers: Sendable {
     }
 
     private func seat(of author: AuthorNumber) -> UInt32? {
-        store.seat.number(of: author, store.recovered.formers)
+        store.seat.number(of: author, store.formers)
     }
 
     private func documents(_ key: Key) throws(StorageError) -> [(at: LogAddress, origin: Origin)] {

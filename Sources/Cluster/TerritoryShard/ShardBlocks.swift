@@ -51,7 +51,7 @@ package struct ShardBlocks {
     }
 
     private func isOwn(_ author: AuthorNumber) -> Bool {
-        author == store.seat.author || store.recovered.formers.contains { $0.author == author }
+        author == store.seat.author || store.formers.contains { $0.author == author }
     }
 
     /// Opens the blocks of the entries at these addresses.

@@ -38,7 +38,7 @@ package struct TerritoryIndexing: Sendable {
     ) throws(StorageError) -> NodeIndex {
         if store.recovered.mustRebuildIndex { try NodeIndex.remove(path: path) }
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
-        if index.indexedUpTo(store.seat.author) > store.recovered.last { try index.clear() }
+        if store.growingLogs.contains(where: { index.indexedUpTo($0.author) > $0.index }) { try index.clear() }
         let file = store.file
         index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try makeDurable(file) } }
         return index
@@ -87,14 +87,25 @@ package struct TerritoryIndexing: Sendable {
     package func complete(
         _ note: @escaping IndexingReport.Note = { _ in }, goesOn: () throws(StorageError) -> Void = {}
     ) throws(StorageError) -> Int {
-        let author = store.seat.author
-        let last = store.recovered.last
         var report = IndexingReport(of: missingRows, in: index, note)
+        var count = 0
+        for end in store.growingLogs { count += try complete(upTo: end, &report, goesOn) }
+        count += try completeForeign(&report, goesOn)
+        report.end()
+        return count
+    }
+
+    /// Indexes the entries of one log after its last indexed one.
+    private func complete(
+        upTo end: LogAddress, _ report: inout IndexingReport, _ goesOn: () throws(StorageError) -> Void
+    ) throws(StorageError) -> Int {
+        let (author, last) = (end.author, end.index)
         var count = 0
         var next = index.indexedUpTo(author) + 1
         while next <= last {
             try goesOn()
-            let entries = try store.readLog(from: next, maximumBytes: 4 << 20, maximumEntries: Self.group)
+            let entries = try store.readLog(
+                of: author, from: next, maximumBytes: 4 << 20, maximumEntries: min(Self.group, Int(last - next) + 1))
             guard !entries.isEmpty else {
                 throw .damaged(file: "store.sqlite", what: "the log ends before entry \(next)")
             }
@@ -108,8 +119,6 @@ package struct TerritoryIndexing: Sendable {
             count += entries.count
             try report.add(EntryIndex(entries.count))
         }
-        count += try completeForeign(&report, goesOn)
-        report.end()
         return count
     }
 
@@ -199,27 +208,34 @@ package struct TerritoryIndexing: Sendable {
         _ document: DocumentEntry, of identity: RecordID, at: LogAddress, salt: UInt64, opening: LogAddress,
         known: KnownDocument?
     ) -> AppendedEntry.Indexed {
-        if document.act.opens, let known,
-            isOwn(at) ? opening != at && isOwn(known.at) : opening != at || isOwn(known.at)
-        {
+        if let known, keeps(known, against: document, at: at, opening: opening) {
             // The document arrived twice, for example through two territories. The index keeps the entry that it knows,
             // because a clerk may have received its number. The new entry only becomes part of the record.
             return AppendedEntry.Indexed(identity: identity, document: known, tokens: [])
         }
         let opened = opener.open(document, at: at, salt: salt)
-        let content = opened.first { $0.slot == 0 }?.content
         return AppendedEntry.Indexed(
             identity: identity,
             document: KnownDocument(
-                at: at, content: content.map { blind.token("content", bytes: $0.bytes) },
+                at: at, content: Self.content(of: opened, blind),
                 record: document.record, opening: opening, number: document.number, kind: document.kind),
             tokens: Self.tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue))
+    }
+
+    private func keeps(
+        _ known: KnownDocument, against document: DocumentEntry, at: LogAddress, opening: LogAddress
+    ) -> Bool {
+        // Partners that were cut off from each other can both have registered a correction.
+        guard document.act.opens else {
+            return known.at.author == store.seat.author && isOwn(at) && at.author != known.at.author
+        }
+        return isOwn(at) ? opening != at && isOwn(known.at) : opening != at || isOwn(known.at)
     }
 
     /// True if this territory wrote the entry.
     private func isOwn(_ at: LogAddress) -> Bool { own.contains(at.author) }
 
-    /// Adds the search terms of a document that the downlink brought. `Roles` cannot open its blocks.
+    /// Adds content and search terms to a document that another node has written. `Roles` cannot open its blocks.
     ///
     /// - Parameter salt: random part of the nonces of its blocks.
     package static func withTerms(
@@ -229,9 +245,14 @@ package struct TerritoryIndexing: Sendable {
             return entry
         }
         var entry = entry
-        let opened = opener.open(document, at: entry.at, salt: salt).flatMap(\.writes)
-        entry.indexed?.tokens = tokens(of: document, opened, blind: blind, catalogue: catalogue)
+        let opened = opener.open(document, at: entry.at, salt: salt)
+        entry.indexed?.document.content = content(of: opened, blind)
+        entry.indexed?.tokens = tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue)
         return entry
+    }
+
+    private static func content(of opened: [OpenedBlock], _ blind: BlindIndexKey) -> Token? {
+        opened.first { $0.slot == 0 }?.content.map { blind.token("content", bytes: $0.bytes) }
     }
 
     /// Returns the search tokens of a document.
@@ -245,5 +266,13 @@ package struct TerritoryIndexing: Sendable {
         let edition = catalogue.edition(on: document.edition)
         let terms = edition.kind(document.kind).map { edition.searchTerms(of: values, kind: $0) }
         return (terms ?? []).map { blind.token($0.domain, $0.text) }
+    }
+}
+
+extension TerritoryStore {
+    /// Ends of the logs that grow beside the downlink, as of the start: the own log, and the copies of other nodes' logs.
+    fileprivate var growingLogs: [LogAddress] {
+        [LogAddress(author: seat.author, index: recovered.last)]
+            + recovered.formers.filter { $0.kind != .continued }.map { LogAddress(author: $0.author, index: $0.local) }
     }
 }

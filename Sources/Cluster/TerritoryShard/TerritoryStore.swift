@@ -23,6 +23,10 @@ package final class TerritoryStore: Sendable {
     private let toldMark: ReportedMark
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
+    private let logs: Mutex<[FormerProgress]>
+
+    /// Logs of the territory's other seats, as of the last commit. A partner can join while the node runs.
+    package var formers: [FormerProgress] { logs.withLock { $0 } }
 
     /// Opens or creates the shard, and checks that the end of the log matches the stored state.
     ///
@@ -52,6 +56,7 @@ package final class TerritoryStore: Sendable {
             (try TerritoryRecovery.state(connection, seat: seat), try TerritoryWriter.Memory(connection))
         }
         self.memory = Mutex(memory)
+        logs = Mutex(state.formers)
         if try file.read(FormerNumbers.areUnread) {
             try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
@@ -86,6 +91,7 @@ package final class TerritoryStore: Sendable {
             return writer.memory
         }
         memory.withLock { $0 = after }
+        if !turn.formers.isEmpty { logs.withLock { $0 = turn.formers } }
         if let last = turn.appended.last { toldMark.store(author: last.at.author.number, last: last.at.index) }
     }
 

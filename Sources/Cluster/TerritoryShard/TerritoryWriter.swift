@@ -85,6 +85,8 @@ struct TerritoryWriter {
             break
         case .givenUp(let last): try deleteReceived(after: last)
         case .former(let appended, let number):
+            // The history of a transferred record can bring an entry of the partner before the copy of its log does.
+            if try holds(appended.at) { try unlink(appended.at) }
             try append(appended, seat: number)
             try FormerNumbers(connection: connection, seat: seat).insert(returned: appended.entry)
         case .setAside(let common, let last):
@@ -165,6 +167,13 @@ struct TerritoryWriter {
     private func insert(salt: UInt64, from at: LogAddress) throws {
         let insert = try connection.statement("INSERT INTO salts(at, salt) VALUES(?, ?)")
         try insert.run(at.packed, Int64(bitPattern: salt))
+    }
+
+    /// Removes an entry that the downlink has brought, so that it can be stored as part of its log.
+    private func unlink(_ at: LogAddress) throws {
+        for table in ["entries", "amendments", "unlinked", "salts"] {
+            try connection.statement("DELETE FROM \(table) WHERE at = ?").run(at.packed)
+        }
     }
 
     private func holds(_ at: LogAddress) throws -> Bool {

@@ -62,11 +62,16 @@ package struct TerritoryStoring: Sendable {
         let duration = ContinuousClock.now - decided
         // The decisions come first: an entry of the same turn can need a new edition for its search terms.
         let marks = putInForce(decisions)
-        let logs = [turn.appended, foreign(of: turn), turn.former]
+        let logs = [turn.appended, foreign(of: turn)] + (try formers(of: turn))
         for entries in logs {
             // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
             // complete, the node appends no documents.
             if index.lacks == 0 { try index.insert(entries) }
+        }
+        if index.lacks == 0, !logs[1].isEmpty {
+            // The downlink can bring a partner's entry from beyond the end of the copy. That is no progress of the copy.
+            let copies = store.formers.filter { $0.kind != .continued }
+            try index.insert([], upTo: copies.map { LogAddress(author: $0.author, index: $0.local) })
         }
         if !turn.taken.isEmpty { try index.cover(downlink: downlink) }
         return Commit(logs: logs, marks: marks, duration: duration)
@@ -78,6 +83,24 @@ package struct TerritoryStoring: Sendable {
             guard case .entry(let entry, let salt, _) = item else { return nil }
             return TerritoryIndexing.withTerms(
                 entry, salt: salt, opener: opener, blind: blind, catalogue: law.catalogue)
+        }
+    }
+
+    /// Returns the entries of the territory's other logs that arrived in this turn, log by log. Those of another node
+    /// get their content and search terms. Those of a former seat stay closed until the downlink is complete.
+    private func formers(of turn: TerritoryTurn) throws(StorageError) -> [[AppendedEntry]] {
+        try turn.formers.map { log throws(StorageError) in
+            let entries = turn.taken.compactMap { item in
+                if case .former(let entry, _) = item, entry.at.author == log.author { entry } else { nil }
+            }
+            guard log.kind != .continued, let first = entries.first else { return entries }
+            let catalogue = law.catalogue
+            var salt = try store.salt(of: first.at) ?? 0
+            return entries.map { entry in
+                if case .control(.started(let next, _)) = entry.entry.body { salt = next }
+                return TerritoryIndexing.withTerms(
+                    entry, salt: salt, opener: opener, blind: blind, catalogue: catalogue)
+            }
         }
     }
 
@@ -120,15 +143,6 @@ package struct TerritoryStoring: Sendable {
         }
         for case .bundleEpoch(let epoch) in turn.taken {
             try BundleKeys(keyring: keyring).learn(epoch.number, key: epoch.key)
-        }
-    }
-}
-
-extension TerritoryTurn {
-    /// Entries of a former log that the centre returned in this turn, in order.
-    fileprivate var former: [AppendedEntry] {
-        taken.compactMap { item in
-            if case .former(let entry, _) = item { entry } else { nil }
         }
     }
 }
