@@ -164,10 +164,15 @@ package struct PartnerAnswer: PlainAnswer, DescribedValue {
     package var state: String
     /// Time since which numbers have one copy; nil while the nodes are paired.
     package var oneCopySince: String?
-    /// Reason why there is no connection, as a clause; empty if there is one.
+    /// Reason why the nodes are not paired, as a clause; empty if no fault is known.
     package var reason: String
     /// 2 if the node refuses documents while it is not paired, otherwise 1.
     package var requiredCopies: UInt64
+    /// Entries of the partner's log that this node has and the centre lacks. Close the partner's seat only at 0.
+    package var backlog: UInt64 = 0
+    /// Time of the partner's last message; nil if there was none since this node started. This node does not know what
+    /// the partner has registered later.
+    package var lastContact: String?
 
     package init(node: String, state: String, oneCopySince: String?, reason: String, requiredCopies: UInt64) {
         self.node = node

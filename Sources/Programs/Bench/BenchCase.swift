@@ -1,6 +1,6 @@
 /// Benchmarks that can be run by name.
 package enum BenchCase: String, CaseIterable, Sendable {
-    case registration, single
+    case registration, single, partner
     case catchup, person, report, accounts
     case offline, rebuild, derive, merge
     case law, many, centre, destroy, starts
@@ -37,7 +37,7 @@ struct BenchSizes {
     /// Persons whose data are destroyed in the case `destroy`, and other documents at the centre.
     var destroyed: Int
     var beside: Int
-    /// Documents of the stream in each round of the case `peers`.
+    /// Documents of the stream in each round of the cases `peers` and `partner`.
     var peers: Int
     /// Cards in the search index in the case `starts`.
     var starts: Int
@@ -70,7 +70,7 @@ struct BenchSizes {
         if cases.contains(.many) { sizes.each = count }
         if cases.contains(.centre) { sizes.commits = count }
         if cases.contains(.destroy) { (sizes.destroyed, sizes.beside) = (count, 10 * count) }
-        if cases.contains(.peers) { sizes.peers = count }
+        if !cases.isDisjoint(with: [.peers, .partner]) { sizes.peers = count }
         if cases.contains(.starts) { sizes.starts = count }
         if cases.contains(.years) { sizes.years = count }
         sizes.nation = max(sizes.nation, sizes.catchup)

@@ -54,6 +54,9 @@ package struct BenchRun {
         if !cases.isDisjoint(with: BenchCase.alone) {
             figures += try await onStage { try await TerritoryBench(stage: $0, sizes: sizes).run(cases) }
         }
+        if cases.contains(.partner) {
+            figures += try await onStage { try await PartnerBench(stage: $0, sizes: sizes).run() }
+        }
         if !cases.isDisjoint(with: BenchCase.national) {
             figures += try await onStage { try await NationBench(stage: $0, sizes: sizes).run(cases) }
         }

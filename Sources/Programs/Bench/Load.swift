@@ -37,6 +37,8 @@ enum Load {
         var documents = 0
         /// Documents that the node had already.
         var repeated = 0
+        /// Numbers that the node gave without the copy of its partner.
+        var withOneCopy = 0
         var marks: [ContinuousClock.Instant] = []
         var lastNumber = ""
 
@@ -62,7 +64,9 @@ enum Load {
             var start = 0
             while let end = carry[start...].firstIndex(of: UInt8(ascii: "\n")) {
                 switch try DocumentAnswer(line: Array(carry[start..<end])) {
-                case .registered(_, let number, _, _): stream.lastNumber = number
+                case .registered(_, let number, _, let copies):
+                    stream.lastNumber = number
+                    if copies == 1 { stream.withOneCopy += 1 }
                 case .repeated: stream.repeated += 1
                 case .totals, .sound:
                     // The totals of the batch are no answer to a document.

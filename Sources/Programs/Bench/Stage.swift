@@ -172,6 +172,29 @@ final class Stage {
         return node
     }
 
+    /// Starts two partners of a territory. Returns the first one when both are paired.
+    func partners(_ code: String, of centre: StageNode) async throws -> StageNode {
+        let first = try territory(code, of: centre)
+        let address = "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))"
+        try Self.run(["node", "address", address, "--data", first.directory])
+        let second = StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
+        let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory])
+        // A new centre needs a moment for the level of partners.
+        try await Self.untilDone([
+            "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--partner", address,
+            "--data", second.directory,
+        ])
+        nodes.add(second)
+        try second.start()
+        for _ in 0..<600 {
+            // A node that gets the keys of its partner can restart meanwhile.
+            let status: NodeStatusAnswer? = try? await first.withClient { try await $0.ask(.showNode) }
+            if status?.copies == 2 { return first }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        throw Failure("\(first.name) and \(second.name) were not paired within a minute.")
+    }
+
     /// Enacts the edition in force once more, from another day on, unless an edition begins on that day already.
     ///
     /// - Parameters:

@@ -54,6 +54,9 @@ extension PluginResult {
         let health = node.health
         let reason = health?.hindrance ?? node.reason
         var concerns = node.warnings
+        if reason.isEmpty, let fault = node.partner?.reason, !fault.isEmpty {
+            concerns.append("No second copy: \(fault).")
+        }
         if node.diskFreeBytes < Self.littleSpace {
             concerns.append("Only \(DisplayText.bytes(node.diskFreeBytes)) of the disk are free.")
         }
@@ -83,7 +86,7 @@ extension PluginResult {
             figures: [
                 "disk_free=\(node.diskFreeBytes)B", "memory=\(node.residentBytes)B",
                 "certificate=\(node.certificateDays)",
-            ])
+            ] + (node.copies.map { ["copies=\($0)"] } ?? []))
     }
 }
 

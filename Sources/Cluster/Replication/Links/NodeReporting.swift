@@ -12,8 +12,12 @@ package struct NodeReporting: Sendable {
     let certificate: OwnCertificate
     let backups: Backups
     let refused: RefusedCards
+    let node: TerritoryNode
 
-    package init(files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards) {
+    package init(
+        files: OpenedFiles, certificate: OwnCertificate, backups: Backups, refused: RefusedCards, node: TerritoryNode
+    ) {
+        self.node = node
         self.files = files
         self.certificate = certificate
         self.backups = backups
@@ -45,17 +49,19 @@ package struct NodeReporting: Sendable {
                 last = report
             }
             // An operator who has made a backup waits for the centre's warning to end, so that is reported at once.
+            // So is a lost or regained copy.
             let end = ContinuousClock.now + Self.pause
             repeat {
                 do { try await Task.sleep(for: .seconds(2)) } catch { return }
             } while .now < end && LastBackup.load(files.directory).data?.moment ?? 0 == report.backup.milliseconds
+                && node.partner?.copies ?? 0 == report.copies
         }
     }
 
     package var report: NodeReport {
         let backup = LastBackup.load(files.directory).data
         let rehearsal = RehearsalNote.load(files.directory)
-        return NodeReport(
+        var report = NodeReport(
             freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateEnd: certificate.identity.life.end,
             backup: .init(milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed),
@@ -67,6 +73,10 @@ package struct NodeReporting: Sendable {
                     .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))
                 }
             }, webCertificateEnd: HTTPSCertificate.shared.nearEnd, refused: refused.rows)
+        if let partner = node.partner {
+            (report.copies, report.oneCopySince) = (UInt32(partner.copies), partner.oneCopySince ?? 0)
+        }
+        return report
     }
 }
 
@@ -90,6 +100,8 @@ extension NodeReportAnswer {
             LogMessageAnswer(
                 at: Moments.text(milliseconds: $0.milliseconds), level: "error", text: Masking.text($0.text))
         }
+        if report.copies > 0 { copies = UInt64(report.copies) }
+        if report.copies == 1 { oneCopySince = Moments.text(milliseconds: report.oneCopySince) }
         guard report.webCertificateEnd > 0 else { return }
         webCertificateEnd = Moments.text(milliseconds: report.webCertificateEnd * 1_000)
     }

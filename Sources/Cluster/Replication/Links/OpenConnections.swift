@@ -53,6 +53,12 @@ package final class OpenConnections: Sendable {
         state.withLock { $0.open[session.number] }?.post(.uplink(message), message.priority)
     }
 
+    func send(_ message: PartnerMessage, to session: Session) {
+        // Acknowledgements and signs of life must not wait behind this node's own entries.
+        let priority: Priority = if case .entries = message { .data } else { .control }
+        state.withLock { $0.open[session.number] }?.post(.partner(message), priority)
+    }
+
     /// Sends a message on every open connection.
     func broadcast(_ message: Message) {
         for connection in state.withLock({ Array($0.open.values) }) { connection.post(message, .control) }

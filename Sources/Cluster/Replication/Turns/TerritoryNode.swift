@@ -32,6 +32,12 @@ package actor TerritoryNode: TurnTaking {
     private let onCommit: @Sendable ([[AppendedEntry]], TerritoryState) -> Void
     private let storing: TerritoryStoring
     package nonisolated let lines = OpenConnections()
+    package nonisolated let partnerLines = OpenConnections()
+    /// Stored before the answers of a turn leave, so that no answer claims the copies of an earlier turn.
+    private nonisolated let partnerStanding: Mutex<PartnerStanding?>
+    /// Orders of the role to dial the partner.
+    nonisolated let partnerCalls: AsyncStream<Void>
+    private let callPartner: AsyncStream<Void>.Continuation
     package nonisolated let watch = TurnWatch()
     /// Reason why no document is registered, as of the last turn. Probes read it without waiting for a turn.
     package nonisolated let registrationStop = Mutex<Unavailability?>(.starting)
@@ -94,7 +100,12 @@ package actor TerritoryNode: TurnTaking {
         self.onCommit = onCommit
         self.onFatal = onFatal
         (dialing, dial) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+        (partnerCalls, callPartner) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+        partnerStanding = Mutex(PartnerStanding(role))
     }
+
+    /// State of the second copy; nil for a node without a partner.
+    package nonisolated var partner: PartnerStanding? { partnerStanding.withLock { $0 } }
 
     /// State of the role for answers to callers.
     package var standing: Standing {
@@ -122,11 +133,12 @@ package actor TerritoryNode: TurnTaking {
         give(.traffic(sent: traffic.wireOut, received: traffic.wireIn))
     }
 
-    /// Progress of the logs that former seats of this territory wrote.
-    package nonisolated var formers: [FormerProgress] { store.recovered.formers }
+    /// Progress of the logs that the other seats of this territory wrote.
+    package nonisolated var formers: [FormerProgress] { store.formers }
 
     /// Runs the waiting turns, the last of this node. Callers whose entries are not stored get an answer that says so.
     package func finish() {
+        give(.partner(.stopping))
         drainTurns()
         isHalted = true
         closeReplies()
@@ -182,6 +194,7 @@ package actor TerritoryNode: TurnTaking {
                 carryOut { () throws(StorageError) in try store.mark(commit.marks) }
             }
             deferred = turn.deferred
+            if role.pairing != nil { partnerStanding.withLock { $0 = PartnerStanding(role) } }
             for remark in turn.remarks { logger.notice("\(remark)") }
             for effect in turn.immediateEffects { carryOut { () throws(StorageError) in try perform(effect) } }
             for effect in turn.effectsAfterCommit { carryOut { () throws(StorageError) in try release(effect) } }
@@ -296,7 +309,19 @@ package actor TerritoryNode: TurnTaking {
         case .reseated(let answer): try reseating.reseat(answer, store)
         case .restartProcess: reseating.reopen()
         case .startDecided: settled.reach()
-        case .partner: break
+        case .partner(let effect): release(effect)
+        }
+    }
+
+    private func release(_ effect: PartnerEffect) {
+        switch effect {
+        case .call: callPartner.yield()
+        case .send(let session, let message): partnerLines.send(message, to: session)
+        case .close(let session, let reason): partnerLines.close(session, reason: reason)
+        case .read(let session, let after, let maximumBytes):
+            readBeside { store throws(StorageError) in
+                .partner(try store.partnerRead(session, after: after, maximumBytes: maximumBytes))
+            }
         }
     }
 

@@ -10,6 +10,8 @@ extension Territory {
     /// State of the second copy; nil for a node without `PartnerSettings`.
     package var pairing: Pairing? { partnership?.pairing }
 
+    package var partnerSettings: PartnerSettings? { partnership?.settings }
+
     /// Reason why a node that requires two copies registers nothing now.
     var missingCopy: Unavailability? {
         guard let partnership, partnership.settings.requiresCopy else { return nil }

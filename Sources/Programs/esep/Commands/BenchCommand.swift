@@ -13,6 +13,7 @@ struct BenchCommand: Command {
 
               registration   one NDJSON stream at an offline territory: documents a second, early and late
               single         single documents over HTTP, 16 clients and one
+              partner        single documents and a stream at a node with a partner, beside a node without one
               catchup        a backlog after a reconnect: sent, archived, merged, accounted and acknowledged
               person         person find by IIN at the centre
               report         form 1-M of one month, all territories

@@ -19,8 +19,7 @@ struct NodeAddress: Command {
 
               esep node address --centre 10.0.0.9:7510 --data /var/lib/esep/kz-75-1
 
-            A territory's node listens only for its partner. One of the two needs the address of the other. Both \
-            changes take effect within a second.
+            A territory's node listens only for its partner. One of the two needs the address of the other.
 
               esep node address 10.0.75.1:7511 --data /var/lib/esep/kz-75-1
               esep node address --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2
@@ -63,7 +62,7 @@ struct NodeAddress: Command {
         if listen != nil, !addresses.isOfCentre {
             Console.say("The node listens there for its partner. To change the address of the centre, give --centre.")
         }
-        if listen != nil && addresses.isOfCentre || http != nil {
+        if listen != nil || http != nil || partner != nil {
             Console.say("The node uses the new address from its next start.")
         }
     }

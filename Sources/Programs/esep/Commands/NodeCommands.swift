@@ -237,12 +237,7 @@ struct NodeStatusCommand: NodeCommand {
         table.add("entries\(scope)", DisplayText.grouped(status.entries))
         table.add("line", lineText(raw: status.lineBytesRaw, sent: status.lineBytesSent))
         for fault in status.lineFaults { table.add(LineFaultText.title, LineFaultText.text(fault)) }
-        if let copies = status.copies, let partner = status.partner {
-            table.add(
-                "copies", "\(copies)" + (partner.requiredCopies > 1 ? ", \(partner.requiredCopies) required" : ""))
-            let since = partner.oneCopySince.map { ", one copy since \(LocalTime.text($0)) (UTC+5)" } ?? ""
-            table.add("partner", (partner.node.isEmpty ? "" : partner.node + ": ") + partner.state + since)
-        }
+        if let copies = status.copies, let partner = status.partner { Self.add(partner, copies: copies, to: &table) }
         if let cap = status.cap { table.add("cap", FreshnessText.text(cap)) }
         table.add("memory", DisplayText.bytes(status.residentBytes))
         table.add("disk free", DisplayText.bytes(status.diskFreeBytes))
@@ -256,6 +251,16 @@ struct NodeStatusCommand: NodeCommand {
         Console.say(table.text)
         for warning in status.warnings { Console.say("warning: \(warning)") }
         if let seating = status.seating { Console.say("\n" + SeatingText.text(seating, of: status.name, all: true)) }
+    }
+
+    private static func add(_ partner: PartnerAnswer, copies: UInt64, to table: inout Table) {
+        let since = partner.oneCopySince.map { " since \(LocalTime.text($0)) (UTC+5)" } ?? ""
+        table.add("copies", "\(copies)\(since)" + (partner.requiredCopies > 1 ? "; 2 are required" : ""))
+        if !partner.node.isEmpty { table.add("partner", partner.node) }
+        table.add("pairing", partner.reason.isEmpty ? partner.state : "\(partner.state): \(partner.reason)")
+        guard copies < 2 else { return }
+        if let heard = partner.lastContact { table.add("partner known until", "\(LocalTime.text(heard)) (UTC+5)") }
+        table.add("partner's backlog here", DisplayText.grouped(partner.backlog))
     }
 }
 

@@ -62,6 +62,15 @@ extension LocalNodeFactory {
             isOfCentre: configuration.role == .centre)
     }
 
+    /// Throws if the node could never have the second copy that `--copies 2` requires.
+    static func requirePartner(_ configuration: NodeConfiguration) throws(NodeError) {
+        guard configuration.role == .territory else { throw .partnersOnlyAtTerritories("copies") }
+        guard configuration.listen == nil, configuration.partner == nil else { return }
+        throw NodeError(
+            .invalid, "--copies 2 needs a partner, and this node has no address for one. The node was not started.",
+            remedy: "See `esep node address --help`.", field: "copies")
+    }
+
     /// Throws if the node cannot have a partner at the given address.
     static func checkPartner(_ configuration: NodeConfiguration) throws(NodeError) {
         guard let partner = configuration.partner else { return }

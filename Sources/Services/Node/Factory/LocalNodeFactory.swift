@@ -80,6 +80,7 @@ package struct LocalNodeFactory: Sendable {
         if files.configuration.role == .territory, options.httpNames?.isEmpty == false || options.httpAuthority != nil {
             throw .namesNeedAuthority
         }
+        if options.copies > 1 { try Self.requirePartner(files.configuration) }
         do throws(StorageError) {
             try NodeCertificates.sealKey(files)
         } catch {
@@ -91,7 +92,9 @@ package struct LocalNodeFactory: Sendable {
         if FileSystem(of: files.directory.root.path).copiesOnWrite { logger.warning("\(Self.copyOnWriteWarning)") }
         let catalogue = try Self.catalogue()
         switch files.configuration.role {
-        case .territory: return try TerritoryService(files, catalogue: catalogue, peer: options.peer, logger: logger)
+        case .territory:
+            return try TerritoryService(
+                files, catalogue: catalogue, peer: options.peer, copies: options.copies, logger: logger)
         case .centre:
             if let authority = options.httpAuthority { try APICertificate.choose(authority, &files) }
             let names = try APICertificate.names(options.httpNames, files)

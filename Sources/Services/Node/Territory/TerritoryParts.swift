@@ -25,7 +25,8 @@ package struct TerritoryParts {
 
     /// - Parameter law: the program's own editions. The received decisions are applied to it.
     package init(
-        _ files: OpenedFiles, law: LawInForce, level: LevelInForce, salt: UInt64, _ logger: Logger
+        _ files: OpenedFiles, law: LawInForce, level: LevelInForce, salt: UInt64, partner: PartnerSettings? = nil,
+        _ logger: Logger
     ) throws(StorageError) {
         let seat = files.configuration.territorySeat
         let trees = try files.keyring.trees()
@@ -79,7 +80,7 @@ package struct TerritoryParts {
             logger: logger)
         role = Territory(
             seat: seat, state: store.recovered, told: store.toldIndex, trust: isInPlace ? .unconfirmed : .copied,
-            hasIndex: index.lacks == 0)
+            hasIndex: index.lacks == 0, partner: partner)
         (self.law, self.store, self.index, self.opener) = (law, store, index, opener)
     }
 }

@@ -8,7 +8,10 @@ import Synchronization
 extension TerritoryService {
     var condition: NodeCondition {
         let stop = node.registrationStop.withLock { $0 }?.sentence
-        return NodeCondition(hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
+        var condition = NodeCondition(
+            hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
+        condition.copies = node.partner?.copies
+        return condition
     }
 
     func health(_ standing: TerritoryNode.Standing) -> HealthAnswer {

@@ -44,6 +44,12 @@ extension TerritoryService {
         status.health = health(standing)
         status.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         status.lineFaults = lineFaults
+        if let partner = node.partner {
+            (status.copies, status.partner) = (UInt64(partner.copies), partner.answer)
+            status.warnings += partner.warnings
+        }
+        status.warnings += [partnerLink?.warning].compactMap(\.self)
+        status.refusedMessages = partnerLink?.refusedCount ?? 0
         if let stop = standing.registrationStop {
             status.readOnly(stop.sentence)
             if [.starting, .indexing].contains(stop) { status.state = "starting" }

@@ -25,6 +25,8 @@ final class TerritoryService: SignalledNode, DocumentService {
     let drafters: DrafterPool
     let forms: UnsentFormRows
     let link: CentreLink
+    /// Nil for a node that has no address of a partner, and none for a partner.
+    let partnerLink: PartnerLink?
     let own: OwnCertificate
     let logger: Logger
     let signIns: SignIns
@@ -42,7 +44,7 @@ final class TerritoryService: SignalledNode, DocumentService {
     private let indexing: TerritoryIndexing
     let backups: Backups
 
-    init(_ files: OpenedFiles, catalogue: Catalogue, peer: String?, logger: Logger) throws(NodeError) {
+    init(_ files: OpenedFiles, catalogue: Catalogue, peer: String?, copies: Int, logger: Logger) throws(NodeError) {
         self.files = files
         self.logger = logger
         let configuration = files.configuration
@@ -64,8 +66,9 @@ final class TerritoryService: SignalledNode, DocumentService {
                 cluster: configuration.clusterBytes,
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity), highest: files.highest))
         self.law = law
+        let partner = PartnerSettings(configuration, copies: copies)
         let parts = try NodeError.translated(
-            TerritoryParts(files, law: law, level: levelInForce, salt: salt, logger))
+            TerritoryParts(files, law: law, level: levelInForce, salt: salt, partner: partner, logger))
         let node = TerritoryNode(
             role: parts.role, storing: parts.storing, moving: parts.moving, reseating: reseating,
             directory: files.directory.root.path, logger: logger,
@@ -80,13 +83,17 @@ final class TerritoryService: SignalledNode, DocumentService {
         forms = UnsentFormRows(files, logger)
         backups = Backups(files, of: node, level: levelInForce, logger: logger)
         signIns = SignIns(territory: node, drafters: drafters, level: levelInForce, logger)
+        partnerLink = partner.map { _ in
+            PartnerLink(node: node, configuration, certificate: own, level: levelInForce, logger: logger)
+        }
         link = CentreLink(
             node: node, certificate: own, credentials: ReceivedCredentials(keyring: files.keyring, logger: logger),
             addresses: CentreAddresses(
                 given: peer.map { $0.split(separator: ",").map(String.init) }, files.configuration,
                 in: files.directory, logger: logger),
             faults: LineFaults(logger: logger), level: levelInForce,
-            reporting: NodeReporting(files: files, certificate: own, backups: backups, refused: refusedCards),
+            reporting: NodeReporting(
+                files: files, certificate: own, backups: backups, refused: refusedCards, node: node),
             reseating: reseating,
             logger: logger)
     }
@@ -103,6 +110,7 @@ final class TerritoryService: SignalledNode, DocumentService {
                     await self.link.run()
                 }
                 group.addTask { await self.tick() }
+                if let partnerLink { group.addTask { await partnerLink.run() } }
                 group.addTask { await self.reportWrongCodes() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendErasures() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendForms() }
@@ -122,6 +130,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         saveProceedings()
         refusedCards.save()
         await node.finish()
+        node.partnerLines.closeAll(reason: "the node stops")
         // Throws if a sync has failed since the node was asked to stop. The next start then reads from the disk.
         try await stopping.wait()
         forms.close()
