@@ -37,6 +37,10 @@ extension TerritoryWriter {
         let past = TerritorySeat(cluster: cluster, territory: territory, author: common.author, seat: 1)
         let before = try LogRows.chain(connection, seat: past, before: common.index + 1)
         let number = try seatNumber(of: common.author)
+        // Receipts for another node's log are about the centre's entries, also where the copy has others.
+        let isCopy = try TerritorySeating.formers(connection).contains {
+            $0.author == common.author && $0.kind != .continued
+        }
         var chain = LogChain(
             index: common.index,
             digest: try LogRows.digest(connection, seat: past, at: common.index, from: before))
@@ -44,7 +48,7 @@ extension TerritoryWriter {
         while chain.index < last {
             let entries = try LogRows.read(
                 connection, author: common.author, from: chain.index + 1, maximumBytes: 1 << 20,
-                maximumEntries: 1_024)
+                maximumEntries: Int(min(1_024, last - chain.index)))
             guard !entries.isEmpty else {
                 throw StorageError.damaged(file: connection.file, what: "entry \(chain.index + 1) is missing")
             }
@@ -55,14 +59,14 @@ extension TerritoryWriter {
                 let at = LogAddress(author: common.author, index: chain.index)
                 let entry = AsideEntry(
                     at: at, digest: chain.digest, salt: try salt(of: at), bytes: bytes, seat: number,
-                    confirmed: try ReceiptRows.confirmed(at, connection))
+                    confirmed: isCopy ? nil : try ReceiptRows.confirmed(at, connection))
                 _ = try run.insert(entry, after: before, connection, of: seat)
             }
         }
         let end = LogAddress(author: common.author, index: (1 << 40) - 1).packed
         try reopen(without: common.packed + 1...end)
-        try deleteReceipts(after: common)
-        for (table, column) in Self.dependentRows {
+        if !isCopy { try deleteReceipts(after: common) }
+        for (table, column) in Self.dependentRows + (isCopy ? [] : Self.receivedRows) {
             let delete = try connection.statement("DELETE FROM \(table) WHERE \(column) > ? AND \(column) <= ?")
             try delete.run(common.packed, end)
         }
@@ -70,9 +74,9 @@ extension TerritoryWriter {
 
     private static let dependentRows = [
         ("entries", "at"), ("chain", "at"), ("numbers", "at"), ("amendments", "at"), ("unlinked", "at"),
-        ("salts", "at"),
-        ("journal", "at"), ("receipts", "first"), ("findings", "at"), ("origin", "stands"),
+        ("salts", "at"), ("journal", "at"), ("origin", "stands"),
     ]
+    private static let receivedRows = [("receipts", "first"), ("findings", "at")]
 
     private func seatNumber(of author: AuthorNumber) throws -> UInt32 {
         try seat.number(of: author, TerritorySeating.formers(connection)) ?? 0

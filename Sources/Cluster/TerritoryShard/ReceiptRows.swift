@@ -103,15 +103,20 @@ extension TerritoryStore {
     /// Returns the confirmed numbers received for own entries after `index`, split into messages for the recovered
     /// centre. Numbers after a gap are left out, because they were not received in order. The first messages bring back
     /// decisions that the centre has lost.
-    package func told(after index: EntryIndex) throws(StorageError) -> [Uplink.ReceivedNumbers] {
-        try file.read { connection in
-            let begin = LogAddress(author: seat.author, index: 0).packed
+    ///
+    /// - Parameter other: author of a copied log, to report its numbers without decisions; nil for the own log.
+    package func told(
+        of other: AuthorNumber? = nil, after index: EntryIndex
+    ) throws(StorageError) -> [Uplink.ReceivedNumbers] {
+        let author = other ?? seat.author
+        return try file.read { connection in
+            let begin = LogAddress(author: author, index: 0).packed
             let select = try connection.statement(
                 "SELECT first, year, serials FROM receipts WHERE first > ? AND first < ? ORDER BY first")
             select.bind(
-                LogAddress(author: seat.author, index: index).packed - Int64(ReceiptRows.longest), begin + 1 << 40)
-            var all = try LostActs.messages(connection).map {
-                Uplink.ReceivedNumbers(author: seat.author.number, through: index, items: $0, isLast: false)
+                LogAddress(author: author, index: index).packed - Int64(ReceiptRows.longest), begin + 1 << 40)
+            var all = try (other == nil ? LostActs.messages(connection) : []).map {
+                Uplink.ReceivedNumbers(author: author.number, through: index, items: $0, isLast: false)
             }
             var through = index
             var items: [[UInt8]] = []
@@ -125,7 +130,7 @@ extension TerritoryStore {
                 guard first <= through + 1 else { break }
                 let item = DownlinkItem.receipts(
                     Receipts(
-                        author: seat.author, first: through + 1, year: UInt16(clamping: select.integer(1)),
+                        author: author, first: through + 1, year: UInt16(clamping: select.integer(1)),
                         confirmed: Array(serials.dropFirst(Int(through + 1 - first))), findings: [])
                 ).encoded()
                 items.append(item)
@@ -134,12 +139,12 @@ extension TerritoryStore {
                 if bytes >= UplinkLimits.toldBytes {
                     all.append(
                         Uplink.ReceivedNumbers(
-                            author: seat.author.number, through: through, items: items, isLast: false))
+                            author: author.number, through: through, items: items, isLast: false))
                     (items, bytes) = ([], 0)
                 }
             }
             select.reset()
-            all.append(Uplink.ReceivedNumbers(author: seat.author.number, through: through, items: items, isLast: true))
+            all.append(Uplink.ReceivedNumbers(author: author.number, through: through, items: items, isLast: true))
             return all
         }
     }

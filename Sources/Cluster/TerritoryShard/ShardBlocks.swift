@@ -47,7 +47,8 @@ package struct ShardBlocks {
             return true
         }
         // The centre sends no key of a correction that has written a destroyed person anew, and no act names its slot.
-        return !hasKey && !matters.isEmpty && !opens && !isOwn(at.author)
+        let isCopied = store.formers.contains { $0.author == at.author && $0.kind != .continued }
+        return !hasKey && !matters.isEmpty && !opens && (isCopied || !isOwn(at.author))
     }
 
     private func isOwn(_ author: AuthorNumber) -> Bool {

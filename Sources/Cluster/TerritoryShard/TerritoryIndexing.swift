@@ -23,7 +23,7 @@ package struct TerritoryIndexing: Sendable {
         store: TerritoryStore, index: NodeIndex, opener: any BlockDecryptor, blind: BlindIndexKey, catalogue: Catalogue
     ) {
         self.store = store
-        own = Set(store.recovered.formers.map(\.author) + [store.seat.author])
+        own = Set(store.formers.map(\.author) + [store.seat.author])
         self.index = index
         self.opener = opener
         self.blind = blind
@@ -161,6 +161,19 @@ package struct TerritoryIndexing: Sendable {
             after = last.at
             try report.add(EntryIndex(entries.count))
         }
+    }
+
+    /// Indexes the amendments that arrived before these entries, which open their records. The downlink and the logs of
+    /// other nodes reach a node in any order.
+    package func addWaiting(for entries: [AppendedEntry]) throws(StorageError) {
+        guard store.hasUnlinked else { return }
+        let openings = entries.filter { $0.indexed?.document.opening == $0.at }.map(\.at)
+        let read = try store.amendments(of: openings).map { at, bytes throws(StorageError) in
+            try self.read(bytes, at: at)
+        }
+        var known = try index.knownSoFar(read.compactMap(\.identity))
+        let waiting = read.filter { $0.identity.map { known[$0] == nil } ?? false }
+        try index.insert(try appended(waiting, after: &known), areLast: false)
     }
 
     /// Stored entry after decoding.

@@ -126,6 +126,9 @@ package final class TerritoryStore: Sendable {
         }
     }
 
+    /// True if an amendment may have arrived before the opening of its record.
+    var hasUnlinked: Bool { memory.withLock { $0.hasUnlinked } }
+
     package var aside: AsideEntries { AsideEntries(file: file, seat: seat) }
 
     func kindNumber(_ kind: String) -> Int64? {

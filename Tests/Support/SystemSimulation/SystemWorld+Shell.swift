@@ -146,7 +146,7 @@ extension SystemWorld {
             callers.isAnswered(ticket.number)
             try oracle.answered(ticket, outcomes, by: host)
         case .send(let session, let message): try send(message, on: session, isUpward: true)
-        case .readLog, .readDigest:
+        case .readLog, .readDigest, .readCopy:
             agenda.add(.readTerritory(host, run: host.run, effect), after: chance.next(in: 0...mix.turn))
         case .close(let session, _): close(session)
         case .reseated(let answer): try seated(host, answer)
@@ -168,6 +168,7 @@ extension SystemWorld {
         case .readLog(let session, let first, let maximumBytes):
             let entries = try store.readLog(from: first, maximumBytes: min(maximumBytes, mix.batchBytes))
             give(.logRead(session, first: first, entries: entries), to: host)
+        case .readCopy(let read): give(try store.read(read), to: host)
         case .readDigest(let session, let index):
             if let digest = try store.digest(at: index) { give(.digestRead(session, digest), to: host) }
         default: break

@@ -241,7 +241,8 @@ final class TerritoryHost {
         let documents = try index.known(role.reads(for: inputs))
         return TerritoryRows(
             documents: documents, local: local ?? [],
-            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [])
+            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [],
+            digests: try store.digests(of: role.copyReads(for: inputs)))
     }
 
     /// - Returns: the entries that were written to the node's own log.

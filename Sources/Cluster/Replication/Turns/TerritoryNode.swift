@@ -110,12 +110,15 @@ package actor TerritoryNode: TurnTaking {
     /// State of the role for answers to callers.
     package var standing: Standing {
         Standing(
-            state: role.state, unavailability: role.unavailability, registrationStop: role.registrationStop,
+            state: role.state, lacksCopiedEntries: role.lacksCopiedEntries, unavailability: role.unavailability,
+            registrationStop: role.registrationStop,
             clockOffset: role.clockOffset, trust: role.trust, cap: role.cap, stalledSeconds: role.stalledSeconds)
     }
 
     package struct Standing: Sendable {
         package var state: TerritoryState
+        /// True while the centre has entries of another node of the territory that this node lacks.
+        package var lacksCopiedEntries: Bool
         /// Reason why nothing can be written now.
         package var unavailability: Unavailability?
         /// Reason why no document is registered now.
@@ -305,6 +308,7 @@ package actor TerritoryNode: TurnTaking {
                 try BundleKeys(keyring: keyring).dropAll()
                 return .toldRead(session, try store.told(after: index))
             }
+        case .readCopy(let read): readBeside { store throws(StorageError) in try store.read(read) }
         case .close(let session, let reason): lines.close(session, reason: reason)
         case .reseated(let answer): try reseating.reseat(answer, store)
         case .restartProcess: reseating.reopen()
@@ -358,7 +362,7 @@ extension TerritoryInput {
     /// True if the input belongs to a session and has no use after the session is closed.
     fileprivate var isOfLine: Bool {
         switch self {
-        case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead: true
+        case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead, .copyRead: true
         case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .space, .seed,
             .moved,
             .clockHeard, .clockTrusted, .indexed, .partner, .tick:

@@ -47,7 +47,8 @@ package struct TerritoryStoring: Sendable {
             local: try role.formerReads(for: inputs).map { wanted throws(StorageError) in
                 try store.entries(from: wanted.first, count: wanted.count)
             } ?? [],
-            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [])
+            setAside: role.mayKnowSetAside ? try store.aside.displaced(among: documents) : [],
+            digests: try store.digests(of: role.copyReads(for: inputs)))
     }
 
     /// Returns nil if the turn stores nothing.
@@ -72,6 +73,10 @@ package struct TerritoryStoring: Sendable {
             // The downlink can bring a partner's entry from beyond the end of the copy. That is no progress of the copy.
             let copies = store.formers.filter { $0.kind != .continued }
             try index.insert([], upTo: copies.map { LogAddress(author: $0.author, index: $0.local) })
+        }
+        if index.lacks == 0, !turn.taken.isEmpty, store.formers.contains(where: { $0.kind != .continued }) {
+            try TerritoryIndexing(store: store, index: index, opener: opener, blind: blind, catalogue: law.catalogue)
+                .addWaiting(for: logs.dropFirst().flatMap { $0 })
         }
         if !turn.taken.isEmpty { try index.cover(downlink: downlink) }
         return Commit(logs: logs, marks: marks, duration: duration)
@@ -141,6 +146,8 @@ package struct TerritoryStoring: Sendable {
             try keyring.grant(keys.map { ($0.author.number, $0.leaf, $0.key) })
             for key in keys { opener.grant(author: key.author.number, leaf: key.leaf, key: key.key) }
         }
+        if !turn.keys.isEmpty { try keyring.complete(with: turn.keys.map { ($0.author, $0.node) }) }
+        for author in Set(turn.keys.map(\.author)) { opener.learn(author: author, tree: try keyring.tree(of: author)) }
         for case .bundleEpoch(let epoch) in turn.taken {
             try BundleKeys(keyring: keyring).learn(epoch.number, key: epoch.key)
         }

@@ -43,6 +43,7 @@ package struct Territory: Sendable {
     var askedForReport: Session?
     var restoring = Restoring()
     var partnership: Partnership?
+    var others = OtherLogs()
     /// Start entry of this run until it is appended. It cannot be appended while the node must not write.
     var start: ControlEntry?
     var hasSpace = true
@@ -104,6 +105,8 @@ package struct Territory: Sendable {
                 identities += downlink.records
             case .digestRead:
                 for downlink in uplink.unread { identities += downlink.records }
+            case .received(_, .former(let batch)) where copy(of: batch.author) != nil:
+                identities += batch.documents
             case .received(_, .former(let batch)):
                 identities += batch.entries.compactMap { EntryCodec.record(of: $0) }
             case .partner(.received(_, .entries(let batch))):
@@ -111,7 +114,7 @@ package struct Territory: Sendable {
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
-                .capped, .logRead, .toldRead,
+                .capped, .logRead, .toldRead, .copyRead,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:
                 continue
             }
@@ -122,6 +125,7 @@ package struct Territory: Sendable {
     /// Processes the inputs. `rows` holds the results of `reads(for:)`.
     package mutating func step(_ inputs: [TerritoryInput], rows: TerritoryRows, at moment: Moment) -> TerritoryTurn {
         var work = TurnWork(rows: rows, moment: moment, before: state)
+        work.localFirst = formerReads(for: inputs)?.first
         if let remark = clock.remark(behind: state.stamp.milliseconds, moment) { work.turn.remarks.append(remark) }
         judgeClock(&work)
         for (position, input) in inputs.enumerated() {
@@ -131,7 +135,9 @@ package struct Territory: Sendable {
             }
             take(input, &work)
         }
+        tendOtherLogs(&work)
         settlePartnership(&work)
+        orderDelivery()
         perform(uplink.appended(to: held), &work)
         if let taken = work.takenUpTo, let session {
             work.turn.effectsAfterCommit.append(.send(session, .downlinkTaken(position: taken)))
@@ -168,7 +174,7 @@ package struct Territory: Sendable {
         case .access(let ticket, let entry):
             record(entry, for: ticket, &work)
         case .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage, .capped, .logRead,
-            .digestRead, .toldRead:
+            .digestRead, .toldRead, .copyRead:
             takeLink(input, &work)
         case .carried(let ticket, let frontier, let downlink):
             takeCarried(ticket, frontier, downlink, &work)

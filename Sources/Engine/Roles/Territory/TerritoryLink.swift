@@ -12,6 +12,7 @@ extension Territory {
                 work.turn.effectsAfterCommit.append(.close(older, reason: "a newer connection has replaced this one"))
             }
             session = newer
+            others = OtherLogs(differing: others.differing)
             dialling.connected(now: now)
             // Messages leave after the commit, so they may refer to entries of this turn.
             perform(uplink.appended(to: held), &work)
@@ -36,6 +37,7 @@ extension Territory {
             perform(uplink.read(first: first, entries: entries, now: now), &work)
         case .toldRead(let from, let told) where from == session:
             for message in told { work.turn.effectsAfterCommit.append(.send(from, .told(message))) }
+        case .copyRead(let from, let first, let entries) where from == session: carry(entries, first: first, &work)
         case .digestRead(let from, let own) where from == session:
             perform(uplink.digestRead(own), &work)
         default:
@@ -75,9 +77,10 @@ extension Territory {
                 noteTime(ofCentre: wall, &work)
                 awaitDownlink(through: downlinkLast, &work)
                 reportLostDecisions(on: session, &work)
+            case .former(let batch) where copy(of: batch.author) != nil: take(fetched: batch, &work)
             case .former(let batch):
                 take(former: batch, &work)
-            case .logs: continue
+            case .logs(let logs): take(logs, &work)
             case .recovered(let recovered):
                 take(recovered, on: session, &work)
             case .reseated(let answer):

@@ -31,6 +31,8 @@ package enum TerritoryInput: Sendable {
     case digestRead(Session, Frontier)
     /// Confirmed numbers of own entries, for a recovered centre, in one or more messages. Answers `readTold`.
     case toldRead(Session, [ReceivedNumbers])
+    /// Entries of the copy of another node's log. Answers `CopyRead.entries`.
+    case copyRead(Session, first: LogAddress, entries: [[UInt8]])
     /// A receipt that arrived as a file: the centre's frontier and downlink items. The caller has compared the digest
     /// of the frontier with the own log. `EffectAfterCommit.carried` answers.
     case carried(Ticket, Frontier, Downlink)
@@ -57,13 +59,17 @@ package struct TerritoryRows: Sendable {
     package var local: [[UInt8]]
     /// Documents whose indexed address now holds a different entry. Looked up only while `Territory.mayKnowSetAside`.
     package var setAside: Set<RecordID>
+    /// Chained digests after the entries that `copyReads` names.
+    package var digests: [LogAddress: Digest]
 
     package init(
-        documents: [RecordID: KnownDocument] = [:], local: [[UInt8]] = [], setAside: Set<RecordID> = []
+        documents: [RecordID: KnownDocument] = [:], local: [[UInt8]] = [], setAside: Set<RecordID> = [],
+        digests: [LogAddress: Digest] = [:]
     ) {
         self.documents = documents
         self.local = local
         self.setAside = setAside
+        self.digests = digests
     }
 }
 
@@ -83,6 +89,8 @@ package struct TerritoryTurn: Sendable {
     package var moved: [MovedRow] = []
     /// Progress of the former logs, if it has changed.
     package var formers: [FormerProgress] = []
+    /// Keys of other nodes of the territory. They are in the keyring before the turn is committed.
+    package var keys: [Reseated.Key] = []
     /// State to store in the same transaction; nil if it has not changed.
     package var state: TerritoryState?
     /// False if no effect depends on the commit. It then needs no sync.
@@ -116,6 +124,7 @@ extension TerritoryTurn {
         case readDigest(Session, EntryIndex)
         /// Look up the confirmed numbers of own entries after this one. `toldRead` returns them.
         case readTold(Session, after: EntryIndex)
+        case readCopy(CopyRead)
         /// Close the connection after its last message has left. `linkDown` need not follow.
         case close(Session, reason: String)
         /// The node has a new seat. Store the new author's key tree, then the new identity. Then restart the process.

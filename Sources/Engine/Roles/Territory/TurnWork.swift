@@ -9,6 +9,9 @@ struct TurnWork {
     private let rows: TerritoryRows
     /// Stored entries of a former log, for the comparison with an incoming batch.
     var local: [[UInt8]] { rows.local }
+    /// Address of the first entry in `local`.
+    var localFirst: LogAddress?
+    var digests: [LogAddress: Digest] { rows.digests }
     /// Documents that this turn has written, so that it recognises their repeats and corrections.
     var written: [RecordID: KnownDocument] = [:]
     /// Last common entry of each former log whose later entries this turn sets aside.

@@ -258,7 +258,9 @@ package final class NodeIndex: Sendable {
     }
 
     /// Adds the entries of a territory's turn. Their terms find the opening of the record.
-    package func insert(_ appended: [AppendedEntry]) throws(StorageError) {
+    ///
+    /// - Parameter areLast: false for entries that are indexed late, after others of their log.
+    package func insert(_ appended: [AppendedEntry], areLast: Bool = true) throws(StorageError) {
         guard let last = appended.last else { return }
         // Entries are read in their list, because a copy of one takes longer than this work.
         let documents = appended.indices.compactMap { place in
@@ -269,7 +271,7 @@ package final class NodeIndex: Sendable {
                     terms: indexed.tokens.map { Term(token: $0, value: opening) })
             }
         }
-        try insert(documents, upTo: [last.at])
+        try insert(documents, upTo: areLast ? [last.at] : [])
     }
 
     /// True if full lots wait because the disk is full. Otherwise the thread that inserted them has written them.

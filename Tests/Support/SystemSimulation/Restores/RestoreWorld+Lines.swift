@@ -99,6 +99,7 @@ extension RestoreWorld {
             territory.inbox.append(.logRead(session, first: first, entries: entries))
         case .readDigest(let session, let index):
             if let digest = try store.digest(at: index) { territory.inbox.append(.digestRead(session, digest)) }
+        case .readCopy(let read): territory.inbox.append(try store.read(read))
         case .readTold(let session, let index): territory.inbox.append(.toldRead(session, try store.told(after: index)))
         case .close(let session, _): if territory.session == session { close(territory) }
         case .reseated(let answer): try process.reseating.reseat(answer, store)
