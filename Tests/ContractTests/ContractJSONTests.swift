@@ -41,6 +41,11 @@ import Testing
     @Test(arguments: [
         DocumentAnswer.registered(line: 1, number: "KZ-75/2026/CR-1/000123-P"),
         .repeated(line: 1_000_000, number: "KZ-75/2026/CR-1/000123-P2"),
+        .registered(line: 7, number: "KZ-75/2026/CR-1/000123-P", copies: 2),
+        .repeated(line: 8, number: "KZ-75/2026/CR-1/000123-P2", copies: 1),
+        .registered(
+            line: 9, number: "KZ-75/2026/CR-1/000124-P",
+            warnings: [.init(code: "V107", field: "name", message: "M", remedy: "R")], copies: 1),
         .refused(line: 3, problems: [.init(code: "V009", field: "region", message: "\"М\"\n", remedy: "")]),
         .sound(line: 3, warnings: [.init(code: "V107", field: "name", message: "M", remedy: "R")]),
         .stopped(line: 4, .invalid("cut")),

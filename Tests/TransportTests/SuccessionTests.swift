@@ -43,6 +43,32 @@ struct SuccessionTests {
         await listener.close()
     }
 
+    @Test func partnersKnowEachOtherWhateverTheAgeOfTheirCertificates() async throws {
+        let replaced = try Replaced()
+        let cluster = replaced.cluster
+        let ended = try cluster.identity(
+            .territory, place: "KZ-75", name: "kz-75-2", nowSeconds: Cluster.now - 9_000_000, lifeSeconds: 1_000)
+        let renewed = try replaced.renewed(cluster.territory())
+        var configuration = Configuration()
+        configuration.admitsByKey = true
+        for (listening, calling) in [(ended, renewed), (renewed, ended)] {
+            let listener = try await Transport.Listener.bind(
+                host: "127.0.0.1", port: 0, identity: listening, configuration: configuration)
+            let trust = Trust.authorities(calling.authorities + calling.earlierAuthorities)
+            // The same cluster's id and the same name, but an authority that none of the cluster's has named.
+            await #expect(throws: TransportError.self) {
+                try await cluster.dial(
+                    listener.port, as: Cluster().territory(), trust: trust, configuration: configuration)
+            }
+            let caller = try await cluster.dial(listener.port, as: calling, trust: trust, configuration: configuration)
+            let accepted = try #require(await Cluster.first(of: listener))
+            #expect(caller.peer == listening.name && accepted.peer == calling.name)
+            #expect(try accepted.certificate?.keyDigest == calling.certificate.keyDigest)
+            caller.close("done")
+            await listener.close()
+        }
+    }
+
     @Test func oneMoreReplacementThanTheLargestNumberWouldMakeTheChainTooLong() throws {
         let cluster = try Cluster()
         var (authority, centre) = (cluster.authority, try cluster.centre())
