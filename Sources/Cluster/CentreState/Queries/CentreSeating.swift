@@ -50,11 +50,9 @@ package struct CentreSeating {
         return seats.filter { $0.territory == territory }.succeeded(by: author).map(FormerLog.init)
     }
 
-    /// Returns the logs of a territory that an author neither writes nor continues.
-    package func others(of territory: String, beside author: AuthorNumber) throws(StorageError) -> [FormerLog] {
-        let seats = try file.read { try CentreSeats(connection: $0).all() }.filter { $0.territory == territory }
-        let own = seats.succeeded(by: author).map(\.author) + [author]
-        return seats.filter { !own.contains($0.author) }.map(FormerLog.init)
+    /// Returns the logs of an author's territory that it neither writes nor continues.
+    package func others(beside author: AuthorNumber) throws(StorageError) -> [FormerLog] {
+        try file.read { try CentreSeats(connection: $0).all() }.others(beside: author).map(FormerLog.init)
     }
 
     private func addMovedEntries(

@@ -7,14 +7,24 @@ import Vault
 import Wire
 
 extension CentreKeys {
-    /// Returns the answer to a node that has got a new seat. The answer has the keys of the former logs, because a
+    /// Returns the answer to a node that has got a new seat. The answer has the keys of its territory's logs, because a
     /// restored node lacks those of later seats and authorities.
     package func reseated(_ author: AuthorNumber, seat: UInt32, of territory: String) throws(StorageError) -> Reseated {
         var answer = Reseated(
             author: author.number, seat: seat, formers: try store.seating.formers(of: territory, before: author))
         guard store.levelInForce.current >= .fifth else { return answer }
-        answer.keys = try latestKeys(of: Set(answer.formers.map(\.author)))
+        let copied = try latestKeys(of: Set(store.seating.others(beside: author).map(\.author)))
+        answer.keys = (copied + (try latestKeys(of: Set(answer.formers.map(\.author))))).suffix(Reseated.keysMost)
         return answer
+    }
+
+    /// Returns the keys that replacements of the authority have brought for the other logs of an author's territory. A
+    /// partner can have sealed under a replacement that this author's node has missed.
+    func replacedKeys(beside author: AuthorNumber) throws(StorageError) -> [KeyringCopy.Node] {
+        guard store.levelInForce.current >= .fifth else { return [] }
+        let nodes = try copy(of: Set(store.seating.others(beside: author).map(\.author))).nodes
+        // Replacements use the upper half of a tree.
+        return nodes.filter { $0.depth > 0 && $0.place >> ($0.depth - 1) == 1 }.suffix(Reseated.keysMost)
     }
 
     /// Adds the keys to the logs that are marked with `hasKeys`. A log whose keys cannot be read loses the mark, and

@@ -214,7 +214,7 @@ package struct Joining {
         }
         certify(author, name, signed.keyDigest)
         let formers = try store.seating.formers(of: token.territory, before: author)
-        let others = try store.seating.others(of: token.territory, beside: author)
+        let others = try store.seating.others(beside: author)
         var joined = JoinAnswer(
             certificates: [certificate] + own.identity.certificates.dropFirst(), cluster: request.cluster, name: name,
             role: token.role, territory: token.territory, author: author.number, seat: seat,
@@ -226,8 +226,9 @@ package struct Joining {
         }
         // The bundle key goes first, because the joining node disconnects after it has read `joined`.
         let answer: [Message] = [.bundleKey(BundleKey(number: epoch.number, key: epoch.key)), .joined(joined)]
-        guard !formers.isEmpty else { return answer }
-        let parts = try keys.copy(of: Set(formers.map(\.author))).parts
+        let logs = formers + joined.others
+        guard !logs.isEmpty else { return answer }
+        let parts = try keys.copy(of: Set(logs.map(\.author))).parts
         // Each part names the number of parts that follow.
         return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
     }

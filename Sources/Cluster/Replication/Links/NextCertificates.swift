@@ -54,7 +54,9 @@ package struct NextCertificates {
         let author = known.author.number
         let later = try AuthorityKeys(of: authority.certificate) { try keys.secret($0) }
         if let node = later?.node(of: author) {
+            // The node's own key goes first: it names the least number of its later blocks.
             copy.nodes = [.init(author: author, depth: node.depth, place: node.place, key: node.key)]
+            copy.nodes += try keys.replacedKeys(beside: known.author)
         }
         return copy
     }

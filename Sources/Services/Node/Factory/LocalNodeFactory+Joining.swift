@@ -109,7 +109,7 @@ extension LocalNodeFactory {
         configuration.catalogueLevel = answer.catalogue.first
         if token.role == .centre { configuration.awaitsKeys = true }
         if token.role == .territory { configuration.joinedLevel = extras.level.number }
-        if extras.keys != nil { configuration.formers = answer.formers }
+        if extras.keys != nil, !answer.formers.isEmpty { configuration.formers = answer.formers }
         let omitted = answer.others + (extras.keys == nil ? answer.formers : [])
         if !omitted.isEmpty {
             configuration.omittedAuthors = omitted.map(\.author)
@@ -195,9 +195,9 @@ extension LocalNodeFactory {
         var keys: KeyringCopy?
         var bundleKey: BundleKey?
 
-        /// True if the keys of former logs follow the answer.
+        /// True if the keys of the territory's logs follow the answer.
         func awaitsKeys(of answer: JoinAnswer, _ request: JoinRequest) -> Bool {
-            request.isRebuild || level >= .fifth && !answer.formers.isEmpty
+            request.isRebuild || level >= .fifth && !(answer.formers + answer.others).isEmpty
         }
     }
 

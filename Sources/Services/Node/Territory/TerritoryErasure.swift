@@ -5,6 +5,7 @@ import Logging
 import NodeBase
 import Records
 import Replication
+import Roles
 import Storage
 import Synchronization
 import TerritoryShard
@@ -12,16 +13,27 @@ import Vault
 
 /// Rounds through all destroyed data of a territory's node: one at the start, and then one each hour. A correction can
 /// arrive after the confirmation of a destruction, and the keyring can come from a backup.
+///
+/// A round also follows when the copy of another node's log has grown, because that can bring a destroyed block.
 struct ErasureRounds {
     static let pause = Duration.seconds(3_600)
+    /// Pause between rounds for growing copies, as a multiple of the time that the last round took.
+    static let restFactor = 20
     private var next: ContinuousClock.Instant?
+    private var restsUntil: ContinuousClock.Instant?
+    private var copied: EntryIndex = 0
 
     /// Runs a round if it is due. A round that throws, or returns false because it must wait, stays due.
+    ///
+    /// - Parameter copied: number of entries in the copies of other nodes' logs.
     mutating func run(
-        at now: ContinuousClock.Instant, _ erase: () throws(NodeError) -> Bool
+        at now: ContinuousClock.Instant, copied: EntryIndex = 0, _ erase: () throws(NodeError) -> Bool
     ) throws(NodeError) {
-        if let next, now < next { return }
-        if try erase() { next = now + Self.pause }
+        let hasGrown = copied != self.copied && restsUntil.map { now >= $0 } ?? true
+        if let next, now < next, !hasGrown { return }
+        let begun = ContinuousClock.now
+        guard try erase() else { return }
+        (next, restsUntil, self.copied) = (now + Self.pause, now + (.now - begun) * Self.restFactor, copied)
     }
 }
 
@@ -43,7 +55,8 @@ extension TerritoryService {
         var rounds = ErasureRounds()
         while !Task.isCancelled {
             do {
-                try rounds.run(at: .now) { () throws(NodeError) in try eraseAll() }
+                let copied = node.store.formers.reduce(0) { $0 + ($1.kind == .continued ? 0 : $1.held) }
+                try rounds.run(at: .now, copied: copied) { () throws(NodeError) in try eraseAll() }
                 try await confirmNext()
                 try await Task.sleep(for: Self.erasurePause)
             } catch is CancellationError {
@@ -83,6 +96,8 @@ extension TerritoryService {
             files.keyring.secret(Self.confirmedName).map { $0.reduce(0) { $0 << 8 | Int($1) } } ?? 0)
         // A centre that lost data, or an older copy of the shard, has fewer. Later ones are then confirmed again.
         if confirmed > destroyed.count { try noteConfirmed(destroyed.count) }
+        // The node has the keys of its partner's blocks before the blocks, and finds them only through the entries.
+        if confirmed < destroyed.count, await node.standing.lacksCopiedEntries { return }
         for (place, number) in destroyed.enumerated().dropFirst(confirmed) {
             // Clerks can write between the deletion and the confirmation, and these keys stay until the next round. So
             // each matter is confirmed at once.
