@@ -87,6 +87,13 @@ territory_joins() { # CODE NAME
     run_node "$2"
 }
 
+are_paired() { # NODE…
+    local node
+    for node in "$@"; do
+        "$esep" node status --data "$work/$node" --json 2>/dev/null | jq -e '.copies == 2' >/dev/null || return
+    done
+}
+
 # Prints the name of the leader, as a running node reports it; nothing if there is no leader.
 leader() {
     local node

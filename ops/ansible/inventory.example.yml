@@ -19,4 +19,5 @@ centre:
 territories:
   hosts:
     kz-75-1: {esep_address: 10.0.75.1, esep_territory: KZ-75, esep_names: [kz-75.example.kz]}
+    kz-75-2: {esep_address: 10.0.75.2, esep_territory: KZ-75, esep_names: [kz-75.example.kz], esep_partner: kz-75-1}
     kz-71-1: {esep_address: 10.0.71.1, esep_territory: KZ-71, esep_backup_to: /mnt/nas/esep}

@@ -117,7 +117,12 @@
   tasks:
     - name: Join
       ansible.builtin.import_tasks: tasks/join.yml
-      when: node | length == 0
+      when: node | length == 0 and esep_partner is not defined
+
+    # A join ends the other tokens of its territory, so a partner gets its token afterwards.
+    - name: Join the partners
+      ansible.builtin.import_tasks: tasks/join.yml
+      when: node | length == 0 and esep_partner is defined
 
     - name: Save the secret
       ansible.builtin.import_tasks: tasks/save.yml
@@ -127,6 +132,9 @@
 
     - name: Write the options
       ansible.builtin.import_tasks: tasks/options.yml
+
+    - name: Connect the partners
+      ansible.builtin.import_tasks: tasks/partner.yml
 
     - name: Start the node
       ansible.builtin.systemd_service:
@@ -140,6 +148,15 @@
       retries: 30
       delay: 2
       changed_when: false
+
+    - name: Wait for the second copy
+      ansible.builtin.command: esep node status --json --data {{ node_data }}
+      register: pairing
+      until: pairing.rc == 0 and (pairing.stdout | from_json).get('copies') == 2
+      retries: "{{ node_patience | int // 2 }}"
+      delay: 2
+      changed_when: false
+      when: esep_partner is defined
 
 - name: Find nodes that run with other options
   hosts: centre:territories

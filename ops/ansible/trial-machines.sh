@@ -3,7 +3,8 @@
 # between them. Sourced inside the trial's own namespaces for network and mounts, with $work and $tree set.
 : "${work:?}" "${tree:?}"
 
-declare -A address=([centre-1]=10.0.0.1 [centre-2]=10.0.0.2 [centre-3]=10.0.0.3 [kz-75-1]=10.0.75.1 [kz-71-1]=10.0.71.1)
+declare -A address=([centre-1]=10.0.0.1 [centre-2]=10.0.0.2 [centre-3]=10.0.0.3 [kz-75-1]=10.0.75.1
+    [kz-75-2]=10.0.75.2 [kz-71-1]=10.0.71.1)
 containers=()
 groups=()
 

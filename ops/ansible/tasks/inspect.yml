@@ -32,6 +32,7 @@
       {{ groups.all | map('extract', hostvars) | selectattr('esep_address', 'eq', esep_address)
          | map(attribute='inventory_hostname') | list }}
     place: "{{ esep_territory | default('') }}"
+    partner: "{{ hostvars[esep_partner] if esep_partner | default('') in groups.territories | default([]) else {} }}"
     checks:
       - holds: "{{ twins | length == 1 }}"
         fault: "{{ twins | join(' and ') }} have the same address, {{ esep_address }}."
@@ -43,6 +44,10 @@
         fault: "its role is {{ node.role | default('') }}."
       - holds: "{{ 'centre' in group_names or (place != '' and node.place | default(place) == place) }}"
         fault: "esep_territory is '{{ place }}', and the node's territory is '{{ node.place | default('') }}'."
+      - holds: >-
+          {{ esep_partner is not defined or (esep_partner != inventory_hostname
+             and partner.esep_territory | default(none) == place and partner.esep_partner is not defined) }}
+        fault: "esep_partner must name another node of its territory, which has no esep_partner itself."
     faults: "{{ checks | rejectattr('holds') | map(attribute='fault') | list }}"
   ansible.builtin.assert:
     that: faults | length == 0
