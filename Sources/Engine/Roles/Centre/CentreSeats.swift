@@ -242,6 +242,6 @@ extension Refusal {
         code: .wrongName,
         reason: """
             another node has replaced this one in its seat. To use this node again, create a token with `esep cluster \
-            token` and join it as a new node
+            token` and join it as a new node. Keep this directory: `esep node adopt` copies the cards that only it has
             """)
 }
