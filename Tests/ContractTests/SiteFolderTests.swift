@@ -21,10 +21,10 @@ struct SiteFolderTests {
         func isThere(_ path: String) -> Bool { FileManager.default.fileExists(atPath: folder.path("open/" + path)) }
         #expect(!withdrawn.contains(where: isThere))
         #expect(others.allSatisfy(isThere))
-        #expect(site.names.isEmpty)
+        #expect(try site.names().isEmpty)
         #expect(try site.write([("en/1-M/2026-11.html", []), ("en/index.html", [])]) == 2)
         #expect(try site.delete("2026-11", of: "1-M") == 1)
-        #expect(site.names == ["1-M", "index.html"], "the folder tells that readers may have the form")
+        #expect(try site.names() == ["1-M", "index.html"], "the folder tells that readers may have the form")
     }
 
     @Test func theFiguresOfEachPageAreFoundInOneLanguage() throws {

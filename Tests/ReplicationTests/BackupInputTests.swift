@@ -122,6 +122,12 @@ import Testing
         #expect(refusal { _ = try bench.restore() }.contains("keys of several nodes"))
     }
 
+    @Test func aFolderWhoseOnlyKeysAreDamagedNamesTheFile() throws {
+        let path = try KeysFile.newest(bench.scratch.path("keys")).path
+        try TestFile.write([0], to: path)
+        #expect(refusal { _ = try bench.restore() }.contains("\(path) is no backup of keys"))
+    }
+
     @Test func anInterruptedClaimDoesNotCloseTheFolder() throws {
         let path = bench.scratch.path("claimed")
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)

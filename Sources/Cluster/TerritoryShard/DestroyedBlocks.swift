@@ -35,9 +35,7 @@ package struct DestroyedBlocks {
             let later = rewritten(entries).map { Part(record: record, slot: $0.slot, scope: .entry($0.at)) }
             let closed = later.isEmpty ? parts : [record: (parts[record] ?? []) + later]
             for stored in entries {
-                // An entry that cannot be decoded would keep its keys, and the destruction would be confirmed.
-                _ = try Entry(stored: stored.bytes, at: stored.at)
-                let own = Self.keys(of: stored.bytes, as: stored.at, closed).closed
+                let own = try Self.keys(of: stored.bytes, as: stored.at, closed).closed
                 keys[stored.at.author.number, default: []].formUnion(own)
             }
         }
@@ -63,7 +61,7 @@ package struct DestroyedBlocks {
         let copies = try connection.statement("SELECT at, moved, bytes FROM aside WHERE moved IS NOT NULL ORDER BY at")
         while try copies.next() {
             let at = LogAddress(packed: copies.integer(0))
-            let closed = Self.keys(of: copies.bytes(2), as: LogAddress(packed: copies.integer(1)), parts).closed
+            let closed = try Self.keys(of: copies.bytes(2), as: LogAddress(packed: copies.integer(1)), parts).closed
             if first[at.author] == nil { first[at.author] = at }
             if !closed.isEmpty { keys[at.author, default: []].formUnion(closed) }
         }
@@ -72,7 +70,7 @@ package struct DestroyedBlocks {
         for author in keys.keys.sorted() {
             log.bind(first[author]?.packed ?? 0, LogAddress(author: author, index: (1 << 40) - 1).packed)
             while try log.next() {
-                let needed = Self.keys(of: log.bytes(1), as: LogAddress(packed: log.integer(0)), parts).open
+                let needed = try Self.keys(of: log.bytes(1), as: LogAddress(packed: log.integer(0)), parts).open
                 keys[author]?.subtract(needed)
             }
         }
@@ -84,8 +82,9 @@ package struct DestroyedBlocks {
     /// - Parameter place: address by which an act names the entry.
     private static func keys(
         of bytes: [UInt8], as place: LogAddress, _ parts: Parts
-    ) -> (closed: Set<UInt64>, open: Set<UInt64>) {
-        guard let entry = try? EntryCodec.decode(bytes) else { return ([], []) }
+    ) throws(StorageError) -> (closed: Set<UInt64>, open: Set<UInt64>) {
+        // An entry that cannot be decoded would keep its keys, and the destruction would be confirmed.
+        let entry = try Entry(stored: bytes, at: place)
         guard case .document(let document) = entry.body else { return ([], Set(entry.leaves)) }
         let named = parts[document.record] ?? []
         let closed = document.blocks.filter { block in

@@ -127,9 +127,10 @@ struct ClusterConfig: NodeCommand {
             guard !json else { return Console.say(config.json) }
             Console.say(ConfigText.text(config))
             // A territory's node without a line cannot list territories, but knows the settings above.
-            let territories: [TerritoryAnswer] =
-                try connection.mayUse(.listTerritories) ? (try? await client.list(.listTerritories)) ?? [] : []
-            for one in territories {
+            let territories: [TerritoryAnswer]? =
+                try connection.mayUse(.listTerritories) ? try? await client.list(.listTerritories) : []
+            if territories == nil { Console.complain("The caps of lines are not shown: the centre does not answer.") }
+            for one in territories ?? [] {
                 if let cap = one.cap { Console.say("line of \(one.territory): \(FreshnessText.text(cap))") }
             }
             if dryRun { Console.say("nothing was changed") }

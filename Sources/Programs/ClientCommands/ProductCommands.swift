@@ -82,7 +82,7 @@ struct ProductBuild: Command {
                 remedy: "Use one of \(catalogue.all(\.forms, by: \.key).map(\.key).joined(separator: ", ")).", exit: 64)
         }
         // Readers have the pages of forms that an earlier command named.
-        let former = folder.names.filter { name in
+        let former = try folder.names().filter { name in
             !form.isEmpty && !form.contains(name) && catalogue.editions.contains { $0.form(name) != nil }
         }
         let known = try counts ?? Self.counts(of: folder)

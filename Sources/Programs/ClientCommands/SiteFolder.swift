@@ -13,19 +13,30 @@ package struct SiteFolder {
     }
 
     /// Names beside the English pages. Each form that has or had pages has a folder there.
-    package var names: [String] {
-        let folder = directory.appendingPathComponent(Language.en.rawValue)
-        return ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).sorted()
+    package func names() throws -> [String] { try names(in: Language.en.rawValue) }
+
+    /// Returns nothing if there is no such folder. One that cannot be read can have pages, so it is an error.
+    private func names(in path: String) throws -> [String] {
+        let folder = directory.appendingPathComponent(path).path
+        var isFolder: ObjCBool = false
+        guard FileManager.default.fileExists(atPath: folder, isDirectory: &isFolder), isFolder.boolValue else {
+            return []
+        }
+        do {
+            return try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
+        } catch {
+            throw Failure(
+                "\(folder) cannot be read: \(error.localizedDescription)",
+                remedy: "Change the rights of the directory, and repeat the command.")
+        }
     }
 
     /// Returns the JSON file of each page, in English.
     package func figures() throws -> [[UInt8]] {
-        try names.flatMap { form -> [[UInt8]] in
+        try names().flatMap { form -> [[UInt8]] in
             let path = Language.en.rawValue + "/" + form
-            let folder = directory.appendingPathComponent(path)
-            let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
             // Other files of a page have longer endings, such as `2026-11.parts.jsonstat.json`.
-            let own = files.filter { $0.hasSuffix(".json") && $0.split(separator: ".").count == 2 }
+            let own = try names(in: path).filter { $0.hasSuffix(".json") && $0.split(separator: ".").count == 2 }
             return try own.compactMap { try read(path + "/" + $0) }
         }
     }
@@ -57,8 +68,7 @@ package struct SiteFolder {
         var deleted = 0
         for language in Language.allCases {
             let folder = directory.appendingPathComponent(language.rawValue).appendingPathComponent(form)
-            let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-            for name in names where name.hasPrefix(period + ".") {
+            for name in try names(in: language.rawValue + "/" + form) where name.hasPrefix(period + ".") {
                 let url = folder.appendingPathComponent(name)
                 do {
                     try FileManager.default.removeItem(at: url)

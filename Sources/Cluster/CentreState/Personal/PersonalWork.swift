@@ -237,7 +237,7 @@ struct PersonalWork: CentreDuty {
 
     /// Returns a block of an access entry; nil if its key must be deleted already.
     private func block(_ wanted: (AccessEntry) -> SealedBlock?, ofLook at: LogAddress) throws -> SealedBlock? {
-        guard let bytes = try reading.bytes(at), case .access(let access)? = (try? EntryCodec.decode(bytes))?.body,
+        guard try reading.bytes(at) != nil, case .access(let access) = try reading.entry(at).body,
             let block = wanted(access), try !CentreErasures.isErased(block, by: at.author, connection)
         else { return nil }
         return block

@@ -153,6 +153,8 @@ package struct KeysFile: Sendable {
         }
         let files = try all(in: path)
         guard let newest = files.last else {
+            // A file that cannot be read is named with its own reason.
+            for unread in try paths(in: path) { _ = try KeysFile(unread) }
             throw NodeError(
                 .notFound, "\(path) holds no backup of keys. Nothing was changed.",
                 remedy: "Give the file or the folder of `esep backup create --keys-to`.", field: "keys")
@@ -172,9 +174,20 @@ package struct KeysFile: Sendable {
 
     /// Returns the readable files of a folder, the newest last.
     private static func all(in folder: String) throws(NodeError) -> [KeysFile] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-        return names.filter { $0.hasSuffix(suffix) }.compactMap { try? KeysFile(folder + "/" + $0) }
+        try paths(in: folder).compactMap { try? KeysFile($0) }
             .sorted { ($0.head.moment, $0.path) < ($1.head.moment, $1.path) }
+    }
+
+    private static func paths(in folder: String) throws(NodeError) -> [String] {
+        guard FileManager.default.fileExists(atPath: folder) else { return [] }
+        do {
+            let names = try FileManager.default.contentsOfDirectory(atPath: folder)
+            return names.filter { $0.hasSuffix(suffix) }.sorted().map { folder + "/" + $0 }
+        } catch {
+            throw NodeError(
+                .invalid, "\(folder) cannot be read: \(error.localizedDescription)",
+                remedy: "Check the medium and the rights of the folder.", field: "keys")
+        }
     }
 
     init(_ path: String) throws(NodeError) {

@@ -245,8 +245,12 @@ package struct ApprovalOperations {
             rules.state(of: approval) == "waiting",
             let change = try? PersonalChangeRequest(bytes: request?.body ?? [])
         {
-            // A matter can have ended since. Its request is then listed without these lines.
-            shown = .object(members + ((try? concerned(change)) ?? []))
+            do throws(NodeError) {
+                shown = .object(members + (try concerned(change)))
+            } catch {
+                // One request must not hide the others. The second officer sees why its extent is unknown.
+                shown = .object(members + [.init("extent_unknown", .string(error.description))])
+            }
         }
         return ApprovalAnswer(
             number: UInt64(approval.number), operation: approval.operation, role: approval.role,
