@@ -22,6 +22,9 @@ package protocol DraftStore: Sendable {
     /// Returns the number of an earlier document with the same id if both have the same content, otherwise nil. This
     /// opens the earlier document, so call it only for a document that was refused.
     func numberIfRepeated(_ document: CheckedDocument) throws(NodeError) -> String?
+    /// Waits until these numbers of repeated documents may be shown, or throws. `numberIfRepeated` finds a number
+    /// without a turn, so a territory's partner may lack the entry.
+    func awaitCopies(ofRepeats numbers: [String]) async throws(NodeError)
     /// Registers a document that takes part in a proceeding, or refuses it because of the steps before it.
     func takePart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome
     /// Returns a provisional number in its printed form.
@@ -33,6 +36,14 @@ package protocol DraftStore: Sendable {
 extension DraftStore {
     /// Does nothing at the centre. Senders hand in their cards at territories.
     package func noteRefused(_ count: Int, of sender: String) {}
+
+    /// Does nothing at the centre, whose reads see only entries that a quorum has.
+    package func awaitCopies(ofRepeats numbers: [String]) async throws(NodeError) {}
+
+    package func awaitCopies(of outcomes: [SubmissionOutcome]) async throws(NodeError) {
+        let numbers = outcomes.compactMap { if case .repeated(let number) = $0 { number } else { nil } }
+        if !numbers.isEmpty { try await awaitCopies(ofRepeats: numbers) }
+    }
 
     /// Returns the identity of the document that a correction or cancellation supersedes. Returns nil if the amendment
     /// names a number, and this node has no record of the sender with that number.
@@ -260,6 +271,7 @@ package actor IntakeStream: Intake {
             }
             let refused = decided.count { if case .refused = $0 { true } else { false } }
             if let sender, refused > 0, counting != .only { store.noteRefused(refused, of: sender) }
+            try await store.awaitCopies(of: decided)
             return decided
         } catch {
             fail(error)

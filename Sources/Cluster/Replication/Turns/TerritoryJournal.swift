@@ -73,6 +73,7 @@ package struct TerritoryJournal: Sendable {
     package func shown(
         _ records: [ReadRecord], as action: String, _ caller: Caller
     ) async throws(NodeError) -> [ReadRecord] {
+        try await node.requireShowable(records.flatMap(\.documents).map(\.at))
         do throws(NodeError) {
             for start in stride(from: 0, to: records.count, by: Self.recordsOfEntry) {
                 let those = records[start..<min(start + Self.recordsOfEntry, records.count)]
@@ -183,6 +184,8 @@ extension ControlEntry {
         case .reseated(_, let name, let territory, let former, _, _, _):
             "\(name) at \(territory), in place of author \(former.number)"
         case .member(MemberAction.certified, _, let name, let key, _): "\(name) by the key \(key)"
+        case .member(let action, let seat, let name, _, _) where action.hasPrefix(Pairing.action):
+            "partner \(name), seat \(seat)"
         case .member(_, let number, let name, let address, _): "\(name), number \(number), at \(address)"
         case .decision(let decision): "act \(decision.act.number) of \(decision.act.date.text)"
         case .recovered(let recovery):

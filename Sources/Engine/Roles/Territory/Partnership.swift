@@ -19,6 +19,8 @@ struct Partnership: Sendable {
     /// True from the start until a known partner has compared its copy with this log, or the wait has ended. These
     /// files can be an older image, whose next numbers are already on paper.
     var isStarting = false
+    /// True if the partner has shown entries of the own log that this node lacks.
+    var isOutrun = false
     /// Last own entry that the partner must acknowledge before the node is paired. Answers wait from then on.
     var goal: EntryIndex?
     /// Phases that the journal has since the node was last paired, or `paired` alone.

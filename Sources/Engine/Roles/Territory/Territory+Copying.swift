@@ -120,16 +120,19 @@ extension Territory {
         pair.noteAnswer(work)
     }
 
+    static let outrun = """
+        that node was restored from an older image, or runs twice. It needs a new seat from the centre, and the copy \
+        is kept
+        """
+
     /// Ends this log, because the partner has entries of it that this node lacks. The next numbers of this seat may be
     /// on paper already. The node continues as one with copied files does: it delivers its entries, and gets a new seat.
     private mutating func stopOutrun(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
         let finding = end.index > state.last ? "ends at entry \(state.last), before" : "differs from"
-        let reason = """
-            the log of seat \(seat.seat) \(finding) the partner's copy of \(end.index) entries: that node was restored \
-            from an older image, or runs twice. It needs a new seat from the centre, and the copy is kept
-            """
+        let reason =
+            "the log of seat \(seat.seat) \(finding) the partner's copy of \(end.index) entries: " + Self.outrun
         if let link = pair.link { pair.refuse(link.session, reason, &work) }
-        work.isOutrun = true
+        pair.isOutrun = true
         restoring.trust = .copied
         restoring.told = max(restoring.told, end.index > state.last ? end.index : 0)
         work.turn.effectsAfterCommit.append(.startDecided)

@@ -79,6 +79,7 @@ extension DocumentService {
     package func take(_ bytes: [UInt8], kind: String?, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         let outcome = try await register(bytes, kind: kind, caller)
         if case .refused = outcome, let sender = caller.sender { noteRefused(1, of: sender) }
+        try await awaitCopies(of: [outcome])
         return outcome
     }
 

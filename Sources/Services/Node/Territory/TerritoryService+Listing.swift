@@ -17,25 +17,39 @@ extension TerritoryService {
         if let territory = filter.territory, territory != node.seat.territory {
             return try held(filter, from: territory)
         }
-        // Logs of this territory, from the oldest seat to the present one.
-        let logs = node.formers.map(\.author) + [node.seat.author]
+        // Logs of this node, from the oldest seat to the present one, and those of the territory's other nodes.
+        let formers = node.store.formers
+        let own = formers.filter { $0.kind == .continued }.map(\.author) + [node.seat.author]
+        let nodes = [own, formers.filter { $0.kind != .continued }.map(\.author)].filter { !$0.isEmpty }
         var filter = filter
-        var lines: [RecordListAnswer.Line] = []
+        var lines: [RecordPage.Line] = []
         if let earlier = SoughtCards(filter, law.current.senders) {
-            if filter.after == nil { lines = try self.lines(of: earlier, in: logs, filter) }
-            if earlier.areAll, !lines.isEmpty { return RecordListAnswer(records: lines, next: nil) }
+            if filter.after == nil { lines = try self.lines(of: earlier, in: nodes.flatMap(\.self), filter) }
+            if earlier.areAll, !lines.isEmpty { return try await list(lines, next: nil) }
             filter.found = earlier
         }
-        let others = try filter.isNewestFirst ? newest(filter, of: logs) : oldest(filter, of: logs)
-        return RecordListAnswer(records: lines + others.records, next: others.next)
+        var cursor = RecordCursor(filter.after, count: nodes.count)
+        let pages = try nodes.enumerated().map { place, logs throws(NodeError) -> RecordPage in
+            guard !cursor.hasEnded(place) else { return RecordPage(lines: []) }
+            let after = cursor.address(place).flatMap { nodes.count == 1 || logs.contains($0.author) ? $0 : nil }
+            return try filter.isNewestFirst
+                ? newest(filter, of: logs, after: after) : oldest(filter, of: logs, after: after)
+        }
+        lines += cursor.merge(pages, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
+        return try await list(lines, next: cursor.text)
+    }
+
+    private func list(_ lines: [RecordPage.Line], next: String?) async throws(NodeError) -> RecordListAnswer {
+        let isShowable = try await node.showable()
+        return RecordListAnswer(records: lines.filter { isShowable($0.at) }.map(\.shown), next: next)
     }
 
     private func lines(
         of cards: SoughtCards, in logs: [AuthorNumber], _ filter: RecordFilter
-    ) throws(NodeError) -> [RecordListAnswer.Line] {
+    ) throws(NodeError) -> [RecordPage.Line] {
         let ids = cards.senders.map { Drafter.identity(sender: $0, document: cards.document) }
         let openings = Set(try NodeError.translated(node.index.known(ids)).values.map(\.opening))
-        var lines: [RecordListAnswer.Line] = []
+        var lines: [RecordPage.Line] = []
         for opening in openings.sorted() where logs.contains(opening.author) {
             guard let stored = try NodeError.translated(node.store.entry(opening)),
                 let line = try self.line(stored.bytes, at: opening, isAmended: true, filter)
@@ -45,10 +59,12 @@ extension TerritoryService {
         return lines
     }
 
-    private func oldest(_ filter: RecordFilter, of logs: [AuthorNumber]) throws(NodeError) -> RecordListAnswer {
+    private func oldest(_ filter: RecordFilter, of logs: [AuthorNumber], after: LogAddress?) throws(NodeError)
+        -> RecordPage
+    {
         let begin = LogAddress(author: logs[0], index: 0).packed
-        var at = LogAddress(packed: max(begin, filter.after.flatMap { Int64($0) } ?? 0))
-        var lines: [RecordListAnswer.Line] = []
+        var at = LogAddress(packed: max(begin, after?.packed ?? 0))
+        var lines: [RecordPage.Line] = []
         var left = filter.scanned
         while lines.count < filter.limit, left > 0 {
             let from = at
@@ -58,7 +74,7 @@ extension TerritoryService {
                     maximumEntries: filter.entriesAtOnce))
             if entries.isEmpty {
                 guard let following = logs.first(where: { $0 > from.author }) else {
-                    return RecordListAnswer(records: lines, next: nil)
+                    return RecordPage(lines: lines, next: nil)
                 }
                 at = LogAddress(author: following, index: 0)
                 continue
@@ -67,25 +83,27 @@ extension TerritoryService {
             let amended = try amended(after: from, among: entries.count)
             for bytes in entries {
                 guard lines.count < filter.limit else {
-                    return RecordListAnswer(records: lines, next: String(at.packed))
+                    return RecordPage(lines: lines, next: at)
                 }
                 at.index += 1
                 if let line = try line(bytes, at: at, isAmended: amended.contains(at), filter) { lines.append(line) }
             }
         }
-        return RecordListAnswer(records: lines, next: String(at.packed))
+        return RecordPage(lines: lines, next: at)
     }
 
-    private func newest(_ filter: RecordFilter, of logs: [AuthorNumber]) throws(NodeError) -> RecordListAnswer {
-        var at = filter.after.flatMap { Int64($0) }.map { LogAddress(packed: $0) } ?? .end(of: node.seat.author)
-        var lines: [RecordListAnswer.Line] = []
+    private func newest(_ filter: RecordFilter, of logs: [AuthorNumber], after: LogAddress?) throws(NodeError)
+        -> RecordPage
+    {
+        var at = after ?? .end(of: logs[logs.count - 1])
+        var lines: [RecordPage.Line] = []
         var left = filter.scanned
         while left > 0 {
             let end = at
             let entries = try NodeError.translated(node.store.newestEntries(before: end, limit: filter.entriesAtOnce))
             guard let oldest = entries.last?.at else {
                 guard let former = logs.last(where: { $0 < end.author }) else {
-                    return RecordListAnswer(records: lines, next: nil)
+                    return RecordPage(lines: lines, next: nil)
                 }
                 at = .end(of: former)
                 continue
@@ -98,10 +116,10 @@ extension TerritoryService {
                 if let line = try line(entry.bytes, at: at, isAmended: amended.contains(at), filter) {
                     lines.append(line)
                 }
-                if lines.count == filter.limit { return RecordListAnswer(records: lines, next: String(at.packed)) }
+                if lines.count == filter.limit { return RecordPage(lines: lines, next: at) }
             }
         }
-        return RecordListAnswer(records: lines, next: String(at.packed))
+        return RecordPage(lines: lines, next: at)
     }
 
     /// Returns records that another territory opened and that this one holds, too.
@@ -136,7 +154,7 @@ extension TerritoryService {
 
     private func line(
         _ bytes: [UInt8], at: LogAddress, isAmended: Bool, _ filter: RecordFilter
-    ) throws(NodeError) -> RecordListAnswer.Line? {
+    ) throws(NodeError) -> RecordPage.Line? {
         let entry = try NodeError.translated(Entry(stored: bytes, at: at))
         guard case .document(let document) = entry.body, document.act.opens,
             filter.kind == nil || filter.kind == document.kind
@@ -144,14 +162,24 @@ extension TerritoryService {
         var documents = try [firstDocument(document, at: at, entry.stamp)]
         if isAmended { documents += try amendments(of: at) }
         guard filter.admits(documents) else { return nil }
+        if try isSecondOpening(at) { return nil }
         let stored = try NodeError.translated(node.store.entry(at))
         var state: ShownState = stored?.confirmed == nil ? .registered : .accounted
         if isAmended, try read(opening: at)?.merged.isCancelled ?? false { state = .cancelled }
-        return RecordListAnswer.Line(
+        let shown = RecordListAnswer.Line(
             number: stored?.confirmed.map { ConfirmedNumber($0).text },
             provisional: provisional(kind: document.kind, number: document.number, by: at.author),
             kind: document.kind, territory: node.seat.territory, state: state,
             first: FirstDocument(documents))
+        return RecordPage.Line(at: at, stamp: entry.stamp, shown: shown)
+    }
+
+    /// True if two nodes of the territory have registered the document, and the list has the other entry.
+    private func isSecondOpening(_ at: LogAddress) throws(NodeError) -> Bool {
+        let formers = node.store.formers
+        guard formers.contains(where: { $0.kind != .continued }) else { return false }
+        let first = try NodeError.translated(node.store.opening(of: at))
+        return first != at && (first.author == node.seat.author || formers.contains { $0.author == first.author })
     }
 
     private func amendments(of opening: LogAddress) throws(NodeError) -> [FirstDocument] {

@@ -22,7 +22,7 @@ extension TerritoryService {
             return view
         }
         if case .readOnly(let reason)? = standing.unavailability,
-            state.fence != nil || state.formers.isEmpty && state.aside == 0 || standing.trust == .copied
+            state.fence != nil || state.continuedLogs.isEmpty && state.aside == 0 || standing.trust == .copied
         {
             var view = SeatingAnswer(state: "restoring", sentence: reason)
             view.next = "Nothing to do: the node requests a new seat as soon as it reaches the centre."
@@ -34,10 +34,10 @@ extension TerritoryService {
             }
             return view
         }
-        guard !state.formers.isEmpty else { return nil }
+        guard !state.continuedLogs.isEmpty else { return nil }
         var view: SeatingAnswer
         if state.awaitsDownlink {
-            let (held, goal) = state.formers.reduce((UInt64(0), UInt64(0))) { ($0.0 + $1.held, $0.1 + $1.goal) }
+            let (held, goal) = state.continuedLogs.reduce((UInt64(0), UInt64(0))) { ($0.0 + $1.held, $0.1 + $1.goal) }
             view = SeatingAnswer(
                 state: "restoring",
                 sentence: "Seat \(node.seat.seat) works. \(held) of \(goal) entries of the earlier seats are back.")
@@ -84,7 +84,7 @@ extension TerritoryService {
         }
         // Entries that a former node had reported, and that neither this node nor the centre has. Entries that were set
         // aside may be among them, so these are subtracted.
-        let gap = state.formers.reduce(UInt64(0)) { $0 + ($1.told - min($1.told, max($1.goal, $1.held))) }
+        let gap = state.continuedLogs.reduce(UInt64(0)) { $0 + ($1.told - min($1.told, max($1.goal, $1.held))) }
         view.missing = gap - min(gap, aside.waiting + aside.moved)
         view.addLosses()
     }
@@ -96,4 +96,8 @@ extension TerritoryService {
         }
         return provisional(kind: document.kind, number: document.number, by: at.author)
     }
+}
+
+extension TerritoryState {
+    fileprivate var continuedLogs: [FormerProgress] { formers.filter { $0.kind == .continued } }
 }

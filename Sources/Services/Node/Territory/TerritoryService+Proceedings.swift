@@ -52,15 +52,18 @@ extension TerritoryService {
             after: try filter.after.map { text throws(NodeError) in try ProceedingCursor(text: text) },
             codes: filter.codes, lateOn: filter.isLate ? today : nil, limit: filter.limit, self)
         let rendering = ProceedingRendering(language: filter.language, today: today)
-        var found: [ProceedingListAnswer.Line] = []
+        var found: [(entries: [LogAddress], line: ProceedingListAnswer.Line)] = []
         for line in lines {
             let record = try read(opening: LogAddress(packed: line.place.opening))
             // An officer can have closed it since the list was read.
             guard let record, let one = try proceeding(openedBy: record), !one.state.isClosed else { continue }
-            found.append(rendering.line(one))
+            found.append(
+                (record.documents.map(\.at) + one.record(of: one.state.last).documents.map(\.at), rendering.line(one)))
         }
+        let isShowable = try await node.showable()
         let last = lines.count < filter.limit ? nil : lines.last
-        return ProceedingListAnswer(proceedings: found, next: last?.place.text)
+        return ProceedingListAnswer(
+            proceedings: found.filter { $0.entries.allSatisfy(isShowable) }.map(\.line), next: last?.place.text)
     }
 
     /// Returns the work that this node counts itself. The centre counts the rest.
@@ -95,6 +98,8 @@ extension TerritoryService {
         _ number: String, language: Language, caller: Caller
     ) async throws(NodeError) -> ProceedingAnswer {
         let found = try openProceeding(number, caller)
+        try await node.requireShowable(
+            [found.opening, found.record(of: found.state.last)].flatMap(\.documents).map(\.at))
         var answer = ProceedingRendering(language: language, today: Day(milliseconds: now())).proceeding(found)
         answer.facts = found.facts(for: caller, rendering)
         return answer
@@ -160,8 +165,10 @@ extension TerritoryService {
         let (last, downlink) = (node.store.recovered.last, node.store.recovered.downlink)
         // An older copy of the store can lack cards that the list has.
         guard saved.position.last <= last, saved.position.downlink <= downlink else { return nil }
+        // The list does not say how much of a partner's log it includes.
+        let withOthers = saved.position.downlink < downlink || node.store.formers.contains { $0.kind != .continued }
         let changed = try NodeError.translated(
-            node.store.records(changedAfter: saved.position.last, withOthers: saved.position.downlink < downlink) {
+            node.store.records(changedAfter: saved.position.last, withOthers: withOthers) {
                 catalogue.isInProceeding($0)
             })
         return (saved.lines, changed)

@@ -32,6 +32,7 @@ extension TerritoryService {
         await settled()
         let record = try found(number, caller)
         for document in record.documents { try mayBeOpened(document.at) }
+        try await node.requireShowable(record.documents.map(\.at))
         return Amendment(
             record: record.unrestricted, body: node.seat.territory, officer: caller.officer,
             today: Day(milliseconds: now()))
@@ -75,6 +76,13 @@ extension TerritoryService {
             }
             return nil
         }
+    }
+
+    func awaitCopies(ofRepeats numbers: [String]) async throws(NodeError) {
+        let isShowable = try await node.showable()
+        guard !isShowable(LogAddress(author: node.seat.author, index: 1 << 40 - 1)) else { return }
+        let entries = try numbers.map { number throws(NodeError) in try address(of: number) }
+        try await node.requireShowable(entries.compactMap(\.self))
     }
 
     func record(numbered number: String) throws(NodeError) -> ReadRecord? {

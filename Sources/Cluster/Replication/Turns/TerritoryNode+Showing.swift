@@ -1,0 +1,33 @@
+import Contract
+package import NodeBase
+package import Records
+import Roles
+import TerritoryShard
+
+/// Permission to show numbers that a read has found. A read sees an entry before the partner has it.
+extension TerritoryNode {
+    /// Waits until the partner has the entries that are committed now, if the role holds numbers back. Call it after
+    /// the read.
+    ///
+    /// - Returns: a test that is false for entries whose numbers must not be shown.
+    package nonisolated func showable() async throws(NodeError) -> @Sendable (LogAddress) -> Bool {
+        guard store.formers.contains(where: { $0.kind != .continued }) else { return { _ in true } }
+        let (ticket, reply) = recordings.open()
+        give(.partner(.shows(Ticket(ticket), upTo: .max)))
+        guard case .failure(let error) = await reply.value() else { return { _ in true } }
+        guard error.code != .stopping else { throw error }
+        let state = await standing.state
+        let last = state.formers.reduce(state.frontier) { max($0, $1.acknowledged) }
+        return { $0.author != self.seat.author || $0.index <= last }
+    }
+
+    /// Throws if the number of one of these entries must not be shown.
+    package nonisolated func requireShowable(_ entries: [LogAddress]) async throws(NodeError) {
+        guard entries.contains(where: { $0.author == seat.author }), try await !entries.allSatisfy(showable()) else {
+            return
+        }
+        throw NodeError(
+            .readOnly, "A document of this record is on one disk only, so this node does not show its number yet.",
+            remedy: "Try again when `esep node status` shows two copies.", isDefinite: false)
+    }
+}
