@@ -10,8 +10,19 @@ extension Samples {
 
     static let receivedNumbers = ReceivedNumbers(author: 7, through: 80, items: [[1, 2], [3]], isLast: true)
 
+    private static let partnerMessages: [(name: String, message: Message)] = [
+        (
+            "hello",
+            PartnerMessage.hello(PartnerHello(cluster: cluster, territory: "KZ-75", author: 7, last: 80, life: 9))
+        ),
+        ("refused", .refused("full")),
+        ("asked", .asked(FormerLogRequest(author: 7, after: 80, digest: Digest.of([1]), maximumBytes: 100))),
+        ("entries", .entries(Batch(author: 7, first: 81, entries: [[1, 2], [3]], digest: Digest.of([1])))),
+        ("alive", .alive(wallMilliseconds: 100)),
+    ].map { ("message-partner-" + $0, .partner($1)) }
+
     static let messages: [(name: String, message: Message)] =
-        [
+        partnerMessages + [
             (
                 "message-greeting-full",
                 .greeting(

@@ -87,14 +87,11 @@ package enum PartnerLimits {
     /// Pause before the next dial after a refusal.
     package static let refusedMilliseconds: UInt64 = 2_000
     /// Bytes of one batch that is read from the store. Clerks of the partner wait for the turn that stores it.
-    package static let batchBytes = 256 << 10
+    package static let batchBytes = UplinkLimits.batchBytes
     /// Bytes without an acknowledgement from which no further batch is sent.
     package static let windowBytes = 2 << 20
     /// Connections that have not sent their hello yet.
     package static let greetings = 8
-    /// Number of quick losses of the same process after which the node rests before it pairs again. The rest doubles
-    /// with each further loss.
-    package static let freeLosses = 2
-    /// Longest rest. A pairing that lasts this long ends the count of losses.
+    /// Longest rest after a loss of the partner. A pairing that lasts this long ends the count of losses.
     package static let longestRestMilliseconds: UInt64 = 60_000
 }

@@ -57,14 +57,17 @@ struct PartnerLink: Sendable {
     var sent: Frontier?
     /// Ends and sizes of the batches without an acknowledgement.
     var underWay: [(end: Frontier, bytes: Int)] = []
-    var isReading = false
+    /// End of the own log when the running read of the store was requested; nil without one.
+    var readsUpTo: EntryIndex?
+    /// True if the last read has reached that end, so that only the turns since then are left to send.
+    var isNearEnd = false
 
     var session: Session { connection.session }
     var hasRoom: Bool { underWay.reduce(0) { $0 + $1.bytes } < PartnerLimits.windowBytes }
 }
 
 /// Rest before the next pairing. Each loss of the partner costs callers two seconds and the journal three entries, so a
-/// link that fails again and again is trusted later each time.
+/// link that fails again and again is trusted later each time: after one second, two, four, and so on.
 struct PartnerRest: Sendable {
     private(set) var until: UInt64 = 0
     private var losses = 0
@@ -75,8 +78,7 @@ struct PartnerRest: Sendable {
         if now >= max(lostAt, until) + PartnerLimits.longestRestMilliseconds { losses = 0 }
         losses += 1
         lostAt = now
-        let doublings = min(losses - PartnerLimits.freeLosses, 16)
-        until = now + (doublings > 0 ? min(2_000 << doublings, PartnerLimits.longestRestMilliseconds) : 0)
+        until = now + min(500 << min(losses, 16), PartnerLimits.longestRestMilliseconds)
     }
 
     /// Forgets the losses if the partner is a new process: a restart is no fault of the link.

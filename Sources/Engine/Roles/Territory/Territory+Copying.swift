@@ -97,8 +97,9 @@ extension Territory {
 
     mutating func take(read entries: [[UInt8]], after: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
         guard entries.isEmpty else {
-            pair.link?.isReading = false
+            let wanted = pair.link?.readsUpTo.take() ?? .max
             guard pair.link?.sent == after else { return }
+            pair.link?.isNearEnd = after.index + UInt64(entries.count) >= wanted
             let digest = entries.reduce(after.digest) { LogChain.digest(after: $0, $1) }
             return pair.send(entries, digest: digest, &work)
         }
@@ -110,7 +111,10 @@ extension Territory {
     private func acknowledge(_ end: Frontier, _ pair: inout Partnership, _ work: TurnWork) {
         guard var link = pair.link.take() else { return }
         // The partner's disk can be an older image. It then has less than it had acknowledged.
-        if link.sent == nil, end.index < pair.pairing.acknowledged { pair.catchUpAgain(work) }
+        if end.index < pair.pairing.acknowledged {
+            pair.catchUpAgain(work)
+            (link.sent, link.underWay) = (nil, [])
+        }
         pair.pairing.acknowledged = end.index
         link.unchecked = nil
         link.underWay.removeAll { $0.end.index <= end.index }
@@ -144,7 +148,8 @@ extension Territory {
 
     /// Sends the entries that the partner lacks: those of this turn as they are, and earlier ones from the store.
     func sendToPartner(_ pair: inout Partnership, _ work: inout TurnWork) {
-        guard let link = pair.link, let sent = link.sent, sent.index < state.last, link.hasRoom, !link.isReading else {
+        guard let link = pair.link, let sent = link.sent, sent.index < state.last, link.hasRoom, link.readsUpTo == nil
+        else {
             return
         }
         let appended = work.turn.appended
@@ -153,7 +158,7 @@ extension Territory {
         {
             return pair.send(appended.map(\.bytes), digest: state.digest, &work)
         }
-        pair.link?.isReading = true
+        pair.link?.readsUpTo = state.last
         work.turn.effectsAfterCommit.append(
             .partner(.read(link.session, after: sent.index, maximumBytes: PartnerLimits.batchBytes)))
     }

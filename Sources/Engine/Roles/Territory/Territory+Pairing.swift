@@ -60,13 +60,13 @@ extension Territory {
         guard pair.pairing.phase != .paired else { return pair.pairing.reason = nil }
         pair.isStarting = false
         guard work.now >= pair.rest.until else {
-            pair.pairing.reason = "the partner has failed several times in a row, and is trusted again within a minute"
+            pair.pairing.reason = "the partner has just failed, and is trusted again within a minute"
             return pair.remark(&work)
         }
         pair.pairing.reason = nil
         if pair.pairing.phase == .alone { pair.enter(.catchingUp, &work) }
         // Under load the partner never has the newest entry. So the goal is fixed when little is left to send.
-        if pair.goal == nil, sent.index >= work.before.last { pair.goal = state.last }
+        if pair.goal == nil, link.isNearEnd || sent.index >= work.before.last { pair.goal = state.last }
         let copied = state.formers.first { $0.author == link.author }?.held ?? 0
         guard let goal = pair.goal, pair.pairing.acknowledged >= goal, copied >= link.last else { return }
         pair.goal = nil
