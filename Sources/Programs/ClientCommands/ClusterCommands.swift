@@ -36,7 +36,7 @@ struct ClusterStatusCommand: NodeCommand {
                 .text("member"), .text("role"), .text("state"), .number("applied"), .number("highest level"))
             for member in centre.members {
                 table.add(
-                    member.name, member.role, member.state, DisplayText.grouped(member.applied),
+                    member.name, member.role, member.state, GroupText.applied(member.applied, state: member.state),
                     DisplayText.level(member.highestLevel))
             }
             let troubles = centre.members.compactMap { one in one.trouble.map { "\n\(one.name): \($0)" } }
@@ -239,6 +239,8 @@ package struct Span: ExpressibleByArgument, Hashable, Sendable {
 /// Returns a text with the bytes before and after compression.
 package func lineText(raw: UInt64, sent: UInt64) -> String {
     guard sent > 0 else { return "nothing sent yet" }
+    // On a quiet line, handshakes and keep-alives outweigh the messages.
+    guard raw > sent else { return "\(DisplayText.bytes(sent)) sent" }
     let ratio = (Double(raw) / Double(sent) * 10).rounded() / 10
     return "\(DisplayText.bytes(raw)) packed into \(DisplayText.bytes(sent)), \(ratio) : 1"
 }

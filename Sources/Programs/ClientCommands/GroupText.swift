@@ -9,12 +9,20 @@ package enum GroupText {
             .text("member"), .number("number"), .text("role"), .text("state"), .number("applied"), .number("behind"),
             .text("address"))
         for member in members {
+            let applied = applied(member.applied, state: member.state)
             table.add(
-                member.name, String(member.number), member.role, member.state, DisplayText.grouped(member.applied),
-                member.behind.map(DisplayText.grouped) ?? "", member.address)
+                member.name, String(member.number), member.role, member.state, applied,
+                applied == unknown ? unknown : member.behind.map(DisplayText.grouped) ?? "", member.address)
         }
         let troubles = members.compactMap { one in one.trouble.map { "\(one.name): \($0)" } }
         return ([table.text] + troubles).joined(separator: "\n")
+    }
+
+    private static let unknown = "?"
+
+    /// Formats a member's applied index. Answers have 0 for a member that has no line.
+    static func applied(_ index: UInt64, state: String) -> String {
+        index == 0 && state == "unreachable" ? unknown : DisplayText.grouped(index)
     }
 
     package static func text(_ answer: MemberChangeAnswer) -> String {
