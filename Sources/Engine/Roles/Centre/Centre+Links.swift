@@ -159,7 +159,9 @@ extension Centre {
         guard let open = links.sessions(of: AuthorNumber(claim.author)).first.flatMap({ links[$0] }) else {
             return with(session, &turn, moment) { $0.resume() }
         }
-        if open.receiver.refutes(claim) { turnAway(session, .copyOfConnected, &turn) }
+        guard open.receiver.refutes(claim) else { return }
+        links.noteCopy(of: AuthorNumber(claim.author), moment)
+        turnAway(session, .copyOfConnected, &turn)
     }
 
     // MARK: End of a session

@@ -18,6 +18,7 @@ extension Centre {
         let former = AuthorNumber(reseat.author)
         let isConnected = !links.sessions(of: former).isEmpty
         if let refusal = seats.refusal(of: reseat, by: link.peer, isConnected: isConnected) {
+            if refusal == .copyOfConnected { links.noteCopy(of: former, moment) }
             if refusal == .replaced { return turnAway(session, refusal, &turn) }
             return with(session, &turn, moment) { $0.refuseSeat(refusal.code, refusal.reason) }
         }

@@ -408,6 +408,8 @@ package struct CentreContact: Hashable, Sendable {
     package private(set) var watch = BacklogWatch()
     /// Why its last session was refused; nil while it is admitted.
     package var refusal: Refusal?
+    /// Time at which the centre last refused a copy of this node while the node was connected.
+    package var copyMilliseconds: UInt64?
 
     /// Notes the number of entries that the node still had to send when the centre held its log up to `frontier`.
     package mutating func report(

@@ -75,6 +75,10 @@ struct TerritoryLinks: Sendable {
         return link
     }
 
+    mutating func noteCopy(of author: AuthorNumber, _ moment: Moment) {
+        contacts[author]?.copyMilliseconds = moment.wallMilliseconds
+    }
+
     mutating func updateContact(
         _ session: Session, _ seats: CentreSeats, _ moment: Moment, _ change: (inout CentreContact) -> Void
     ) {
