@@ -34,7 +34,8 @@ struct CentreBench {
         limits: ReplicaLimits = ReplicaLimits(), gathering: NumberRecovery? = nil, territories: Int = 1,
         replica: ReplicaID = 1, voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes,
         stepsForAbsent: Int = 8,
-        level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true, doesOwnWork: Bool = true
+        level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true, doesOwnWork: Bool = true,
+        change: (inout [CentreSeat]) -> Void = { _ in }
     ) throws {
         self.level = level
         seats = (0..<territories).map { place in
@@ -44,6 +45,7 @@ struct CentreBench {
                 digest: LogChain.genesis(cluster: Self.cluster, author: author.number).digest)
         }
         seats[0].gathering = gathering
+        change(&seats)
         var start = CentreStart(
             cluster: Self.cluster, replica: replica, limits: limits, stored: .founding(voters: voters), seats: seats,
             counters: [], stamp: Stamp(bits: 0), opening: .started(nonceSalt: 77, software: "test"),
@@ -117,7 +119,7 @@ struct CentreBench {
                     return .recorded(at: LogAddress(author: .centre, index: ownLast), index: entry.index)
                 })
         case .told(let told):
-            seats[0].gathering?.told = told.through
+            if told.isByPartner { seats[0].gathering?.isWaived = true } else { seats[0].gathering?.told = told.through }
             return .nothing
         case .batch(let batch):
             guard let place = seats.firstIndex(where: { $0.author == batch.author }) else { return .nothing }

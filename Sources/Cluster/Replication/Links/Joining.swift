@@ -203,6 +203,7 @@ package struct Joining {
             (author, seat) = (user.author, user.seat)
             try requireSameRequest(request, key: signed.keyDigest, as: author)
         } else if let former = try replaced(in: token.territory, by: request) {
+            try requireDelivered(replacing: former, in: token.territory)
             let seed = try await spread(request, hash)
             (author, seat) = try await seated(
                 .reseated(
@@ -231,6 +232,22 @@ package struct Joining {
         let parts = try keys.copy(of: Set(logs.map(\.author))).parts
         // Each part names the number of parts that follow.
         return answer + parts.enumerated().map { .peer(.keys(number: UInt64(parts.count - 1 - $0), $1)) }
+    }
+
+    /// Throws while a partner delivers a log that the new node would end. Its entries keep their numbers only in that
+    /// log.
+    private func requireDelivered(replacing former: AuthorNumber, in territory: String) throws {
+        let deliveries = node.published.deliveries
+        for seat in try store.seats()
+        where seat.territory == territory && [0, seat.author.number].contains(former.number) {
+            guard let delivery = deliveries[seat.author], delivery.waiting > 0 else { continue }
+            throw JoinRefusal(
+                code: .badRequest,
+                reason: """
+                    \(delivery.node) still delivers \(delivery.waiting) entries of \(seat.name). The token was not used: \
+                    join again when `esep territory list` shows no backlog for \(seat.name)
+                    """)
+        }
     }
 
     /// Throws if a repeat asks for more than the first request got: another key, or the keys of the former logs.

@@ -16,6 +16,8 @@ extension CentreNode {
     package struct PublishedState: Sendable {
         /// Contacts with the territories since this node started.
         package var contacts: [AuthorNumber: CentreContact] = [:]
+        /// Logs of absent seats that other nodes deliver; empty if this node does not lead.
+        package var deliveries: [AuthorNumber: CopyDelivery] = [:]
         /// Positions up to which the territories' nodes have taken their downlinks, as far as this node knows.
         package var downlinksTaken: [AuthorNumber: DownlinkPosition] = [:]
         /// Role and term of this replica, and the leader if known.

@@ -131,19 +131,28 @@ extension Centre {
         }
     }
 
-    /// Entries that connected nodes still deliver for absent seats, by author.
-    package var undelivered: [AuthorNumber: UInt64] {
-        var counts: [AuthorNumber: UInt64] = [:]
-        for carrier in links.sessions.compactMap({ links[$0]?.carrier }) {
-            for copy in carrier.copies ?? [] where !carrier.declined.contains(copy.author) {
-                guard let seat = seats[AuthorNumber(copy.author)], seat.isInUse, copy.last > seat.frontier else {
-                    continue
-                }
-                counts[seat.author] = max(counts[seat.author] ?? 0, copy.last - seat.frontier)
+    /// The longest copy that a connected node has of each seat in use without a session.
+    package var deliveries: [AuthorNumber: CopyDelivery] {
+        var found: [AuthorNumber: CopyDelivery] = [:]
+        for link in links.sessions.compactMap({ links[$0] }) {
+            for copy in link.carrier.copies ?? [] where !link.carrier.declined.contains(copy.author) {
+                guard let seat = seats[AuthorNumber(copy.author)], seat.isInUse, seat.territory == link.peer.territory,
+                    !links.isClaimed(seat.author)
+                else { continue }
+                let waiting = copy.last - min(copy.last, seat.frontier)
+                guard waiting >= found[seat.author]?.waiting ?? 0 else { continue }
+                found[seat.author] = CopyDelivery(node: link.peer.name, waiting: waiting)
             }
         }
-        return counts
+        return found
     }
+}
+
+/// Delivery of an absent seat's log by another node of its territory.
+package struct CopyDelivery: Hashable, Sendable {
+    package var node: String
+    /// Entries of that node's copy that the centre lacks.
+    package var waiting: UInt64
 }
 
 extension [CentreSeat] {

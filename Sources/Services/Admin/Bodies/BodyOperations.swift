@@ -118,7 +118,7 @@ package struct BodyOperations {
         var outcome = BodyAnswer(
             territory: change.territory, isDone: false, closes: [], records: 0, warning: "", token: nil)
         guard change.verb == .retire || change.verb == .reseat else { return outcome }
-        let contacts = node.published.contacts
+        let (contacts, deliveries) = (node.published.contacts, node.published.deliveries)
         let now = SystemClock.wallMilliseconds
         outcome.closes = seats.map { seat in
             let contact = contacts[seat.author].flatMap {
@@ -126,7 +126,8 @@ package struct BodyOperations {
             }
             return .init(
                 name: seat.name, author: UInt64(seat.author.number), frontier: seat.frontier,
-                backlog: contact?.backlog(at: seat.frontier))
+                backlog: contact?.backlog(at: seat.frontier)
+                    ?? deliveries[seat.author].flatMap { $0.waiting > 0 ? $0.waiting : nil })
         }
         if change.verb == .retire, change.successor?.isEmpty == false {
             outcome.records = try NodeError.translated(store.recordsEverHeld(by: change.territory))
@@ -134,7 +135,12 @@ package struct BodyOperations {
         let unsure = outcome.closes.filter { $0.backlog != 0 }
         if !unsure.isEmpty {
             let names = unsure.map { one in
-                one.backlog.map { "\(one.name) still has to send \($0) entries" }
+                if let delivery = deliveries[AuthorNumber(UInt32(clamping: one.author))] {
+                    return delivery.waiting > 0
+                        ? "\(delivery.node) still delivers \(delivery.waiting) entries of \(one.name)"
+                        : "\(one.name) can have entries that it wrote while \(delivery.node) had no copy"
+                }
+                return one.backlog.map { "\(one.name) still has to send \($0) entries" }
                     ?? "\(one.name) has not reported how many entries it still has to send"
             }
             outcome.warning =
