@@ -34,7 +34,7 @@ struct SystemRungTests {
         let drawn = DrawnSeeds(first: 12)
         let mixed = (0..<48 as Range<UInt64>).lazy.map { drawn[$0] }
             .filter { (SystemWorld.withAllEvents..<SystemWorld.withPersonalActs).contains($0) }
-        #expect(mixed.contains { SystemRung.report($0).counts.last == 1 })
+        #expect(mixed.contains { SystemRung.report($0).counts[3] == 1 })
     }
 
     @Test func drawnSeedsAreOfEachRangeAndNeverRepeat() {

@@ -70,7 +70,9 @@ final class LostCentre {
         let closed = try world.closed()
         var hosts = world.active.filter { closed[$0.name] == nil }
         for place in hosts.indices.reversed() { hosts.swapAt(place, dice.next(below: place + 1)) }
-        for host in hosts { try notePapers(of: host) }
+        let survivors = try chooseSurvivors(among: hosts)
+        hosts.removeAll { world.isPaired($0.place) }
+        for host in hosts + survivors { try notePapers(of: host) }
         try own(.levelRaised(LevelRaise(level: Level.newest.number, software: "simulated")))
         while try apply(.own([])).nextDue == Day(0) {}
         try own(
@@ -95,6 +97,7 @@ final class LostCentre {
             }
             failed.append((host, shard))
         }
+        for host in survivors { try reportBothLogs(of: host) }
         for (host, shard) in failed {
             try replace(host, shard)
             try shard.close()
@@ -108,7 +111,7 @@ final class LostCentre {
     /// Notes the numbers of all documents that a territory has registered, also those from before a move.
     private func notePapers(of host: TerritoryHost) throws {
         let seats = [host.seat.author: host.seat.seat].merging(
-            host.identity.formers.map { (AuthorNumber($0.author), $0.seat) }, uniquingKeysWith: { own, _ in own })
+            (host.store?.formers ?? []).map { ($0.author, $0.seat) }, uniquingKeysWith: { own, _ in own })
         for (author, seat) in seats.sorted(by: { $0.key < $1.key }) {
             for line in world.archive.logs[author.number] ?? [] {
                 guard case .document(let document) = line.appended.entry.body else { continue }
@@ -137,9 +140,35 @@ final class LostCentre {
 
     // MARK: - Territories
 
+    /// Returns one node of each territory with partners, if the centre still knows both seats. The other node is lost.
+    private func chooseSurvivors(among hosts: [TerritoryHost]) throws -> [TerritoryHost] {
+        let known = Set(try store.seats().map(\.author))
+        var seen: Set<Int> = []
+        return hosts.filter { host in
+            world.isPaired(host.place) && seen.insert(host.place).inserted
+                && ([host] + world.partners(of: host)).allSatisfy { known.contains($0.seat.author) }
+        }
+    }
+
+    /// Reports the numbers of the own log and of the partner's, and sends both logs.
+    private func reportBothLogs(of host: TerritoryHost) throws {
+        guard let shard = host.store else { return }
+        for author in ([host] + world.partners(of: host)).map(\.seat.author) {
+            guard let seat = try store.seat(of: author) else { continue }
+            let other = author == host.seat.author ? nil : author
+            for var report in try shard.told(of: other, after: seat.frontier) {
+                report.isByPartner = other != nil
+                try apply(.told(report))
+            }
+            world.count(.survivorReports, if: other != nil && world.archive.last(of: author.number) > seat.frontier)
+            try send(shard, after: seat)
+        }
+    }
+
     /// Sends the entries that the centre lacks.
     private func send(_ shard: TerritoryStore, after seat: CentreSeat) throws {
-        let entries = try shard.readLog(from: seat.frontier + 1, maximumBytes: .max)
+        let entries = try shard.readLog(
+            of: seat.author, from: seat.frontier + 1, maximumBytes: .max, maximumEntries: UplinkLimits.batchEntries)
         let chain = LogChain(index: seat.frontier, digest: seat.digest)
         if !entries.isEmpty { backlogs.append(Backlog(author: seat.author, chain: chain, entries: entries[...])) }
     }

@@ -5,6 +5,7 @@ import Records
 import Storage
 import Synchronization
 import TerritoryShard
+import Uplink
 import Vault
 import Wire
 
@@ -73,6 +74,27 @@ final class NodeKeys: BlockDecryptor {
         copy.nodes.removeAll { !authors.contains($0.author) }
         copy.punctured.removeAll { !authors.contains($0.author) }
         return copy
+    }
+
+    /// Adds the keys to the logs that are marked with `hasKeys`, as `CentreKeys.addingKeys` does.
+    func addingKeys(to logs: [TerritoryLog]) throws -> [TerritoryLog] {
+        try logs.map { log in
+            guard log.hasKeys else { return log }
+            var log = log
+            log.keys = try copy(of: [log.author]).nodes.map {
+                Reseated.Key(author: $0.author, node: KeyNode(depth: $0.depth, place: $0.place, key: $0.key))
+            }
+            log.hasKeys = !log.keys.isEmpty
+            return log
+        }
+    }
+
+    /// Reads the trees of these authors again, after others have written to the keyring.
+    func reload(_ authors: Set<UInt32>) throws {
+        for author in authors {
+            let tree = try keyring.tree(of: author)
+            trees.withLock { $0[author] = tree }
+        }
     }
 
     func merge(_ copy: KeyringCopy) throws {

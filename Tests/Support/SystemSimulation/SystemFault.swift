@@ -35,12 +35,19 @@ package struct SystemFault: Sendable {
         // Only in seeds from `withDials` on: the leader's turns stand still for long, a territory reaches one node of
         // the centre only, a line works in one direction.
         case stallLeader, reachOneVoter, oneWayLine
+        // Only in seeds of `withPartners`.
+        case diskLostInTurn, bothLosePower, cutPartners, partnerDies, partnerCarries
+        case partnerSlow, partnerFull, partnerClock, partnerOlder
 
+        static let ofPartners: [Kind] = [
+            .diskLostInTurn, .bothLosePower, .cutPartners, .partnerDies, .partnerCarries, .partnerSlow, .partnerFull,
+            .partnerClock, .partnerOlder,
+        ]
         fileprivate static let rare: [Kind] = [.putBackVoter, .copyBetweenLeads, .startsWithWrongClock]
         fileprivate static let half: [Kind] = [.stallLeader, .reachOneVoter, .oneWayLine]
         fileprivate static let apart: [Kind] =
             [.retireBody, .reseatBody, .lineFlaps, .imagedWhenRefused, .copiedWhenSeated, .damageVoter] + rare
-            + [.secondSeat, .secondSeatClosed, .backupTried] + half
+            + [.secondSeat, .secondSeatClosed, .backupTried] + half + ofPartners
         fileprivate static let weighed = allCases.filter { !apart.contains($0) }
         fileprivate static let ofStorms: [Kind] = [
             .copyDirectory, .putBackDirectory, .putBackMachine, .putBackMachine, .putBackStore, .copiedTwice,

@@ -8,9 +8,9 @@ package enum SystemRung {
     package static let withKills: UInt64 = 15_000_000_000
 
     /// Names of the values in `SeedReport.counts`.
-    package static let counted = [
-        "documents acknowledged", "faults", "turns", "runs with programs of two levels in one group",
-    ]
+    package static let counted =
+        ["documents acknowledged", "faults", "turns", "runs with programs of two levels in one group"]
+        + PartnerCase.allCases.map(\.rawValue)
 
     /// Runs a seed and deletes its files.
     ///
@@ -26,7 +26,8 @@ package enum SystemRung {
             let violation = world.run()
             return SeedReport(
                 seed: seed, violation: violation, virtualSeconds: world.virtualSeconds,
-                counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.hadTwoLevels ? 1 : 0])
+                counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.hadTwoLevels ? 1 : 0]
+                    + (world.hasPartners ? PartnerCase.allCases.map { world.cases[$0] ?? 0 } : []))
         }
         do {
             let world = try RestoreWorld(seed: seed, reduction: reduction, writeLine: writeLine)

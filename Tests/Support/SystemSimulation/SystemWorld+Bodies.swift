@@ -27,7 +27,7 @@ extension SystemWorld {
     /// can learn of it late or never. At least one body stays open.
     func askClosing(of place: Int, _ kind: SystemFault.Kind, _ dice: inout SplitMix) {
         let others = (0..<places).filter { $0 != place && closings[$0] != .retireBody }
-        guard let leader, !others.isEmpty, closings[place] != .retireBody else { return }
+        guard let leader, !hasPartners, !others.isEmpty, closings[place] != .retireBody else { return }
         let territory = Papers.territories[place]
         let successor = kind == .retireBody && dice.next(below: 4) > 0 ? Papers.territories[dice.pick(others)] : ""
         closings[place] = kind

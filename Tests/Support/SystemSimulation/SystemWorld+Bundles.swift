@@ -14,6 +14,8 @@ extension SystemWorld {
         let from: TerritoryHost
         let piece: BundledBatch
         let isFenced: Bool
+        /// True if the entries are those of the partner's log.
+        let isCopy: Bool
         /// Downlink position of the node at the export, and a number that grows with each export.
         let downlink: DownlinkPosition
         let export: UInt64
@@ -41,29 +43,42 @@ extension SystemWorld {
     // MARK: - At the territory
 
     func export(_ host: TerritoryHost) throws {
-        guard let state = host.role?.state, let store = host.store else { return }
+        guard let state = host.role?.state else { return }
         nextExport += 1
-        var after = state.frontier
+        for copy in state.formers where copy.kind == .partner && copy.held > copy.frontier?.index ?? 0 {
+            count(.deliveredByBundle)
+            try export(copy.author, after: copy.frontier?.index ?? 0, through: copy.held, from: host)
+        }
+        try export(host.seat.author, after: state.frontier, through: state.last, from: host)
+    }
+
+    private func export(
+        _ author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, from host: TerritoryHost
+    ) throws {
+        guard let state = host.role?.state, let store = host.store else { return }
+        var after = frontier
         repeat {
             let most = chance.pick([1, 3, 40])
-            guard let start = try store.digest(at: after) else { return }
+            let start = try store.digest(of: LogAddress(author: author, index: after))
             let entries =
-                after < state.last
+                after < last
                 ? try store.readLog(
-                    from: after + 1, maximumBytes: mix.batchBytes, maximumEntries: min(most, Int(state.last - after)))
+                    of: author, from: after + 1, maximumBytes: mix.batchBytes,
+                    maximumEntries: min(most, Int(last - after)))
                 : []
             var piece = BundledBatch(
-                author: host.seat.author.number, first: after + 1, previous: start.digest,
-                digest: entries.reduce(start.digest) { LogChain.digest(after: $0, $1) }, entries: entries)
+                author: author.number, first: after + 1, previous: start,
+                digest: entries.reduce(start) { LogChain.digest(after: $0, $1) }, entries: entries)
             after = piece.last
             let isChanged = !entries.isEmpty && chance.next(below: 12) == 0
             if isChanged { piece.entries[chance.next(below: entries.count)][0] ^= 1 }
             let frame = Frame(
-                from: host, piece: piece, isFenced: state.fence != nil, downlink: state.downlink, export: nextExport,
+                from: host, piece: piece, isFenced: state.fence != nil, isCopy: author != host.seat.author,
+                downlink: author == host.seat.author ? state.downlink : 0, export: nextExport,
                 reply: hasLastActs ? try host.replyKey() : nil, isChanged: isChanged)
             carry(.frame(frame))
-        } while after < state.last
-        say("\(host.label) exports entries \(state.frontier + 1) to \(state.last)")
+        } while after < last
+        say("\(host.label) exports entries \(frontier + 1) to \(last) of \(author.number)")
     }
 
     /// Carries a file by hand: usually once, sometimes twice or never.
@@ -119,7 +134,7 @@ extension SystemWorld {
             return
         }
         var bundles = host.stagedBundles[piece.author] ?? StagedBundles()
-        if bundles.reply.map({ $0.export < frame.export }) ?? true { bundles.reply = frame }
+        if !frame.isCopy, bundles.reply.map({ $0.export < frame.export }) ?? true { bundles.reply = frame }
         if piece.last > seat.frontier {
             nextTicket += 1
             let name = "\(piece.author)-\(piece.first)-\(piece.last)-\(nextTicket)"

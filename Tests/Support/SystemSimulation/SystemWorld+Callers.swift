@@ -22,6 +22,11 @@ extension SystemWorld {
 
     func note(_ input: TerritoryInput, at host: TerritoryHost) {
         switch input {
+        case .submit(let ticket, _), .access(let ticket, _):
+            if host.partnerSettings != nil { paired.asks(ticket, at: host, now: agenda.now) }
+        default: break
+        }
+        switch input {
         case .submit(let ticket, _), .access(let ticket, _), .carried(let ticket, _, _):
             callers.asks(ticket.number, at: .territory(host.number, run: host.run), now: agenda.now)
         default: break

@@ -15,15 +15,16 @@ extension SystemWorld {
     /// True while a new member of the centre joins and nothing else may enter the log.
     var isQuiet: Bool { hasCases && !isHealing && agenda.now < quietUntil }
 
-    /// Returns the documents that the clerks of a territory submit, in order.
-    func papers(of place: Int) -> [CheckedDocument] {
-        hasCases ? Papers.withCases[place] : Papers.checked[place]
+    /// Returns the documents that the clerks of a node submit, in order. Partners begin at opposite ends.
+    func papers(of host: TerritoryHost) -> [CheckedDocument] {
+        let all = hasCases ? Papers.withCases[host.place] : Papers.checked[host.place]
+        return host.site.side == 0 ? all : all.reversed()
     }
 
     /// Gives a copied node key numbers of its own, because a real start skips far more numbers than a run uses. In
     /// earlier seeds, two copies use the same numbers.
     func separateKeys(of copy: TerritoryHost) {
-        if hasCases { copy.leaves.mark = UInt64(copy.number) << 24 }
+        if hasCases || hasPartners { copy.leaves.mark = UInt64(copy.number) << 24 }
     }
 
     // MARK: - Officers

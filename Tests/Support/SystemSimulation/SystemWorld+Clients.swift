@@ -13,7 +13,7 @@ extension SystemWorld {
 
     func work(_ host: TerritoryHost) throws {
         guard !host.isRetired else { return }
-        let papers = papers(of: host.place)
+        let papers = papers(of: host)
         let documents = min(mix.documents + host.extraDocuments, papers.count)
         let hasMore = host.submittedCount < documents
         guard !isHealing || hasMore else { return }
@@ -40,6 +40,11 @@ extension SystemWorld {
         if host.submittedCount > 1, chance.next(below: 3) == 0 { hand(papers[chance.next(below: host.submittedCount)]) }
         if !isHealing {
             if chance.next(below: 100) < mix.sharedPerCent, let paper = paperOfAnother(host) { hand(paper) }
+            // A clerk also tries the other node, with a document that the partner has just got or will get next.
+            if let other = partners(of: host).first, chance.next(below: 2) == 0 {
+                let all = self.papers(of: other)
+                hand(all[min(max(0, other.submittedCount - chance.next(below: 3)), all.count - 1)])
+            }
             if chance.next(below: 100) < mix.correctionPerCent, let act = try amendment(at: host) {
                 drafts.append(act.draft)
                 meant.append(act.meant)
@@ -60,7 +65,7 @@ extension SystemWorld {
         let others = territories.filter { $0.place != host.place && $0.submittedCount > 0 }
         guard !others.isEmpty else { return nil }
         let other = chance.pick(others)
-        return papers(of: other.place)[chance.next(below: other.submittedCount)]
+        return papers(of: other)[chance.next(below: other.submittedCount)]
     }
 
     /// Returns a correction, cancellation or restoration of a record that this node shows.
@@ -69,8 +74,12 @@ extension SystemWorld {
         guard let shown = try host.read(chance.pick(host.shard.openings)),
             let first = shown.entries.first(where: \.opens)
         else { return nil }
-        return amendment(
+        var act = amendment(
             shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer)
+        for entry in shown.entries where host.role?.state.copy(of: entry.at.author)?.held ?? 0 >= entry.at.index {
+            act?.meant.copies[entry.at] = try host.store?.digest(of: entry.at)
+        }
+        return act
     }
 
     // MARK: - At the centre

@@ -35,6 +35,8 @@ extension SystemWorld {
         try host.close()
         breakLines { $0.territory === host }
         oracle.wasRestored(host.number, to: backup.answers, archive)
+        paired.loses(host.site, archive, now: now)
+        for seat in [host.seat, host.identity.seat, backup.shard.seat] { paired.mayMove(seat.author) }
         host.shard = backup.shard
         switch kind {
         case .store: try host.disk.replace(TerritoryHost.file, from: backup.disk)
@@ -57,14 +59,15 @@ extension SystemWorld {
 
     /// Starts a second machine with the present files of the first, or with its last copy.
     func clone(_ host: TerritoryHost, isMachine: Bool) throws {
-        guard active.count(where: { $0.place == host.place }) < 3 else { return }
+        guard active.count(where: { $0.site == host.site }) < 3 else { return }
         if host.backup == nil || chance.next(below: 2) == 0 { try backUp(host) }
         guard let backup = host.backup else { return }
         let other = try TerritoryHost(
-            number: nextMachine, place: host.place, identity: backup.identity, sealing: keys, copyOf: backup)
+            number: nextMachine, site: host.site, identity: backup.identity, sealing: keys, copyOf: backup)
         if !isMachine, nodeBug != .placeUnknownBeforeStart || host.run > 0 { other.placeFile = unknownFile() }
         other.submittedCount = host.submittedCount
         separateKeys(of: other)
+        for seat in [host.identity.seat, backup.identity.seat] { paired.mayMove(seat.author) }
         for one in [host, other] {
             one.isSuspect = true
             one.isExcused = one.isExcused || isMachine
@@ -133,8 +136,9 @@ extension SystemWorld {
         try host.close()
         breakLines { $0.territory === host }
         oracle.wasRestored(host.number, to: 0, archive)
+        count(.survived, if: paired.loses(host.site, archive, now: now) > 0)
         host.isRetired = true
-        for other in territories where other.place == host.place { other.isSuspect = true }
+        for other in territories where other.site == host.site { other.isSuspect = true }
         host.removeDisk()
         host.backup = nil
     }
@@ -145,12 +149,12 @@ extension SystemWorld {
     /// its entries. The successor of a closed node adopts the entries that the closed node had not sent.
     func mendCopies() throws {
         let closed = try closed()
-        for place in 0..<places where closed[Papers.territories[place]] == nil {
+        for site in sites[..<seatedSites] where closed[Papers.territories[site.place]] == nil {
             guard isHealing || chance.next(below: 2) == 0 else { continue }
-            let hosts = active.filter { $0.place == place }
+            let hosts = active.filter { $0.site == site }
             let fenced = hosts.filter(isFencedForGood)
             if fenced.count == hosts.count {
-                askSeat(of: place, isRebuild: true)
+                askSeat(at: site, isRebuild: true)
             } else if let last = fenced.last,
                 let first = hosts.first(where: { $0.isUp && $0.role?.status().isConnected == true })
             {
@@ -190,6 +194,8 @@ extension SystemWorld {
         try store.close()
         say("\(host.label) adopts \(adoption.count) entries of \(fenced.label)")
         oracle.adopted(fenced.number, by: host.number)
+        // The copies that the fenced machine kept for its partner are not adopted.
+        paired.loses(fenced.site, archive, now: now)
         host.submittedCount = max(host.submittedCount, fenced.submittedCount)
         fenced.isRetired = true
         fenced.removeDisk()

@@ -81,7 +81,7 @@ extension SystemWorld {
         lines[line.session] = line
         let pass = withUnsafeBytes(of: (chance.next(), chance.next())) { [UInt8]($0) }
         give(.linkUp(line.session), to: host)
-        let peer = CentrePeer(name: host.name.lowercased() + "-1", territory: host.name)
+        let peer = CentrePeer(name: host.site.nodeName, territory: host.name)
         give(.linkUp(line.session, peer, pass: pass), to: centre)
     }
 

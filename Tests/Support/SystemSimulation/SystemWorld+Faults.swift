@@ -65,6 +65,9 @@ extension SystemWorld {
         case .secondSeat, .secondSeatClosed, .backupTried: try secondSeatEvent(fault.kind, territory)
         case .copyBetweenLeads: prepareQuietJoin()
         case .stallLeader, .reachOneVoter, .oneWayLine: impair(fault.kind, centre, territory, &dice)
+        case .diskLostInTurn, .bothLosePower, .cutPartners, .partnerDies, .partnerCarries, .partnerSlow, .partnerFull,
+            .partnerClock, .partnerOlder:
+            try partnerFault(fault.kind, territory, &dice)
         case .damageVoter: try damage(centre, &dice)
         case .startsWithWrongClock: try startWithWrongClock(territory, &dice)
         }
@@ -230,6 +233,7 @@ extension SystemWorld {
         try replacePrograms()
         for host in active {
             (host.pausedUntil, host.endsAt, host.fullUntil, host.flaps) = (0, nil, 0, 0)
+            host.losesDiskAt = nil
             if host.hasTurn { agenda.add(.turnTerritory(host, run: host.run), after: 1_000) }
             agenda.add(.startTerritory(host), after: 1_000)
         }
@@ -251,7 +255,7 @@ extension SystemWorld {
 
     /// Returns what the group still lacks after its last fault, or nil.
     private func missingToHealing() throws -> String? {
-        guard places == mix.territories else { return "territories without seats" }
+        guard seatedSites == sites.count else { return "territories without seats" }
         guard let leader, let role = leader.role else { return "no leader" }
         guard role.applied == role.replica.commitIndex, role.applied == role.replica.lastMark.index else {
             return "the leader has not applied its log"
@@ -269,11 +273,11 @@ extension SystemWorld {
             guard host.role?.applied == role.applied else { return "centre-\(host.id) has not applied the log" }
             guard host.role?.level == host.newest else { return "centre-\(host.id) works at an old level" }
         }
-        guard try active.count == mix.territories - closed().count else { return "a territory has no node" }
+        guard try active.count == sites.count - closed().count else { return "a territory has no node" }
         guard try isHandedOver() else { return "a record was not handed over" }
         guard try hasRightDay(leader) else { return "the leader has a wrong day" }
         if let waiting = try missingToErasure() { return waiting }
-        return active.first { !hasAll($0, role) }.map { "\($0.label) has not settled" }
+        return active.first { !hasAll($0, role) }.map { "\($0.label) has not settled" } ?? missingToPairing()
     }
 
     /// Returns true if the territory's node and the centre have exchanged everything.

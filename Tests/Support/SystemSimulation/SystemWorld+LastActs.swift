@@ -85,7 +85,7 @@ extension SystemWorld {
 
     /// Copies a machine whose clerks have more documents.
     private func copyMachine(_ acts: inout LastActs) throws -> Bool {
-        let hosts = active.filter { $0.isUp && $0.submittedCount + 8 <= papers(of: $0.place).count }
+        let hosts = active.filter { $0.isUp && $0.submittedCount + 8 <= papers(of: $0).count }
         guard !hosts.isEmpty else { return true }
         let host = personalDice.pick(hosts)
         try backUp(host)

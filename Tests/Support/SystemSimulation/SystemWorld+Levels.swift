@@ -13,7 +13,7 @@ extension SystemWorld {
 
     /// Draws the level that a new node's program supports.
     func firstProgram() -> Level {
-        if hasPersonalActs || hasSecondSeats || !hasAllEvents { return .newest }
+        if hasPersonalActs || hasSecondSeats || hasPartners || !hasAllEvents { return .newest }
         return chance.next(below: 2) == 0 ? .newest : .oldest
     }
 

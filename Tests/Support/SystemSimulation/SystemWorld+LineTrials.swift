@@ -45,7 +45,7 @@ extension SystemWorld {
 
     /// Submits the next card. The access entry stands in for it at a territory that has used all its cards.
     private func submitCard(at host: TerritoryHost) {
-        host.extraDocuments += host.submittedCount < papers(of: host.place).count - Self.cardsOfLastActs ? 1 : 0
+        host.extraDocuments += host.submittedCount < papers(of: host).count - Self.cardsOfLastActs ? 1 : 0
         agenda.add(.work(host), after: 0)
         acts += 1
         let access = AccessEntry(officer: "clerk", action: "record.show", subjects: [], position: 0, block: nil)

@@ -12,7 +12,7 @@ extension SystemWorld {
     /// Seat that an operator requested, without an answer so far.
     struct Seating {
         var ticket: UInt64
-        var place: Int
+        var site: Site
         var isRebuild: Bool
         var askedAt: UInt64
     }
@@ -30,30 +30,31 @@ extension SystemWorld {
 
     /// Requests a seat for the next territory, and repeats the request until all territories have seats.
     func seatNext() {
-        guard places < mix.territories else { return }
+        guard seatedSites < sites.count else { return }
         agenda.add(.seatNext, after: 1_500_000)
         guard !isQuiet else { return }
-        askSeat(of: places, isRebuild: false)
+        askSeat(at: sites[seatedSites], isRebuild: false)
     }
 
     /// Requests a seat. A rebuilt node repeats its request only after 10 seconds without an answer.
-    func askSeat(of place: Int, isRebuild: Bool) {
+    func askSeat(at site: Site, isRebuild: Bool) {
         guard let leader else { return }
-        if let seating, seating.isRebuild, seating.place == place, agenda.now < seating.askedAt + 10_000_000 { return }
+        if let seating, seating.isRebuild, seating.site == site, agenda.now < seating.askedAt + 10_000_000 { return }
+        guard let former = isRebuild ? authorToReplace(at: site) : AuthorNumber(0) else { return }
         nextSeating += 1
-        let territory = Papers.territories[place]
+        let territory = Papers.territories[site.place]
         let hash = Array("token \(territory) \(nextSeating)".utf8)
-        let name = territory.lowercased() + "-1"
+        let name = site.nodeName
         let issued = ControlEntry.tokenIssued(
             hash: hash, role: "territory", territory: territory, expires: Papers.noon * 2, officer: "operator")
         let seated: ControlEntry =
             isRebuild
             ? .reseated(
-                secretHash: hash, name: name, territory: territory, former: AuthorNumber(0), cause: .rebuilt,
+                secretHash: hash, name: name, territory: territory, former: former, cause: .rebuilt,
                 author: AuthorNumber(0), seat: 0)
             : .seated(
                 tokenHash: hash, name: name, role: "territory", territory: territory, author: AuthorNumber(0), seat: 0)
-        seating = Seating(ticket: nextSeating, place: place, isRebuild: isRebuild, askedAt: agenda.now)
+        seating = Seating(ticket: nextSeating, site: site, isRebuild: isRebuild, askedAt: agenda.now)
         give(.submit(Ticket(nextSeating), [.control(issued), .control(seated)]), to: leader)
     }
 
@@ -65,22 +66,22 @@ extension SystemWorld {
         guard let asked = seating, asked.ticket == ticket.number else { return }
         for case .seated(_, let author, let number) in outcomes {
             seating = nil
-            let territory = Papers.territories[asked.place]
+            let territory = Papers.territories[asked.site.place]
             let seat = TerritorySeat(cluster: CentreHost.cluster, territory: territory, author: author, seat: number)
             let formers = asked.isRebuild ? try host.store?.seating.formers(of: territory, before: author) ?? [] : []
             let formerKeys = formers.isEmpty ? nil : try host.keys?.copy(of: Set(formers.map(\.author)))
             let node = try TerritoryHost(
-                number: nextMachine, place: asked.place, identity: NodeIdentityFile(seat: seat, formers: formers),
+                number: nextMachine, site: asked.site, identity: NodeIdentityFile(seat: seat, formers: formers),
                 sealing: keys, copyOf: nil, formerKeys: formerKeys ?? KeyringCopy())
             say("\(node.label) is seated as author \(author.number)\(asked.isRebuild ? ", on a bare disk" : "")")
             add(node)
             guard !asked.isRebuild else {
                 // An operator may let the new node adopt the entries of fenced nodes, even before its first start.
-                let left = active.filter { $0 !== node && $0.place == node.place && isFencedForGood($0) }
+                let left = active.filter { $0 !== node && $0.site == node.site && isFencedForGood($0) }
                 if let one = left.last, chance.next(below: 2) == 0 { try adopt(one, into: node) }
                 continue
             }
-            places += 1
+            seatedSites += 1
             agenda.add(.seatNext, after: 10_000)
             try copyBeforeFirstStart(node)
         }
@@ -92,6 +93,7 @@ extension SystemWorld {
         // A closing that was requested earlier may close this seat as well.
         if closings[node.place] != nil { node.isSuspect = true }
         node.shard.countsLeaves = hasPersonalActs
+        (node.storesAsNode, node.partnerSettings) = (hasPartners, partnerSettings(at: node.site))
         node.skew = Int64(chance.next(in: -mix.skew...mix.skew))
         node.mayDoubtClock = territories.contains(where: \.mayDoubtClock)
         archive.territories[node.identity.seat.author.number] = node.name
@@ -161,7 +163,7 @@ extension SystemWorld {
         say("\(host.label) has a new seat: author \(answer.author), seat \(answer.seat)")
         // From now on, the centre may refuse every other machine of this territory.
         let isClosing = closings[host.place] != nil
-        for other in territories where other.place == host.place { other.isSuspect = other !== host || isClosing }
+        for other in territories where other.site == host.site { other.isSuspect = other !== host || isClosing }
         let twins = active.filter { $0 !== host && $0.identity.seat == seat }
         guard twins.isEmpty || host.isExcused else {
             throw Violation("seats", "\(host.label) and \(twins[0].label) are both author \(answer.author)")

@@ -144,7 +144,10 @@ extension SystemWorld {
         switch effect {
         case .answer(let ticket, let outcomes):
             callers.isAnswered(ticket.number)
+            paired.isAnswered(ticket)
             try oracle.answered(ticket, outcomes, by: host)
+            try paired.answered(outcomes, by: host, archive)
+            count(.refusedAlone, if: host.partnerSettings?.requiresCopy == true && host.role?.pairing?.phase == .alone)
         case .send(let session, let message): try send(message, on: session, isUpward: true)
         case .readLog, .readDigest, .readCopy:
             agenda.add(.readTerritory(host, run: host.run, effect), after: chance.next(in: 0...mix.turn))
@@ -152,13 +155,15 @@ extension SystemWorld {
         case .reseated(let answer): try seated(host, answer)
         case .restartProcess: scheduleRestart(host)
         case .recorded(let ticket, _):
+            paired.isAnswered(ticket)
             callers.isAnswered(ticket.number)
             try recorded(ticket, at: host)
         case .carried(let ticket, let outcome):
             callers.isAnswered(ticket.number)
             try host.took(ticket, outcome)
         case .startDecided: host.erasure.isSettled = true
-        case .readTold, .partner: break
+        case .partner(let effect): release(effect, host)
+        case .readTold: break
         }
     }
 
@@ -183,7 +188,8 @@ extension SystemWorld {
     }
 
     func send(_ message: UplinkMessage, on session: Session, isUpward: Bool) throws {
-        guard let line = lines[session], line.isUp else { return }
+        guard let line = lines[session], line.isUp, let message = try completed(message, on: line) else { return }
+        if case .carried(let piece) = message { countDelivery(piece, by: line.territory) }
         if case .downlink(let downlink) = message { try downlinks.sent(line.territory.name, downlink) }
         if isUpward {
             if case .hello(let hello) = message { line.hello = hello }
@@ -206,6 +212,13 @@ extension SystemWorld {
             return line.held.append((message, isUpward))
         }
         deliver(message, on: line, isUpward: isUpward)
+    }
+
+    /// Adds the keys to the centre's list of a territory's other logs. Seeds without partners send no such list, so that
+    /// they keep the events that they had.
+    private func completed(_ message: UplinkMessage, on line: Line) throws -> UplinkMessage? {
+        guard case .logs(let logs) = message else { return message }
+        return hasPartners ? try line.centre.keys.map { .logs(try $0.addingKeys(to: logs)) } : nil
     }
 
     /// Delivers the messages that mended lines have held.

@@ -162,6 +162,7 @@ extension SystemWorld {
         if try ends(host, .beforeDeeds) { return }
         if try ends(host, .beforeCommit) { return }
         if agenda.now < host.fullUntil, !turn.storesNothing { return isFull(host, inputs, before) }
+        if try losesDisk(host, .beforeCommit, in: turn) { return }
         try yearsAreRight(turn, host, inputs)
         noteTime(host, inputs)
         try downlinks.took(turn, after: before.state.downlink, host)
@@ -171,6 +172,10 @@ extension SystemWorld {
             written.wrote(line)
             say("\(host.label) writes \(Self.sentence(line.appended))")
             try given.wrote(line, by: host)
+        }
+        if hasPartners {
+            try paired.committed(turn, by: host, before: before.state, written, now: now)
+            countTurn(inputs, of: host, before: before)
         }
         let line = lines.values.filter { $0.territory === host && $0.isUp && $0.pass != nil }
             .max { $0.session.number < $1.session.number }
@@ -187,13 +192,16 @@ extension SystemWorld {
         for effect in turn.immediateEffects { try perform(effect, host) }
         if !host.deferred.isEmpty { schedule(host) }
         if try ends(host, .beforePromises) { return }
+        for point in [LossPoint.beforeBatch, .afterPartnerSync, .beforeAnswer] {
+            if try losesDisk(host, point, in: turn) { return }
+        }
         if nodeBug != .territoryPromisesBeforeCommit {
             for (number, effect) in turn.effectsAfterCommit.enumerated() {
                 if number == 1, try ends(host, .amongPromises) { return }
                 try release(effect, host)
             }
         }
-        if try ends(host, .afterPromises) { return }
+        if try ends(host, .afterPromises) || losesDisk(host, .afterAnswer, in: turn) { return }
         try host.checkpointIfDue()
         guard let state = turn.state else { return }
         if state.fence != nil, before.state.fence == nil, !state.isCloned { try copyRefusedMachine(host) }
@@ -202,6 +210,7 @@ extension SystemWorld {
 
     private func isFull(_ host: TerritoryHost, _ inputs: [TerritoryInput], _ before: Territory) {
         say("\(host.label) has no space")
+        count(.fullDisk, if: before.pairing?.phase == .paired)
         if nodeBug != .fullTurnNotUndone { host.role = before }
         breakLines { $0.territory === host }
         host.deferred = [.space(false)]

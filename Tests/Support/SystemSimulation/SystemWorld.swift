@@ -58,6 +58,9 @@ package final class SystemWorld {
         case eraseTerritory(TerritoryHost, run: Int)
         case keysAgain(CentreHost, run: Int)
         case lastAct
+        case partner(PartnerItem)
+        case territoryDies(TerritoryHost, pause: Int)
+        case export(TerritoryHost)
     }
 
     /// Connection between a territory and one node of the centre. Messages arrive in order or not at all.
@@ -95,6 +98,7 @@ package final class SystemWorld {
 
     package let seed: UInt64
     let hasSecondSeats: Bool
+    let hasPartners: Bool
     package let mix: SystemMix
     package var writeLine: ((String) -> Void)?
     /// Name of the planted bug that is switched on.
@@ -104,6 +108,8 @@ package final class SystemWorld {
     package let faults: [SystemFault]
     /// Longest delay of a restart that a node requested itself, in virtual microseconds.
     let reopenPause: Int
+    /// Nodes of all territories. Copies of a machine share the site of their original.
+    let sites: [Site]
     var nextFault = 0
     var agenda = Agenda<Item>()
     /// Dice of their own, so that acts about persons shift no other event.
@@ -112,6 +118,11 @@ package final class SystemWorld {
     var centres: [CentreHost] = []
     var territories: [TerritoryHost] = []
     var lines: [Session: Line] = [:]
+    var partnerLines: [Session: PartnerLine] = [:]
+    /// Time until which the messages of a site do not reach its partner.
+    var mutedUntil: [Site: UInt64] = [:]
+    /// Last entries of the batches that a node has sent for its partner.
+    var delivered: Set<LogAddress> = []
     var nextSession: UInt64 = 1
     /// Cut connections, as values of `line(_:_:)`: between voters, and between a territory's node and a voter.
     var cutPeers: Set<Int> = []
@@ -133,6 +144,8 @@ package final class SystemWorld {
     var sessions = SessionsKept()
     var callers = CallersAnswered<Process>()
     var receipts = ErasureReceipts()
+    var paired = PairedNumbers()
+    package internal(set) var cases: [PartnerCase: Int] = [:]
     package internal(set) var trace = SystemTrace()
     package internal(set) var turns = 0
     /// True if running nodes of the centre had programs of two levels at the same time.
@@ -140,8 +153,8 @@ package final class SystemWorld {
     /// Key numbers of the blocks that the centre seals, shared by all its nodes.
     let centreLeaves = Leaves(after: 0)
     var acts: UInt64 = 0
-    /// Number of territories that have a seat, and number of machines that were created for territories.
-    var places = 0
+    /// Number of `sites` that have a seat, and number of machines that were created for territories.
+    var seatedSites = 0
     var nextMachine = 0
     var seating: Seating?
     var nextSeating = SystemWorld.firstSeating
@@ -167,8 +180,10 @@ package final class SystemWorld {
 
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
         hasSecondSeats = Self.withSecondSeats.contains(seed)
+        hasPartners = Self.withPartners.contains(seed)
         var dice = SplitMix(seed: seed ^ 0x5e5)
-        let seed = hasSecondSeats ? Self.withAllEvents + seed % Self.withAllEvents : seed
+        let like = hasPartners && seed % 2 == 1 ? Self.withPersonalActs : Self.withAllEvents
+        let seed = hasSecondSeats || hasPartners ? like + seed % Self.withAllEvents : seed
         self.seed = seed
         self.planted = planted
         self.reduction = reduction
@@ -178,7 +193,11 @@ package final class SystemWorld {
         if seed >= Self.withCases { mix.prepareCases(isLogShort: seed % 2 == 0) }
         // The time for cards to arrive is promised for lines within a country.
         if seed >= Self.withDials { mix.delay = 200...min(mix.delay.upperBound, 50_000) }
+        if hasPartners { mix.preparePartners(&dice, hasStorms: seed % 8 >= 6) }
         self.mix = mix
+        sites = (0..<mix.territories).flatMap { [hasPartners] place in
+            (0..<(hasPartners && place % 2 == 0 ? 2 : 1)).map { Site(place: place, side: $0) }
+        }
         var drawn = mix.drawFaults(&dice)
         if seed >= Self.withAllEvents { drawn += mix.drawClockJumps(&dice, after: drawn.count) }
         reopenPause = dice.pick([200_000, 200_000, 3_000_000])
@@ -192,6 +211,7 @@ package final class SystemWorld {
             drawn.removeAll { $0.kind == .putBackVoter || $0.kind == .damageVoter }
         }
         if hasSecondSeats { drawn += mix.drawSecondSeats(&dice, after: drawn.count) }
+        if hasPartners { drawn += mix.drawPartnerFaults(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
 
@@ -322,6 +342,9 @@ package final class SystemWorld {
         case .eraseTerritory(let host, let run): if host.run == run, host.isUp { try erase(host) }
         case .keysAgain(let host, let run): if host.run == run, host.isUp { try getKeysAgain(host) }
         case .lastAct: try continueLastActs()
+        case .partner(let item): try execute(item)
+        case .territoryDies(let host, let pause): if !isHealing { try crash(host, restartAfter: pause) }
+        case .export(let host): try export(host)
         }
     }
 
@@ -377,6 +400,9 @@ package final class SystemWorld {
         give(.started(nonceSalt: host.sealer.salt, software: "simulated"), to: host)
         agenda.add(.tickTerritory(host, run: host.run), after: chance.next(in: 1...1_000_000))
         if hasPersonalActs { agenda.add(.eraseTerritory(host, run: host.run), after: 1_000_000) }
+        guard host.partnerSettings != nil else { return }
+        countStart(of: host)
+        agenda.add(.partner(.tick(host, run: host.run)), after: chance.next(in: 1...250_000))
     }
 
     /// Leader of the newest term.
@@ -387,6 +413,9 @@ package final class SystemWorld {
         }
         return best
     }
+
+    /// Number of territories that have a seat.
+    var places: Int { seatedSites == 0 ? 0 : sites[seatedSites - 1].place + 1 }
 
     /// Nodes of the centre that are not retired.
     var members: [CentreHost] { centres.filter { !$0.isRetired } }

@@ -1,3 +1,4 @@
+import NodeBase
 import Records
 import Roles
 import Simulation
@@ -26,6 +27,7 @@ extension TerritoryHost {
         for (author, own) in leaves.sorted(by: { $0.key < $1.key }) {
             let held = own.filter { keys.leafKey(author: AuthorNumber(author), leaf: $0) != nil }.sorted()
             try keys.erase(author, held, planted: planted)
+            storing?.opener.puncture(author: author, held)
         }
         guard try readableAside() == needed else {
             throw Violation("keys", "\(label) deletes keys of entries that were set aside and wait to be moved")

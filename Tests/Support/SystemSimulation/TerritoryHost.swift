@@ -1,5 +1,8 @@
 import Law
+import Logging
+import NodeBase
 import Records
+import Replication
 import Roles
 import Simulation
 import Storage
@@ -10,9 +13,9 @@ import Wire
 
 /// Simulated node of a territory: the real role and the real shard, run turn by turn as in `TerritoryNode`.
 final class TerritoryHost {
-    /// Numbers of this machine and of its territory.
+    /// Number of this machine.
     let number: Int
-    let place: Int
+    let site: Site
     private let sealing: SimulatedKeys
     var disk: DiskImage
     /// Copy of the keyring's files, and its mark of the key numbers.
@@ -87,6 +90,20 @@ final class TerritoryHost {
     /// True if the machine is gone, or if another node has adopted its directory.
     var isRetired = false
 
+    var partnerSettings: PartnerSettings?
+    /// True if turns are stored by the product's `TerritoryStoring`. Older seeds plant bugs in steps of their own.
+    var storesAsNode = false
+    private(set) var storing: (turns: TerritoryStoring, opener: BlockOpener)?
+    var losesDiskAt: LossPoint?
+    /// True if the program greets its partner with a level below 5.
+    var hasOlderProgram = false
+    /// Number of destructions at the partner when this node last looked.
+    var lateDestructions = 0
+    /// True once the node has set aside entries of another node's log. It refuses documents while it moves them.
+    private var hasCutCopy = false
+
+    private static let dictionaries = BlockDictionaries(Papers.catalogue)
+
     static let file = "store.sqlite"
     private static let indexFile = "index.sqlite"
     /// Mark file that a join creates.
@@ -96,11 +113,11 @@ final class TerritoryHost {
     ///
     /// - Parameter formerKeys: keys of earlier seats, which the centre sends to a node on a bare disk.
     init(
-        number: Int, place: Int, identity: NodeIdentityFile, sealing: SimulatedKeys, copyOf original: Backup?,
+        number: Int, site: Site, identity: NodeIdentityFile, sealing: SimulatedKeys, copyOf original: Backup?,
         formerKeys: KeyringCopy = KeyringCopy()
     ) throws {
         self.number = number
-        self.place = place
+        self.site = site
         self.sealing = sealing
         self.identity = identity
         sealer = Sealer(author: identity.seat.author, salt: 0, leaves: leaves)
@@ -129,9 +146,17 @@ final class TerritoryHost {
 
     var owner: FileOwner { FileOwner(cluster: CentreHost.cluster, node: "territory \(name)") }
 
+    /// Number of the territory.
+    var place: Int { site.place }
     var isUp: Bool { role != nil }
+    var mayRefuseForPartner: Bool { partnerSettings?.requiresCopy == true || hasCutCopy }
     /// True if the node registers nothing because it doubts its clock.
-    var doubtsClock: Bool { role.map { $0.unavailability == nil && $0.registrationStop != nil } ?? false }
+    var doubtsClock: Bool {
+        guard let role, role.unavailability == nil, case .readOnly(let why)? = role.registrationStop else {
+            return false
+        }
+        return !why.hasPrefix("two copies")
+    }
     var seat: TerritorySeat { shard.seat }
     var last: EntryIndex { shard.last }
     var name: String { identity.seat.territory }
@@ -180,7 +205,16 @@ final class TerritoryHost {
         (self.store, self.index, self.keys) = (store, index, keys)
         synced = disk.committedLogBytes(Self.file) ?? 0
         role = Territory(
-            seat: seat, state: state, told: store.toldIndex, trust: isInPlace ? .unconfirmed : .copied)
+            seat: seat, state: state, told: store.toldIndex, trust: isInPlace ? .unconfirmed : .copied,
+            partner: partnerSettings)
+        guard storesAsNode else { return }
+        let opener = BlockOpener(
+            dictionaries: Self.dictionaries, trees: try keys.keyring.trees(),
+            only: state.awaitsDownlink ? seat.author.number : nil)
+        let turns = TerritoryStoring(
+            store: store, index: index, keyring: keys.keyring, opener: opener, law: law, blind: SimulatedKeys.blind,
+            logger: .silent)
+        storing = (turns, opener)
     }
 
     /// Returns false if the files were copied here. Otherwise creates a new mark file, as `DirectoryMark` does with a
@@ -222,7 +256,7 @@ final class TerritoryHost {
         try index?.close()
         try store?.close()
         try keys?.close()
-        (store, index, keys, moving) = (nil, nil, nil, nil)
+        (store, index, keys, moving, storing) = (nil, nil, nil, nil, nil)
         erasure = Erasure()
         receipts.arriving = [:]
     }
@@ -237,6 +271,7 @@ final class TerritoryHost {
 
     func rows(for inputs: [TerritoryInput]) throws -> TerritoryRows {
         guard let role, let index, let store else { return TerritoryRows() }
+        if let storing { return try storing.turns.rows(for: inputs, role) }
         let local = try role.formerReads(for: inputs).map { try store.entries(from: $0.first, count: $0.count) }
         let documents = try index.known(role.reads(for: inputs))
         return TerritoryRows(
@@ -247,6 +282,7 @@ final class TerritoryHost {
 
     /// - Returns: the entries that were written to the node's own log.
     func commit(_ decided: TerritoryTurn, planted: PlantedNodeBug?) throws -> [WrittenLogs.Line] {
+        if let storing { return try commit(decided, by: storing.turns) }
         guard let store, let index, !decided.storesNothing else { return [] }
         var turn = decided
         if planted == .receiptsStoredLater { (turn.taken, later) = (later, decided.taken) }
@@ -282,6 +318,28 @@ final class TerritoryHost {
         shard.took(decided.taken)
         turnsSinceCheckpoint += 1
         return lines
+    }
+
+    private func commit(_ turn: TerritoryTurn, by storing: TerritoryStoring) throws -> [WrittenLogs.Line] {
+        guard let index, let role else { return [] }
+        let before = disk.committedLogBytes(Self.file) ?? 0
+        let commit = try storing.commit(turn, downlink: role.state.downlink)
+        var keyed = Set(turn.keys.map(\.author))
+        for case .entry(_, _, let granted) in turn.taken { keyed.formUnion(granted.map(\.author.number)) }
+        try keys?.reload(keyed)
+        guard commit != nil else { return [] }
+        pass = turn.state?.pass ?? pass
+        let after = disk.committedLogBytes(Self.file) ?? 0
+        if turn.isDurable { (synced, durablePass) = (after, pass) } else if after < before { synced = 0 }
+        while try index.work() {}
+        // The index syncs the store before it writes.
+        if let length = disk.committedLogBytes(Self.file), length != after { (synced, durablePass) = (length, pass) }
+        for case .setAside(let common, _) in turn.taken where role.state.copy(of: common.author) != nil {
+            hasCutCopy = true
+        }
+        shard.took(turn.taken)
+        turnsSinceCheckpoint += 1
+        return try turn.appended.map { try shard.append($0) }
     }
 
     /// Runs checkpoints far more often than a real node, whose log first grows to 8 MiB. So a run reveals their faults.

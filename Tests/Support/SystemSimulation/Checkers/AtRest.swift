@@ -37,6 +37,7 @@ extension SystemWorld {
                 archive.holders(of: $0, closed: closed).contains(territory.name)
             }
         }
+        try pairedNumbersHold(plain, store)
         try answersHold(plain, store)
         try destroyedDataStayClosed()
     }
@@ -117,7 +118,8 @@ extension SystemWorld {
     ) throws {
         guard let shard = territory.store else { return }
         try shardIsWhole(shard, territory)
-        let authors = [territory.seat.author.number] + territory.identity.formers.map(\.author)
+        let others = archive.territories.filter { isPaired(territory.place) && $0.value == territory.name }.keys
+        let authors = [territory.seat.author.number] + territory.identity.formers.map(\.author) + others.sorted()
         for line in authors.flatMap({ archive.logs[$0] ?? [] }) {
             let entry = line.appended
             guard let stored = try shard.entry(entry.at), stored.bytes == entry.bytes else {

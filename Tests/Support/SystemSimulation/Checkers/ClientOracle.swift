@@ -12,6 +12,8 @@ struct ClientOracle {
     struct Meant {
         var act: DocumentAct
         var writes: [Write]
+        /// Entries of the record that the writer saw in a partner's log, with the digest of that log after each.
+        var copies: [LogAddress: Digest] = [:]
     }
 
     struct Acknowledgement {
@@ -97,6 +99,10 @@ struct ClientOracle {
             case .refused(let code, let field):
                 throw Violation("intake", "\(host.label) refuses \(draft.document): \(code) \(field)")
             case .unavailable(.diskFull), .unavailable(.starting): break
+            case .unavailable(.readOnly) where host.mayRefuseForPartner: break
+            case .unavailable(.indefinite)
+            where host.mayRefuseForPartner || host.isSuspect && host.partnerSettings != nil:
+                break
             case .unavailable(.readOnly(let why)):
                 guard host.isSuspect || host.seat.seat > 1 || host.identity.seat != host.seat || host.mayDoubtClock
                 else {

@@ -65,6 +65,10 @@ extension SystemWorld {
         let seats = try store.seats().filter { $0.closed.isEmpty && $0.successor == nil }
         let counted = nodeBug == .receiptWithoutNewSeats ? seats.filter { $0.seat == 1 } : seats
         guard counted.allSatisfy({ confirmed.contains($0.territory) }) else { return nil }
+        // Each of two partners confirms for itself.
+        guard !hasPartners || counted.allSatisfy({ seat in rows.contains { $0.at.author == seat.author } }) else {
+            return nil
+        }
         return Dictionary(rows.map { ($0.at.author, $0.at.index) }) { min($0, $1) }
     }
 

@@ -72,6 +72,9 @@ struct PlainRecords {
         return meant.writes.map { write in
             var write = write
             write.replaces = write.replaces.map { dot in
+                if let copied = meant.copies[dot.at], let now = address(of: copied) {
+                    return Dot(at: now, place: dot.place)
+                }
                 // The entry that held the dot, in the branch where the author saw it.
                 guard let own = written[root], dot.at.author == own.appended.at.author,
                     let named = written.line(at: dot.at.index, before: root),
