@@ -88,7 +88,7 @@ extension ProcessTests {
         /// Enacts an edition with one more code from today on, and registers 40 wanted persons.
         ///
         /// - Returns: their IINs.
-        private static func registerWanted(
+        static func registerWanted(
             underNewEditionAt seat: Seat, of region: String, _ house: BackupHouse
         ) throws -> [String] {
             let (centre, folder) = (house.cluster.centre, house.cluster.folder.path(Today.text(daysAgo: 0)))
@@ -132,7 +132,7 @@ extension ProcessTests {
             return try listed.status == 0 && listed.json.list.last?["act"].text == "5-q"
         }
 
-        private static func expectFound(_ iins: [String], at centre: Seat, from seat: Seat) throws {
+        static func expectFound(_ iins: [String], at centre: Seat, from seat: Seat) throws {
             func isFound(_ iin: String) throws -> Bool {
                 let found = try centre.run(
                     ["person", "find", "--iin", iin, "--basis", "case 1", "--purpose", "test", "--json"])

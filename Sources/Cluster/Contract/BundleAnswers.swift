@@ -13,11 +13,16 @@ package struct BundlePartQuestion: PlainRequest, DescribedValue {
     package var until: UInt64?
     /// Approximate number of bytes of entries in the part.
     package var bytes: UInt64?
+    /// Request for a part with messages: `start`, or `step` of the previous part. These parts precede all others.
+    @OptionalMember package var step: String = ""
+
+    package static let firstStep = "start"
 
     package init(
         territory: String? = nil, author: UInt64? = nil, after: UInt64? = nil, until: UInt64? = nil,
-        bytes: UInt64? = nil
+        bytes: UInt64? = nil, step: String = ""
     ) {
+        self.step = step
         self.territory = territory
         self.author = author
         self.after = after
@@ -27,14 +32,23 @@ package struct BundlePartQuestion: PlainRequest, DescribedValue {
 }
 
 /// Frame of a bundle, with the range of its entries.
-package struct BundlePartAnswer: ContractValue {
+package struct BundlePartAnswer: PlainAnswer, DescribedValue {
+    package static let schema = Schema("BundlePart", Self.self)
+
     package var author: UInt64
     package var first: UInt64
     /// Last entry of the frame; `first` - 1 if the frame has no entries.
     package var last: UInt64
     /// Last entry of the whole bundle. The frame that ends with it is the final one.
     package var until: UInt64
-    package var frame: [UInt8]
+    /// Empty in a part with messages if the other end cannot read any.
+    @HexMember package var frame: [UInt8]
+    /// Value that requests the next part with messages; empty after the last one.
+    @OptionalMember package var step: String = ""
+    /// True if no entries or downlink items follow the messages.
+    @OptionalMember package var isFinal: Bool = false
+    /// Advice about further exchanges; empty if none is needed.
+    @OptionalMember package var next: String = ""
 
     package init(author: UInt64, first: UInt64, last: UInt64, until: UInt64, frame: [UInt8]) {
         self.author = author
@@ -44,24 +58,31 @@ package struct BundlePartAnswer: ContractValue {
         self.frame = frame
     }
 
-    package init(json: JSONValue) throws(ContractError) {
-        let fields = try JSONFields(json)
-        author = try fields.count("author")
-        first = try fields.count("first")
-        last = try fields.count("last")
-        until = try fields.count("until")
-        guard let bytes = Hex.decode(try fields.text("frame")) else {
-            throw ContractError(field: "frame", "Hexadecimal digits are expected.")
+    /// Creates a part with messages.
+    package init(author: UInt32, messages frame: [UInt8], step: String = "", isFinal: Bool = false, next: String = "") {
+        self.init(author: UInt64(author), first: 1, last: 0, until: 0, frame: frame)
+        self.step = step
+        self.isFinal = isFinal
+        self.next = next
+    }
+}
+
+/// Property whose member is a text of hexadecimal digits.
+@propertyWrapper package struct HexMember: MemberWrapper {
+    package var wrappedValue: [UInt8]
+
+    package init(wrappedValue: [UInt8]) { self.wrappedValue = wrappedValue }
+
+    package static func read(_ json: JSONValue?) throws(ContractError) -> Self {
+        guard let bytes = Hex.decode(try String.read(json)) else {
+            throw ContractError("Hexadecimal digits are expected.")
         }
-        frame = bytes
+        return Self(wrappedValue: bytes)
     }
 
-    package var json: JSONValue {
-        .members([
-            "author": .count(author), "first": .count(first), "last": .count(last), "until": .count(until),
-            "frame": .string(Hex.encode(frame)),
-        ])
-    }
+    package var member: JSONValue? { .string(Hex.encode(wrappedValue)) }
+    package static var shape: Shape { .string }
+    package static var blank: Self { Self(wrappedValue: []) }
 }
 
 /// `POST /v1/bundles/import`: the result for one frame.
@@ -88,6 +109,10 @@ package struct BundleImportAnswer: PlainAnswer, DescribedValue {
     package var missing: [ClosedRange<UInt64>]
     /// Last position of the downlink that a territory's node has stored; 0 at the centre.
     package var downlink: UInt64
+    /// True if the node restarts now. The next frame must wait until the node answers again.
+    @OptionalMember package var restarts: Bool = false
+    /// Advice about further exchanges; empty if none is needed.
+    @OptionalMember package var next: String = ""
 
     package init(
         author: UInt64, territory: String, first: UInt64, last: UInt64, outcome: Outcome, frontier: UInt64,
@@ -166,9 +191,4 @@ extension ClosedRange: MemberValue where Bound == UInt64 {
     package var member: JSONValue? { .array([.count(lowerBound), .count(upperBound)]) }
     package static var shape: Shape { .list(.count) }
     package static var blank: ClosedRange<UInt64> { 0...0 }
-}
-
-extension BundlePartAnswer: DescribedValue {
-    package static let schema = Schema(
-        "BundlePart", .object(["author": .count, "first": .count, "last": .count, "until": .count, "frame": .string]))
 }

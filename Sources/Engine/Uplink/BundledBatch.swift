@@ -75,4 +75,20 @@ package enum CarriedFrontier: Hashable, Sendable {
             self = own == frontier.digest ? .agrees : .differs
         }
     }
+
+    /// Returns the refusal with which a line would end after this comparison; nil if the logs agree.
+    package func refusal(at frontier: UInt64, last: UInt64) -> Refusal? {
+        switch self {
+        case .agrees: nil
+        case .isAhead:
+            Refusal(
+                code: .behind,
+                reason: """
+                    the centre has this log up to entry \(frontier), this node only up to \(last): it was restored \
+                    from an older copy
+                    """)
+        case .differs:
+            Refusal(code: .diverged, reason: "this node and the centre hold different logs up to entry \(frontier)")
+        }
+    }
 }

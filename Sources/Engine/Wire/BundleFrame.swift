@@ -1,15 +1,17 @@
+package import Uplink
 package import Vault
 
 /// A frame of a bundle. A bundle is a file that replaces the line: it carries a log to the centre, or a receipt back.
 ///
 /// Each frame names its author, its cluster and its range of entries. So frames can arrive in any order and repeatedly.
 ///
-/// The table marks with (1) what holds for entries and with (2) what holds for a receipt. Numbers are big-endian.
+/// The table marks with (1) what holds for a territory's frames and with (2) what holds for the centre's. Numbers are
+/// big-endian. In a frame with messages, `first` and `last` are the number of the part, from 1.
 ///
 ///     offset  bytes  content
 ///          0      8  "esepbndl"
 ///          8      1  version: 1
-///          9      1  1 entries of a territory's log, 2 receipt of the centre
+///          9      1  1 entries of a territory's log, 2 receipt of the centre, 3 messages of either (from level 5)
 ///         10     16  cluster id
 ///         26      4  author
 ///         30      8  first entry (1), or first downlink position (2)
@@ -34,6 +36,7 @@ package struct BundleFrame: Hashable, Sendable {
     package enum What: UInt8, Hashable, Sendable {
         case entries = 1
         case receipt = 2
+        case messages = 3
     }
 
     package enum Failure: Error, Hashable, Sendable {
@@ -133,6 +136,9 @@ package struct BundleFrame: Hashable, Sendable {
         sealed = []
         signature = []
     }
+
+    /// True if the centre has written the frame. Only a territory's frames have a reply key.
+    package var isOfCentre: Bool { what == .receipt || what == .messages && reply.key == Reply.none.key }
 
     /// Bytes 0 to 105 of the frame. The envelope opens only with the same head.
     package var envelopeHead: [UInt8] {
@@ -279,5 +285,43 @@ extension BundleReceipt: StrictMessage {
         try coder.required(2, &digest, "digest")
         try coder.list(3, &items, "items", most: Limits.downlinkItems, limit: Limits.frameBytes)
         try coder.value(4, &credentials, "credentials")
+    }
+}
+
+/// The body of a frame with messages: what a line would carry beside entries and downlink items, in either direction.
+package struct BundleMessages: Hashable, Sendable {
+    package var messages: [Message]
+    /// Hash of the seed in the request that a new seat answers; empty without a seat. Copies of a directory share their
+    /// reply key, and only the one that has asked may take the seat.
+    package var request: [UInt8]
+
+    package init(_ messages: [Message], request: [UInt8] = []) {
+        self.messages = messages
+        self.request = request
+    }
+
+    package var uplink: [UplinkMessage] {
+        messages.compactMap { if case .uplink(let message) = $0 { message } else { nil } }
+    }
+
+    package func encoded() -> [UInt8] {
+        Fields(messages: messages.map { $0.encoded() }, request: request).encodedFields
+    }
+
+    package init(decoding bytes: [UInt8]) throws(WireError) {
+        let fields = try ProtoReader.reading(bytes, Fields.init(reading:))
+        self.init(try fields.messages.map(Message.init(decoding:)), request: fields.request)
+    }
+
+    private struct Fields: StrictMessage {
+        var messages: [[UInt8]] = []
+        var request: [UInt8] = []
+
+        static var blank: Fields { Fields() }
+
+        mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
+            try coder.list(1, &messages, "messages", limit: Limits.frameBytes)
+            try coder.value(2, &request, "request")
+        }
     }
 }

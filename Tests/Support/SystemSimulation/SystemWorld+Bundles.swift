@@ -82,7 +82,7 @@ extension SystemWorld {
     }
 
     /// Carries a file by hand: usually once, sometimes twice or never.
-    private func carry(_ item: Item) {
+    func carry(_ item: Item) {
         for _ in 0..<chance.pick([0, 1, 1, 1, 1, 2]) {
             agenda.add(item, after: chance.next(in: 100_000...6_000_000))
         }
@@ -184,7 +184,7 @@ extension SystemWorld {
         switch outcome {
         case .taken, .repeated:
             if host.stagedBundles[author]?.staging.pieces.isEmpty == false { try advance(author, at: host) }
-        case .notNow: return
+        case .notNow, .reported: return
         case .rejected(let reason):
             guard let seat = try host.store?.seat(of: AuthorNumber(author)),
                 seat.successor != nil || !seat.closed.isEmpty

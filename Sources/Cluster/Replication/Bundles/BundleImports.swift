@@ -3,13 +3,13 @@ import Contract
 import Law
 package import NodeBase
 import Records
-import Roles
+package import Roles
 import Storage
 package import TerritoryShard
 package import Transport
-import Uplink
+package import Uplink
 import Vault
-import Wire
+package import Wire
 
 /// Import of bundles and export of receipts at the centre. Entries from a bundle are checked, staged, and proposed in
 /// the same way as batches from a line.
@@ -24,12 +24,16 @@ package struct BundleImports {
     let authority: Authority
     let renewal: CertificateRenewal
     let law: LawInForce
+    let addresses: GroupAddresses
+    /// Stores a node's report about itself, with the end of its log.
+    let takeReport: @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void
     /// Notes that a node uses a certificate of the present authority.
     let noteRenewal: @Sendable (PeerCertificate) -> Void
 
     package init(
         store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, epochs: BundleEpochs,
         desk: BundleStore, own: OwnCertificate, authority: Authority, renewal: CertificateRenewal, law: LawInForce,
+        addresses: GroupAddresses, takeReport: @escaping @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void,
         noteRenewal: @escaping @Sendable (PeerCertificate) -> Void
     ) {
         self.store = store
@@ -42,6 +46,8 @@ package struct BundleImports {
         self.authority = authority
         self.renewal = renewal
         self.law = law
+        self.addresses = addresses
+        self.takeReport = takeReport
         self.noteRenewal = noteRenewal
     }
 
@@ -67,37 +73,40 @@ package struct BundleImports {
 
     func take(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
         let frame = try BundleSealing.frame(bytes)
-        let (body, seat) = try await open(frame)
-        try compare(frame, body, seat)
+        let (body, seat, signer) = try await open(frame)
+        let said = frame.what == .messages ? try BundleSealing.messages(body) : nil
+        let entries = said == nil ? try entries(of: frame, body) : nil
+        if let entries { try await compare(frame, entries, seat) }
+        let (first, last) = entries == nil ? (1, 0) : (frame.first, frame.last)
         var view = BundleImportAnswer(
-            author: UInt64(frame.author), territory: seat.territory, first: frame.first, last: frame.last,
-            outcome: .sound,
+            author: UInt64(frame.author), territory: seat.territory, first: first, last: last, outcome: .sound,
             frontier: seat.frontier)
         if isCheck { return view }
         var caller = caller
-        caller.purpose = "entries \(frame.first) to \(frame.last) of \(seat.territory), author \(frame.author)"
-        try await acts.journal("bundle.import", [], at: frame.last, terms: "", caller)
+        let what = entries == nil ? "messages" : "entries \(first) to \(last)"
+        caller.purpose = "\(what) of \(seat.territory), author \(frame.author)"
+        try await acts.journal("bundle.import", [], at: last, terms: "", caller)
         try await desk.access.runAlone { () async throws(NodeError) in
             try await desk.keepReply(of: frame)
-            if frame.last > seat.frontier {
-                try await desk.stage(bytes, author: frame.author, first: frame.first, last: frame.last)
+            if let said { try await take(said, of: frame, signer) }
+            if last > seat.frontier { try await desk.stage(bytes, author: frame.author, first: first, last: last) }
+            // An empty batch reports how much of the downlink the node has. Positions of a lost centre do not count.
+            if let entries, !seat.owesReport {
+                let report = Batch(author: frame.author, first: first, entries: [], digest: entries.previous)
+                _ = await propose(report, previous: entries.previous, downlinkTaken: frame.reply.downlink)
             }
-            // An empty batch reports how much of the downlink the node has, even if the bundle has no new entry.
-            let report = Batch(author: frame.author, first: frame.first, entries: [], digest: body.previous)
-            _ = await propose(report, previous: body.previous, downlinkTaken: frame.reply.downlink)
             try await advance(frame.author)
             view.frontier = try seated(frame.author).frontier
             view.missing = try await desk.staging(of: frame.author).missing(after: view.frontier)
         }
-        view.outcome = view.frontier >= frame.last ? .taken : .waits
-        if let certificate = try? certificate(frame.certificate), authority.hasSigned(certificate) {
-            noteRenewal(certificate)
-        }
+        view.outcome = view.frontier >= last ? .taken : .waits
+        view.next = try await advice(after: frame)
+        if authority.hasSigned(signer) { noteRenewal(signer) }
         return view
     }
 
     /// Reads the certificate of a node. An earlier authority may have signed it.
-    private func certificate(_ der: [UInt8]) throws(TransportError) -> PeerCertificate {
+    func certificate(_ der: [UInt8]) throws(TransportError) -> PeerCertificate {
         let identity = own.identity
         return try PeerCertificate(
             der: der, cluster: identity.cluster, authorities: identity.authorities + identity.earlierAuthorities)
@@ -125,7 +134,7 @@ package struct BundleImports {
     /// Proposes the new entries of a staged frame. Returns false if this node does not lead now.
     private func propose(_ piece: BundleStaging.Piece, _ seat: CentreSeat) async throws(NodeError) -> Bool {
         let frame = try BundleSealing.frame(try await desk.read(piece))
-        let body = try await open(frame).0
+        let body = try entries(of: frame, try await open(frame).body)
         // The archive may already have the first entries of the frame. They must be equal, and are omitted.
         let frontier = Frontier(author: frame.author, index: seat.frontier, digest: seat.digest)
         let (batch, previous): (Batch, Digest)
@@ -134,16 +143,28 @@ package struct BundleImports {
         case .diverges: throw Self.diverged(frame, at: seat.frontier)
         case .continues(let rest, let before): (batch, previous) = (rest, before)
         }
-        switch await propose(batch, previous: previous, downlinkTaken: frame.reply.downlink) {
-        case .taken, .repeated: return true
+        var outcome = await propose(batch, previous: previous, downlinkTaken: 0)
+        // The leader decides on an edition that the same bundle has brought back within a second or so.
+        for _ in 0..<20 {
+            guard case .rejected(let reason) = outcome, reason.hasPrefix(CentreStore.editionIsLost),
+                try NodeError.translated(store.returnedActCount()) > 0
+            else { break }
+            do { try await Task.sleep(for: .milliseconds(500)) } catch { return false }
+            outcome = await propose(batch, previous: previous, downlinkTaken: 0)
+        }
+        switch outcome {
+        case .taken, .repeated, .reported: return true
         case .notNow: return false
         case .rejected(let reason):
             throw NodeError(
                 .refused, "Entries \(batch.first) to \(frame.last) cannot be imported: \(reason).",
                 remedy: reason.hasPrefix(CentreStore.editionIsLost)
-                    ? "A bundle brings no edition back. Run `esep catalogue export` at the territory, enact its files "
-                        + "here with `--from` and `--date` of the old act, then import the bundle again."
-                    : "Compare the versions of this program at both ends.", field: "bundle")
+                    ? "Carry a receipt to the territory: its next bundle brings the edition back. Below level 5, run "
+                        + "`esep catalogue export` there, and enact its files here with `--from` and `--date` of the "
+                        + "old act. Then import again."
+                    : seat.successor != nil
+                        ? "If the directory that wrote the bundle still exists, run `esep node adopt` at the node in use."
+                        : "Compare the versions of this program at both ends.", field: "bundle")
         }
     }
 
@@ -155,7 +176,7 @@ package struct BundleImports {
     }
 
     /// Returns the seat of an author. Throws if the centre never assigned the number.
-    private func seated(_ author: UInt32) throws(NodeError) -> CentreSeat {
+    func seated(_ author: UInt32) throws(NodeError) -> CentreSeat {
         let seat = try NodeError.translated(store.seat(of: AuthorNumber(author)))
         guard let seat else { throw .foreignBundle("this centre has no author \(author)") }
         return seat
@@ -163,10 +184,11 @@ package struct BundleImports {
 
     // MARK: Checking a frame
 
-    /// Checks the sender, the signature and the digests of a frame, and decrypts it. Returns its entries and the seat
-    /// of their author. `compare` then checks the entries against the archive.
-    private func open(_ frame: BundleFrame) async throws(NodeError) -> (BundleEntries, CentreSeat) {
-        guard frame.what == .entries else {
+    /// Checks the sender and the signature of a frame, and decrypts it.
+    func open(
+        _ frame: BundleFrame
+    ) async throws(NodeError) -> (body: [UInt8], seat: CentreSeat, signer: PeerCertificate) {
+        guard !frame.isOfCentre else {
             throw NodeError(
                 .wrongRole, "This bundle is a receipt of the centre.", remedy: "Carry it to the territory's node.",
                 field: "bundle")
@@ -182,6 +204,24 @@ package struct BundleImports {
         guard let body = try? BundleSealing.body(of: frame, with: secret) else {
             throw try await lostKey(of: frame, seat)
         }
+        // A node without a line gets its next certificate late. So a bundle is valid if the certificate was valid when
+        // the node wrote the bundle.
+        guard
+            certificate.life.isValid(at: frame.wallMilliseconds / 1000)
+                || certificate.life.isValid(at: SystemClock.wallMilliseconds / 1000)
+        else {
+            throw NodeError(
+                .forbidden,
+                "The certificate of \(certificate.name) had ended when it wrote this bundle: its last day was "
+                    + "\(Day(milliseconds: certificate.life.end * 1_000).text).",
+                remedy: "Renew the certificate (see `esep cert renew --help`), then export the bundle again.",
+                field: "bundle")
+        }
+        return (body, seat, certificate)
+    }
+
+    /// Decodes the entries of a frame and checks their digests. `compare` then checks them against the archive.
+    private func entries(of frame: BundleFrame, _ body: [UInt8]) throws(NodeError) -> BundleEntries {
         guard let entries = try? BundleEntries(decoding: body) else {
             throw .changedBundle("its content is not a range of log entries")
         }
@@ -196,28 +236,15 @@ package struct BundleImports {
                 .refused, "The bundle cannot be imported: \(fault).",
                 remedy: "Compare the versions of this program at both ends.", field: "bundle")
         }
-        // A node without a line gets its next certificate late. So a bundle is valid if the certificate was valid when
-        // the node wrote the bundle.
-        guard
-            certificate.life.isValid(at: frame.wallMilliseconds / 1000)
-                || certificate.life.isValid(at: SystemClock.wallMilliseconds / 1000)
-        else {
-            throw NodeError(
-                .forbidden,
-                "The certificate of \(certificate.name) had ended when it wrote this bundle: its last day was "
-                    + "\(Day(milliseconds: certificate.life.end * 1_000).text).",
-                remedy: "Renew the certificate (see `esep cert renew --help`), then export the bundle again.",
-                field: "bundle")
-        }
         guard !entries.isFenced else {
             throw NodeError(
-                .refused, "The centre has fenced \(certificate.name), so its entries cannot be imported.",
+                .refused, "The centre has fenced \(try seated(frame.author).name), so its entries cannot be imported.",
                 remedy:
                     "Run `esep node status` at that node to see why. `esep node adopt` brings entries that only this "
                     + "node has to the node that remains in use.",
                 field: "bundle")
         }
-        return (entries, seat)
+        return entries
     }
 
     /// Returns the certificate of the node that has signed a frame. Throws unless it is the node with this seat.
@@ -291,12 +318,15 @@ package struct BundleImports {
     }
 
     /// Throws if the archive has different entries in the range of the frame.
-    private func compare(_ frame: BundleFrame, _ body: BundleEntries, _ seat: CentreSeat) throws(NodeError) {
+    private func compare(_ frame: BundleFrame, _ body: BundleEntries, _ seat: CentreSeat) async throws(NodeError) {
         let differs = try NodeError.translated(
             body.piece(of: frame).disagreement(upTo: seat.frontier) { index throws(StorageError) in
                 try store.digest(of: seat.author, at: index)
             })
-        if let differs { throw Self.diverged(frame, at: differs) }
+        guard let differs else { return }
+        // The node learns from a receipt that it needs a new seat.
+        try await desk.keepReply(of: frame)
+        throw Self.diverged(frame, at: differs)
     }
 
     private static func diverged(_ frame: BundleFrame, at index: UInt64) -> NodeError {
@@ -304,88 +334,10 @@ package struct BundleImports {
             .refused,
             "The centre has other entries of author \(frame.author) up to entry \(index). Either another copy of the "
                 + "node's directory has sent entries, or the directory was restored from a backup and then used.",
-            remedy: "Connect the node to the centre by a line. Entries that only this node has then get new numbers "
-                + "and are sent again.",
+            remedy:
+                "Connect the node by a line, or carry a receipt to it: `esep bundle receipt --territory CODE --to FILE`. "
+                + "It then requests a new seat, and sends the entries that only it has under new numbers.",
             field: "bundle")
-    }
-
-    // MARK: Receipts
-
-    func receipt(_ request: BundlePartQuestion, caller: Caller) async throws(NodeError) -> BundlePartAnswer {
-        let author: UInt32
-        if let asked = request.author {
-            author = UInt32(clamping: asked)
-        } else {
-            author = try newest(of: request.territory)
-        }
-        let seat = try seated(author)
-        guard let reply = try await desk.reply(to: author) else {
-            throw NodeError(
-                .notFound, "No bundle of author \(author) of \(seat.territory) was imported at this node.",
-                remedy: "Import one first. It contains the key to which the receipt is sealed.", field: "territory")
-        }
-        if request.after == nil {
-            var caller = caller
-            caller.purpose = "for \(seat.territory), author \(author), up to entry \(seat.frontier)"
-            try await acts.journal("bundle.receipt", [], at: seat.frontier, terms: "", caller)
-        }
-        let after = request.after ?? min(reply.content.downlink, seat.downlinkLast)
-        let until = request.until ?? seat.downlinkLast
-        var items: [[UInt8]] = []
-        if after < until {
-            items = try NodeError.translated(
-                store.downlink(of: seat.territory, from: after + 1, maximumBytes: UplinkLimits.downlinkBytes))
-            items = Array(items.prefix(Int(clamping: until - after)))
-        }
-        var receipt = BundleReceipt(frontier: seat.frontier, digest: seat.digest, items: items)
-        if request.after == nil, reply.content.takesCredentials {
-            receipt.credentials = try credentials(for: seat)
-            if let held = try? certificate(reply.certificate), let next = try? renewal.carried(to: held) {
-                let credentials = receipt.credentials?.secrets ?? []
-                receipt.credentials = KeyringCopy(nodes: next.nodes, secrets: credentials + next.secrets)
-            }
-        }
-        let last = after + UInt64(items.count)
-        // The last five have room in a frame. A node that missed more replacements needs a line.
-        let successions = Array(own.identity.successions.prefix(5))
-        let head = BundleSealing.Head(
-            what: .receipt, cluster: authority.cluster, author: author, first: after + 1, last: last,
-            keyNumber: reply.content.number, wallMilliseconds: SystemClock.wallMilliseconds,
-            reply: .ofReceipt(at: store.levelInForce.current), certificate: NodeCertificates.text(of: successions))
-        let frame = try BundleSealing.sealed(head, receipt.encoded(), to: reply.content.key) {
-            bytes throws(TransportError) in
-            try authority.signature(over: bytes)
-        }
-        return BundlePartAnswer(
-            author: UInt64(author), first: after + 1, last: last, until: items.isEmpty ? last : until,
-            frame: frame.bytes)
-    }
-
-    /// Returns the credentials with which officers sign in at a territory without a line. Only its present node gets
-    /// them.
-    private func credentials(for seat: CentreSeat) throws(NodeError) -> KeyringCopy? {
-        let officers = law.current.officers.list
-        guard !officers.isEmpty, seat.closed.isEmpty else { return nil }
-        return try NodeError.translated(
-            KeyringCopy(credentialsOf: officers, in: seat.territory) { name throws(StorageError) in
-                try keys.secret(name)
-            })
-    }
-
-    /// Returns the author number of the territory's newest node.
-    private func newest(of territory: String?) throws(NodeError) -> UInt32 {
-        guard let territory else {
-            throw NodeError(
-                .invalid, "territory is missing.", remedy: "Give the territory that the receipt is for.",
-                field: "territory")
-        }
-        let seats = try NodeError.translated(store.seats())
-        guard let seat = seats.last(where: { $0.territory == territory }) else {
-            throw NodeError(
-                .notFound, "No node has joined for \(territory).", remedy: "See `esep territory list`.",
-                field: "territory")
-        }
-        return seat.author.number
     }
 
     // MARK: Epochs

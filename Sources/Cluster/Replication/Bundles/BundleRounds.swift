@@ -3,6 +3,7 @@ import Consensus
 package import Logging
 import NodeBase
 import Records
+import Roles
 import Storage
 import Wire
 
@@ -41,6 +42,7 @@ package struct BundleRounds {
                 node.lines.renew(for: store.levelInForce.current)
                 try keys.dropClosed(store.bundleEpochs())
                 try await handOverClosed()
+                try await dropAnsweredRequests()
                 for author in try await desk.authors() where node.published.standing?.role == .leader {
                     try await desk.access.runAlone { () async throws(NodeError) in
                         do throws(NodeError) { try await imports.advance(author) } catch {
@@ -53,6 +55,15 @@ package struct BundleRounds {
             } catch {
                 logger.error("staged bundles cannot be processed now: \(error)")
             }
+        }
+    }
+
+    /// Deletes the requests of nodes that use their new seats. The seed in a request opens all blocks of that seat.
+    private func dropAnsweredRequests() async throws {
+        let seats = try store.seats()
+        let used = Set(seats.filter { $0.frontier > 0 }.map(\.author))
+        for seat in seats where seat.successor.map(used.contains) ?? false {
+            try await desk.dropRequests(of: seat.author.number)
         }
     }
 }

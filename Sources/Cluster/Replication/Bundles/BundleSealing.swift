@@ -72,6 +72,16 @@ package enum BundleSealing {
         }
     }
 
+    package static func messages(_ body: [UInt8]) throws(NodeError) -> BundleMessages {
+        do throws(WireError) {
+            return try BundleMessages(decoding: body)
+        } catch {
+            throw NodeError(
+                .refused, "The file has a message that this program cannot read: \(error). This part was not imported.",
+                remedy: "Compare the versions of this program at both ends.", field: "bundle")
+        }
+    }
+
     package static func frame(_ bytes: [UInt8]) throws(NodeError) -> BundleFrame {
         do throws(BundleFrame.Failure) {
             return try BundleFrame(decoding: bytes)

@@ -13,6 +13,7 @@ import Wire
 ///     AUTHOR-FIRST-LAST-DIGEST.frame   a frame; the digest is the beginning of its SHA-256
 ///     AUTHOR.reply                     number of the reply key (4) ‖ key (32) ‖ downlink taken (8) ‖ written (8, ms) ‖
 ///                                      certificate of the node (rest)
+///     AUTHOR.asked                     the first frame with messages of the newest bundle, which receipts answer
 ///
 /// Callers change the folder within `access.runAlone`.
 package actor BundleStore {
@@ -26,6 +27,8 @@ package actor BundleStore {
 
     private let folder: String
     private var staged: [UInt32: BundleStaging]?
+    /// Last part of each author's report that was taken, and the time of its export.
+    private var reported: [UInt32: (time: UInt64, part: UInt64)] = [:]
     /// Lets one caller after another change the folder.
     let access = SerialAccess(waitingMost: 64)
     private static let replyBytes = 4 + Envelope.keyLength + 16
@@ -91,21 +94,55 @@ package actor BundleStore {
             wallMilliseconds: number(44..<52), certificate: Array(bytes[Self.replyBytes...]))
     }
 
-    /// Stores the reply key of a frame, unless a newer one is stored. Frames can arrive in any order.
-    func keepReply(of frame: BundleFrame) throws(NodeError) {
+    /// Stores the reply key and the requests of a frame, unless newer ones are stored. Frames can arrive in any order.
+    ///
+    /// - Parameter heir: new author of the frame's node, whose receipts are sealed to the same key.
+    func keepReply(of frame: BundleFrame, for heir: UInt32? = nil) throws(NodeError) {
         // This makes the folder if it does not exist.
         _ = try all()
-        let reply = frame.reply
-        if let held = try self.reply(to: frame.author),
-            (held.content.number, held.wallMilliseconds) >= (reply.number, frame.wallMilliseconds)
-        {
-            return
+        let (author, reply) = (heir ?? frame.author, frame.reply)
+        // A restored node has an older number, and a corrected clock an older time. So one later value is enough.
+        func isNewer(than number: UInt32, _ time: UInt64) -> Bool {
+            reply.number > number || frame.wallMilliseconds > time
         }
+        if heir == nil, frame.what == .messages, frame.first == 1,
+            try storedRequests(of: author).map({ isNewer(than: $0.reply.number, $0.wallMilliseconds) }) ?? true
+        {
+            try NodeError.translated(SmallFile.replace(path("\(author).asked"), with: frame.bytes))
+        }
+        if let held = try self.reply(to: author), !isNewer(than: held.content.number, held.wallMilliseconds) { return }
         let bytes =
             bigEndianBytes(reply.markedNumber) + reply.key + bigEndianBytes(reply.downlink)
             + bigEndianBytes(frame.wallMilliseconds) + frame.certificate
-        try NodeError.translated(SmallFile.replace(path("\(frame.author).reply"), with: bytes))
+        try NodeError.translated(SmallFile.replace(path("\(author).reply"), with: bytes))
     }
+
+    // MARK: Requests
+
+    /// Returns the frame with the requests that an author's next receipt answers; nil if its newest bundle has none.
+    func requests(of author: UInt32) throws(NodeError) -> BundleFrame? {
+        guard let frame = try storedRequests(of: author) else { return nil }
+        return try reply(to: author)?.content.key == frame.reply.key ? frame : nil
+    }
+
+    private func storedRequests(of author: UInt32) throws(NodeError) -> BundleFrame? {
+        let bytes = try NodeError.translated(SmallFile.read(path("\(author).asked"), limit: BundleFrame.limit))
+        return try bytes.map(BundleSealing.frame)
+    }
+
+    func dropRequests(of author: UInt32) throws(NodeError) {
+        let path = path("\(author).asked")
+        if FileManager.default.fileExists(atPath: path) { try NodeError.translated(SmallFile.remove([path])) }
+    }
+
+    /// Returns true if the earlier parts of a frame's report were taken. Its last part ends the centre's wait, so none
+    /// may be left out. A report begins with part 2.
+    func continuesReport(_ frame: BundleFrame) -> Bool {
+        frame.first <= 2
+            || reported[frame.author].map { $0.time == frame.wallMilliseconds && $0.part + 1 >= frame.first } ?? false
+    }
+
+    func noteReport(_ frame: BundleFrame) { reported[frame.author] = (frame.wallMilliseconds, frame.first) }
 
     // MARK: The folder
 

@@ -89,19 +89,19 @@ package final class CentreAddresses: Sendable {
     /// Stores the centre's generation and the addresses that the centre sent. After a failure, the next message of the
     /// centre stores them.
     ///
-    /// - Parameter address: address at which the sender was dialled.
-    func learn(_ map: CentreMap, at address: String) {
-        keepGiven()
+    /// - Parameter address: address at which the sender was dialled; nil for a receipt.
+    func learn(_ map: CentreMap, at address: String?) {
+        if address != nil { keepGiven() }
         let (centre, others, isLater) = state.withLock { state -> ([String]?, [String]?, Bool) in
             state.generation = max(state.generation, map.generation)
             let isLater = map.generation > state.writtenGeneration
-            guard !map.addresses.isEmpty else { return (nil, nil, isLater) }
+            guard !map.addresses.isEmpty, !state.isGiven else { return (nil, nil, isLater) }
             guard isPinned else {
                 state.all = map.addresses
                 return (Set(state.written) == Set(map.addresses) ? nil : map.addresses, nil, isLater)
             }
             // The operator's address replaces the one that its node announces. Of a leader that is the first.
-            let isOperators = map.isLeader && state.all.contains(address)
+            let isOperators = map.isLeader && address.map(state.all.contains) ?? false
             state.others = map.addresses.dropFirst(isOperators ? 1 : 0).filter { !state.all.contains($0) }
             return (nil, Set(state.writtenOthers) == Set(state.others) ? nil : state.others, isLater)
         }

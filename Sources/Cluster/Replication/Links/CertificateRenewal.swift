@@ -130,17 +130,23 @@ package struct CertificateRenewal {
 
     /// Answers a territory with the next certificate of its network API, if `esep cert issue` made the present one.
     func renew(web text: [UInt8], on connection: Transport.Connection) {
-        guard let holder = connection.certificate, !awaitsKeys,
-            let held = NodeCertificates.certificates(String(decoding: text, as: UTF8.self)).first
-        else { return }
+        guard let holder = connection.certificate, let next = renewed(web: text, of: holder) else { return }
+        connection.post(.webCertificate(next), .control)
+    }
+
+    /// Returns the next certificate of a territory's network API; nil if the node gets none.
+    func renewed(web text: [UInt8], of holder: PeerCertificate) -> [UInt8]? {
+        guard !awaitsKeys, let held = NodeCertificates.certificates(String(decoding: text, as: UTF8.self)).first
+        else { return nil }
         do {
             guard try isSeated(holder),
                 let next = try authority.renewed(ofServer: held, nowSeconds: SystemClock.wallSeconds)
-            else { return }
-            connection.post(.webCertificate(NodeCertificates.text(of: next)), .control)
+            else { return nil }
             logger.notice("the certificate of a network API is renewed", metadata: ["node": "\(holder.name.name)"])
+            return NodeCertificates.text(of: next)
         } catch {
             peers.refuse(from: holder.name.name, "the certificate of its network API cannot be renewed: \(error)")
+            return nil
         }
     }
 

@@ -39,6 +39,8 @@ package actor CentreNode: TurnTaking {
     nonisolated let reads = Replies<LogIndex?>(first: 1 << 63)
     nonisolated let changes = Replies<GroupOutcome>(first: 1 << 62)
     nonisolated let carried = Replies<CarriedOutcome>(first: 1 << 61)
+    /// Answers in sessions without a connection, in which bundles request new seats. Nil if the session is closed.
+    nonisolated let seatings = Replies<UplinkMessage?>(first: 1 << 60)
 
     /// Questions that territories ask the centre, read by the tasks that answer them. Above the limit the node drops a
     /// question, and the waiting territory times out.
@@ -149,6 +151,7 @@ package actor CentreNode: TurnTaking {
         reads.close(nil)
         changes.close(.indefinite)
         carried.close(.notNow)
+        seatings.close(nil)
         opened.give(false)
     }
 
@@ -280,6 +283,7 @@ package actor CentreNode: TurnTaking {
         // After a failure outside the turns, the last turn has left inputs, such as the proof that its write is stored.
         deferred += inputs.filter(keepForSpace)
         lines.closeAll(reason: Self.fullDisk)
+        seatings.giveAll(nil)
         Task { await self.waitForSpace() }
     }
 
@@ -317,14 +321,14 @@ package actor CentreNode: TurnTaking {
         case .submit(let ticket, let given):
             let refusal = OwnOutcome.refused(code: OwnOutcome.diskFull, reason: Self.fullDisk)
             answer(ticket, given.map { _ in refusal })
-        case .linkUp(let session, _, _): lines.close(session, reason: Self.fullDisk)
+        case .linkUp(let session, _, _): perform(.close(session, reason: Self.fullDisk))
         case .read(let ticket, _):
             // The only voter needs no quorum to confirm its lead, and no answer has shown entries that are not applied
             // yet. Any other node would need a turn to ask the others.
             let isAlone = role.isLeader && role.replica.followers.isEmpty
             reads.give(ticket.number, isAlone ? role.applied : nil)
         case .change(let ticket, _), .transfer(let ticket, _): changes.give(ticket.number, .refused(.busy))
-        case .carried(let ticket, _, _, _): carried.give(ticket.number, .notNow)
+        case .carried(let ticket, _, _, _), .carriedReport(let ticket, _): carried.give(ticket.number, .notNow)
         default: break
         }
         return role.takeWithoutSpace(input)
@@ -359,7 +363,9 @@ package actor CentreNode: TurnTaking {
         case .send(let session, .logs(let logs)):
             // An older program closes the connection at this message.
             if lines.level(of: session) >= .fifth { lines.send(.logs(duties.addKeys(logs)), to: session) }
-        case .send(let session, let message): lines.send(message, to: session)
+        case .send(let session, let message):
+            lines.send(message, to: session)
+            seatings.give(session.number, message)
         case .prepare(let mark, let payload): lane.begin(mark, payload)
         case .reseat(let session, let peer, let reseat): duties.reseat(session, peer, reseat)
         case .certify(let author, let name, let key): _ = act([.certified(author, name: name, key: key)])
@@ -367,7 +373,9 @@ package actor CentreNode: TurnTaking {
             readBeside { store throws(StorageError) in .formerRead(session, try store.former(ask)) }
         case .question(let session, let peer, let number, let bytes):
             questionInput.yield(NationalQuestion(session: session, peer: peer, number: number, bytes: bytes))
-        case .close(let session, let reason): lines.close(session, reason: reason)
+        case .close(let session, let reason):
+            lines.close(session, reason: reason)
+            seatings.give(session.number, nil)
         case .became(let standing):
             publishing.withLock { $0.standing = standing }
             duties.became(standing)

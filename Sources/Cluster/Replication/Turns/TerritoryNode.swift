@@ -363,7 +363,8 @@ extension TerritoryInput {
     fileprivate var isOfLine: Bool {
         switch self {
         case .received, .partialMessage, .capped, .logRead, .digestRead, .toldRead, .copyRead: true
-        case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .space, .seed,
+        case .started, .submit, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .carried, .carriedMessage,
+            .space, .seed,
             .moved,
             .clockHeard, .clockTrusted, .indexed, .partner, .tick:
             false

@@ -1,3 +1,4 @@
+import Contract
 import Foundation
 package import Logging
 package import NodeBase
@@ -16,7 +17,8 @@ package final class TerritoryReseating: Sendable {
     private let author: UInt32
     private let logger: Logger
     private let stopping: StopSignal
-    private let isReopening = Mutex(false)
+    /// Whether a restart is due, and the number of callers for which it waits.
+    private let restart = Mutex((isDue: false, holds: 0))
     /// True if a receipt has brought keys that only a restart puts in use.
     package let awaitsRestart = Mutex(false)
 
@@ -27,7 +29,7 @@ package final class TerritoryReseating: Sendable {
         self.logger = logger
     }
 
-    package var wantsRestart: Bool { isReopening.withLock { $0 } }
+    package var wantsRestart: Bool { restart.withLock { $0.isDue } }
 
     /// Returns the seed for the next author after this one. The seed is drawn once, so that a repeated request is the
     /// same request. A copy of the directory draws another seed: with the same seed, both copies would get the same
@@ -94,7 +96,24 @@ package final class TerritoryReseating: Sendable {
     }
 
     package func reopen() {
-        isReopening.withLock { $0 = true }
-        stopping.stopToRestart()
+        changeRestart { $0.isDue = true }
+    }
+
+    /// Delays a restart until `body` has ended. Throws if one is due already.
+    package func delayingRestart<Value>(_ body: () async throws(NodeError) -> Value) async throws(NodeError) -> Value {
+        changeRestart { $0.holds += 1 }
+        defer { changeRestart { $0.holds -= 1 } }
+        guard !wantsRestart else {
+            throw NodeError(.stopping, "The node restarts, so nothing was done.", remedy: "Repeat the command.")
+        }
+        return try await body()
+    }
+
+    private func changeRestart(_ change: (inout (isDue: Bool, holds: Int)) -> Void) {
+        let isNow = restart.withLock { restart in
+            change(&restart)
+            return restart.isDue && restart.holds == 0
+        }
+        if isNow { stopping.stopToRestart() }
     }
 }

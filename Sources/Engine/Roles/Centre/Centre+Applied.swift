@@ -84,6 +84,8 @@ extension Centre {
         case (.rejected(_, let reason), let origin):
             guard case .batch(let session)? = origin else { return }
             with(session, &turn, moment) { $0.dropped(reason) }
+        case (.nothing, .carried(let ticket)):
+            turn.effectsAfterCommit.append(.carried(ticket, .reported))
         case (.own, _), (.nothing, _):
             group.apply(one.mark, &turn)
         }

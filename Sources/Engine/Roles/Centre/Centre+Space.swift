@@ -9,7 +9,7 @@ extension Centre {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
             .transfer,
-            .carried:
+            .carried, .carriedReport:
             return false
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .unreachable(let peer):

@@ -154,6 +154,9 @@ package struct Centre: Sendable {
             let outcome = isLeader ? seats.judge(carried: batch, downlinkTaken: downlinkTaken, &turn) : .notNow
             guard let outcome else { return queue.add(batch, previous: previous, for: ticket) }
             turn.effectsAfterCommit.append(.carried(ticket, outcome))
+        case .carriedReport(let ticket, let told):
+            guard isLeader else { return turn.effectsAfterCommit.append(.carried(ticket, .notNow)) }
+            propose(.told(told), from: .carried(ticket), &events, moment)
         case .peer(let message):
             takePeer(message, &events, &turn)
         case .unreachable, .reachable, .greeted, .change, .transfer, .snapshotReady, .snapshotFailed, .holdLog,

@@ -79,6 +79,8 @@ package enum CentreInput: Sendable {
     /// answered by `EffectAfterCommit.carried`. `previous` is the digest before its first entry. `downlinkTaken` is the
     /// downlink position that its node reported.
     case carried(Ticket, Batch, previous: Digest, downlinkTaken: DownlinkPosition)
+    /// A report of received numbers that arrived in a bundle. `EffectAfterCommit.carried` answers.
+    case carriedReport(Ticket, ReceivedNumbers)
     /// A message from another member of the group. The shell keeps those connections.
     case peer(RaftMessage)
     case electionTicks(Int)
@@ -146,10 +148,12 @@ package enum GroupOutcome: Hashable, Sendable {
     case indefinite
 }
 
-/// Result of a batch that arrived in a bundle.
+/// Result of a batch or a report that arrived in a bundle.
 package enum CarriedOutcome: Hashable, Sendable {
     /// Committed and applied. This is the new frontier.
     case taken(Frontier)
+    /// The report of received numbers is committed and applied.
+    case reported
     /// The batch does not continue this frontier, usually because the line or another bundle was faster.
     case repeated(Frontier)
     /// The bytes are invalid and will never be accepted.

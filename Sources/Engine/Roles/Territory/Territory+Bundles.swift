@@ -1,25 +1,60 @@
 import Uplink
 
 extension Territory {
+    /// Handles a message of the centre that arrived in a receipt. While the line works, only its messages count.
+    mutating func takeCarried(_ ticket: Ticket, _ message: UplinkMessage, _ work: inout TurnWork) {
+        if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
+        let fault = isStreaming ? nil : takeCarried(message, &work)
+        work.turn.effectsAfterCommit.append(.carried(ticket, fault.map { .refused($0) } ?? .stored))
+    }
+
+    /// Returns the reason why the message cannot be stored; nil if it is stored or not needed.
+    private mutating func takeCarried(_ message: UplinkMessage, _ work: inout TurnWork) -> String? {
+        switch message {
+        case .refused(let refusal): takeRefusal(refusal, &work)
+        case .reseated(let answer): work.turn.effectsAfterCommit.append(.reseated(answer))
+        case .recovered(let notice): discardLost(notice, &work)
+        case .logs(let logs): take(logs, &work)
+        case .former(let batch) where copy(of: batch.author) != nil: take(fetched: batch, &work)
+        case .former(let batch): return store(former: batch, &work)
+        case .welcome(let welcome):
+            _ = state.formers.setAsideEnds(&work)
+            awaitDownlink(through: welcome.downlinkLast, &work)
+        default: return "it has a message that belongs in no receipt"
+        }
+        return nil
+    }
+
+    /// Reason why nothing of a receipt can be stored now. Without space, the turn would be repeated at once.
+    private var obstacle: ReceiptOutcome? { hasSpace ? (hasIndex ? nil : .indexing) : .diskFull }
+
     /// Stores a receipt that arrived as a file. It contains the same frontier and items as a line would bring.
     mutating func takeCarried(
         _ ticket: Ticket, _ frontier: Frontier, _ downlink: Downlink, _ work: inout TurnWork
     ) {
-        // The turn could not be stored, and would be repeated at once.
-        guard hasSpace else { return work.turn.effectsAfterCommit.append(.carried(ticket, .diskFull)) }
-        guard hasIndex else { return work.turn.effectsAfterCommit.append(.carried(ticket, .indexing)) }
+        if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
         var outcome = ReceiptOutcome.stored
         if state.hasAllFormerLogs {
             if !downlink.items.isEmpty, let refusal = store(downlink, &work) { outcome = .refused(refusal) }
         } else if !downlink.items.isEmpty {
             // Downlink items refer to records of the former logs, as on a line.
             work.turn.remarks.append(
-                "the receipt's downlink items are not stored: the former logs are not whole, and need a line")
+                "the receipt's downlink items are not stored: the former logs are not whole")
         }
         if uplink.carried(frontier) {
             state.keep(frontier)
             work.turn.isDurable = true
         }
         work.turn.effectsAfterCommit.append(.carried(ticket, outcome))
+    }
+}
+
+extension TerritoryInput {
+    /// Message of the centre, from the line or from a receipt.
+    var message: UplinkMessage? {
+        switch self {
+        case .received(_, let message), .carriedMessage(_, let message): message
+        default: nil
+        }
     }
 }

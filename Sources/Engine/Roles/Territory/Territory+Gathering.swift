@@ -8,9 +8,14 @@ extension Territory {
     /// its index can be among the lost ones.
     mutating func take(_ recovered: RecoveryNotice, on session: Session, _ work: inout TurnWork) {
         askedForReport = session
-        guard state.downlink > recovered.downlink else {
-            return work.turn.effectsAfterCommit.append(.readTold(session, after: recovered.frontier))
+        if state.downlink <= recovered.downlink {
+            work.turn.effectsAfterCommit.append(.readTold(session, after: recovered.frontier))
         }
+        discardLost(recovered, &work)
+    }
+
+    mutating func discardLost(_ recovered: RecoveryNotice, _ work: inout TurnWork) {
+        guard state.downlink > recovered.downlink else { return }
         work.turn.remarks.append(
             """
             the centre was recovered with loss (generation \(recovered.generation)): the downlink, received up to \

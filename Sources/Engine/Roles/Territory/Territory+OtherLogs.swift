@@ -183,7 +183,7 @@ extension TerritoryInput {
     /// The centre's list of the territory's other logs, from the line or from a receipt.
     fileprivate var logs: [TerritoryLog]? {
         switch self {
-        case .received(_, .logs(let logs)): logs
+        case .received(_, .logs(let logs)), .carriedMessage(_, .logs(let logs)): logs
         default: nil
         }
     }

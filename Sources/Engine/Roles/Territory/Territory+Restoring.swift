@@ -15,8 +15,13 @@ extension Territory {
         case .behind: prepareReseat(.behind, &work)
         case .diverged: prepareReseat(.diverged, &work)
         case .cloned: state.isCloned = true
-        default: return
+        default: break
         }
+        // The node asks again every half minute.
+        if state.fence != refusal.reason { work.turn.remarks.append("the centre refuses this log: \(refusal.reason)") }
+        state.fence = refusal.reason
+        work.turn.isDurable = true
+        startServing(unconfirmedBecause: nil, &work)
     }
 
     mutating func prepareReseat(_ cause: Reseat.Cause, _ work: inout TurnWork) {
@@ -62,8 +67,8 @@ extension Territory {
         }
         // Entries that come back can refer to any former log. So all stored entries are compared before new ones are
         // stored.
-        let uncompared = state.formers.first { !$0.isCompared }
-        guard let log = uncompared ?? state.formers.first(where: { !$0.isWhole }) else { return }
+        let logs = state.formers.filter { $0.kind == .continued }
+        guard let log = logs.first(where: { !$0.isCompared }) ?? logs.first(where: { !$0.isWhole }) else { return }
         restoring.isAsking = true
         restoring.askedAt = work.moment.steadyMilliseconds
         let ask = FormerLogRequest(
@@ -74,7 +79,7 @@ extension Territory {
 
     /// Returns the range of stored entries of a former log that must be compared with an incoming batch.
     package func formerReads(for inputs: [TerritoryInput]) -> (first: LogAddress, count: Int)? {
-        for case .received(_, .former(let batch)) in inputs {
+        for case .former(let batch)? in inputs.lazy.map(\.message) {
             guard let log = state.formers.first(where: { $0.author.number == batch.author }) else { continue }
             let last = min(log.local, batch.first + UInt64(batch.entries.count) - 1)
             guard !batch.entries.isEmpty, batch.first <= last else { return nil }
@@ -84,12 +89,23 @@ extension Territory {
     }
 
     mutating func take(former batch: Batch, _ work: inout TurnWork) {
-        guard let session, restoring.isAsking,
-            let place = state.formers.firstIndex(where: { $0.author.number == batch.author && !$0.isWhole })
-        else { return }
+        guard let session, restoring.isAsking, place(of: batch) != nil else { return }
         restoring.isAsking = false
         restoring.batchSize.adapt(
             to: work.moment.steadyMilliseconds - min(work.moment.steadyMilliseconds, restoring.askedAt))
+        if let fault = store(former: batch, &work) { return leave(session, fault, &work) }
+        guard state.hasAllFormerLogs else { return askFormer(&work) }
+        leaveWhole(session, &work)
+    }
+
+    /// Returns the position of the batch's log in `formers`; nil if the node waits for no entries of it.
+    private func place(of batch: Batch) -> Int? {
+        state.formers.firstIndex { $0.author.number == batch.author && $0.kind == .continued && !$0.isWhole }
+    }
+
+    /// Stores entries of a former log from the line or from a receipt. Returns the reason if that fails.
+    mutating func store(former batch: Batch, _ work: inout TurnWork) -> String? {
+        guard let place = place(of: batch) else { return nil }
         var log = state.formers[place]
         if batch.first == 1, log.held > 0 {
             // The centre does not know this digest, so the comparison starts at the first entry.
@@ -99,17 +115,13 @@ extension Territory {
         let end = batch.first + UInt64(batch.entries.count) - 1
         guard batch.first == log.held + 1, !batch.entries.isEmpty, end <= log.goal,
             batch.entries.reduce(log.digest, { LogChain.digest(after: $0, $1) }) == batch.digest
-        else { return leave(session, "the centre's entries do not continue the log of author \(batch.author)", &work) }
+        else { return "the centre's entries do not continue the log of author \(batch.author)" }
         let isReadable = take(former: batch, of: &log, &work)
         if log.held >= log.goal { log.setAside(after: log.goal, &work) }
         state.formers[place] = log
         work.turn.isDurable = true
         work.turn.formers = state.formers
-        guard isReadable else {
-            return leave(session, "entry \(log.held + 1) of author \(batch.author) cannot be decoded", &work)
-        }
-        guard state.hasAllFormerLogs else { return askFormer(&work) }
-        leaveWhole(session, &work)
+        return isReadable ? nil : "entry \(log.held + 1) of author \(batch.author) cannot be decoded"
     }
 
     private mutating func leaveWhole(_ session: Session, _ work: inout TurnWork) {
@@ -124,7 +136,7 @@ extension Territory {
     /// - Returns: false if an entry cannot be decoded. The entries before it are stored.
     private mutating func take(former batch: Batch, of log: inout FormerProgress, _ work: inout TurnWork) -> Bool {
         let before = log.held
-        let waits = state.formers.contains { $0.author != log.author && !$0.isCompared }
+        let waits = state.formers.contains { $0.author != log.author && $0.kind == .continued && !$0.isCompared }
         var isReadable = true
         for (offset, bytes) in batch.entries.enumerated() {
             if !log.isStored(bytes, offset, work) {

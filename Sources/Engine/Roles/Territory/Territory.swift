@@ -105,16 +105,15 @@ package struct Territory: Sendable {
                 identities += downlink.records
             case .digestRead:
                 for downlink in uplink.unread { identities += downlink.records }
-            case .received(_, .former(let batch)) where copy(of: batch.author) != nil:
-                identities += batch.documents
-            case .received(_, .former(let batch)):
-                identities += batch.entries.compactMap { EntryCodec.record(of: $0) }
+            case .received(_, .former(let batch)), .carriedMessage(_, .former(let batch)):
+                let isCopy = copy(of: batch.author) != nil
+                identities += isCopy ? batch.documents : batch.entries.compactMap { EntryCodec.record(of: $0) }
             case .partner(.received(_, .entries(let batch))):
                 identities += batch.documents
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
-                .capped, .logRead, .toldRead, .copyRead,
+                .capped, .logRead, .toldRead, .copyRead, .carriedMessage,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:
                 continue
             }
@@ -178,6 +177,7 @@ package struct Territory: Sendable {
             takeLink(input, &work)
         case .carried(let ticket, let frontier, let downlink):
             takeCarried(ticket, frontier, downlink, &work)
+        case .carriedMessage(let ticket, let message): takeCarried(ticket, message, &work)
         case .space(let isFree):
             if hasSpace != isFree {
                 work.turn.remarks.append(

@@ -85,15 +85,7 @@ extension Territory {
                 take(recovered, on: session, &work)
             case .reseated(let answer):
                 work.turn.effectsAfterCommit.append(.reseated(answer))
-            case .fenced(let refusal):
-                takeRefusal(refusal, &work)
-                // The node asks again every half minute.
-                if state.fence != refusal.reason {
-                    work.turn.remarks.append("the centre refuses this log: \(refusal.reason)")
-                }
-                state.fence = refusal.reason
-                work.turn.isDurable = true
-                startServing(unconfirmedBecause: nil, &work)
+            case .fenced(let refusal): takeRefusal(refusal, &work)
             case .downlink(let downlink):
                 take(downlink, &work)
             case .answered(let number, let bytes):

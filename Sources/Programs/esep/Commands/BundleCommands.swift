@@ -18,7 +18,8 @@ struct BundleCommands: AsyncParsableCommand {
               esep bundle import kz-75.receipt --data kz-75
             A bundle is encrypted for the centre and signed by the node. A receipt is encrypted for the node and \
             signed with the key of the centre's authority. Files can be imported in any order and more than once, even \
-            if the connection returns in between: every entry counts once.
+            if the connection returns in between: every entry counts once. The same exchange brings a restored node \
+            its new seat, and a recovered centre what it has lost. Each command says if another trip is needed.
             """,
         subcommands: [
             BundleExport.self, BundleImportCommand.self, BundleReceiptCommand.self, BundleStatus.self, BundleRekey.self,
@@ -34,8 +35,8 @@ struct BundleExport: Command {
             new entries, it only requests a receipt. With --max-size the files are FILE.001, FILE.002, …; each can be \
             imported by itself. The command never overwrites a file and never leaves an incomplete one under its name.
 
-            After a loss of data, the centre can lack entries that it had confirmed. `esep bundle import` names the \
-            first one: give it with --from.
+            After a loss of data, the centre can lack entries that it had confirmed. Its receipt makes the next bundle \
+            begin with them. Below level 5, `esep bundle import` names the first one: give it with --from.
 
               esep bundle export --to /media/stick/kz-75.bundle --max-size 600M --data kz-75
             """)
@@ -62,12 +63,12 @@ struct BundleExport: Command {
         do {
             let summary = try await connection.withClient { try await write($0, &writer) }
             try writer.finish()
-            let (first, last) = summary
+            let (first, last, next) = summary
             if json {
                 return Console.say(
                     .members([
                         "first": .count(first), "last": .count(last), "entries": .count(last + 1 - first),
-                        "bytes": .count(writer.bytes), "files": .texts(writer.files),
+                        "bytes": .count(writer.bytes), "files": .texts(writer.files), "next": .string(next),
                     ]))
             }
             var table = Table(.text("file"), .number("bytes"))
@@ -75,13 +76,16 @@ struct BundleExport: Command {
             Console.say(table.text)
             let what = last < first ? "nothing new; the bundle asks for a receipt" : "entries \(first) to \(last)"
             Console.say("\(what). Carry it to the centre: esep bundle import \(writer.files.joined(separator: " "))")
+            if !next.isEmpty { Console.say(next) }
         } catch {
             writer.discard()
             throw error
         }
     }
 
-    private func write(_ client: Client, _ writer: inout BundleWriter) async throws -> (first: UInt64, last: UInt64) {
+    private func write(_ client: Client, _ writer: inout BundleWriter) async throws -> (UInt64, UInt64, next: String) {
+        let said = try await writer.addMessages(of: .exportBundle, BundlePartQuestion(), client)
+        guard !said.isFinal else { return (said.first, said.last, said.next) }
         // A frame is a little larger than its entries. Entries of half the file size leave enough room.
         let wanted = maxSize.map { UInt64($0.bytes / 2) }
         var question = BundlePartQuestion(after: from.map { $0 - 1 }, bytes: wanted)
@@ -96,7 +100,7 @@ struct BundleExport: Command {
             bar?.update(done: part.last + 1 - begin, count: part.last + 1 - begin)
             guard part.last < part.until else {
                 bar?.finish()
-                return (begin, part.last)
+                return (begin, part.last, said.next)
             }
             question = BundlePartQuestion(after: part.last, until: part.until, bytes: wanted)
         }
@@ -154,9 +158,10 @@ struct BundleImportCommand: Command {
                     remedy: "Import the files of each node separately.", exit: 64)
             }
             let answers = dryRun ? looked : try await pass(client, isCheck: false)
-            guard let answer = answers.last else { return }
+            guard var answer = answers.last else { return }
             if let receipt, !dryRun {
-                try await ReceiptFile.write(receipt, BundlePartQuestion(author: answer.author), client)
+                answer.next = try await ReceiptFile.write(receipt, BundlePartQuestion(author: answer.author), client)
+                    .next
             }
             report(answers, answer)
             let frontiers = Dictionary(answers.map { ($0.author, $0.frontier) }) { max($0, $1) }
@@ -190,7 +195,9 @@ struct BundleImportCommand: Command {
                     guard let frame = try file.next() else { break }
                     let query: [(String, String?)] = isCheck ? [("check", "only")] : []
                     let bytes = try await client.bytes(.importBundle, query: query, body: frame)
-                    answers.append(try BundleImportAnswer(bytes: bytes))
+                    let answer = try BundleImportAnswer(bytes: bytes)
+                    answers.append(answer)
+                    if answer.restarts { try await awaitRestart(client) }
                 } catch let error as NodeError {
                     throw Failure("\(path), from byte \(at): \(error.sentence)", remedy: error.remedy.text)
                 } catch var problem as ProblemAnswer {
@@ -202,6 +209,19 @@ struct BundleImportCommand: Command {
             bar?.finish()
         }
         return answers
+    }
+
+    /// Returns when a node that restarts answers again.
+    private func awaitRestart(_ client: Client) async throws {
+        let end = ContinuousClock.now + Restart.patience
+        while (try? await client.bytes(.listBundles)) == nil {
+            guard .now < end else {
+                throw Failure(
+                    "The node has not come back from its restart, so a part of the receipt may be missing.",
+                    remedy: "Import the receipt again when the node runs.")
+            }
+            try await Task.sleep(for: .milliseconds(100))
+        }
     }
 
     private func opened(_ path: String) throws -> BundleFile {
@@ -221,6 +241,7 @@ struct BundleImportCommand: Command {
                     "outcome": .string((last.missing.isEmpty ? last.outcome : .waits).rawValue),
                     "frontier": .count(last.frontier), "missing": last.json["missing"] ?? .array([]),
                     "downlink": .count(last.downlink), "receipt": receipt.map { .string($0) } ?? .null,
+                    "next": .string(last.next),
                 ]))
         }
         var table = Table(.text("territory"), .text(last.territory))
@@ -234,6 +255,8 @@ struct BundleImportCommand: Command {
         }
         if let receipt, !dryRun { table.add("receipt to carry back", receipt) }
         Console.say(table.text)
+        // After a recovery, the next bundle has the missing entries.
+        guard last.next.isEmpty else { return Console.say(last.next) }
         guard let gap = last.missing.first else { return }
         Console.say(
             "Import the file with the missing entries. If there is none, export them at the territory: "
@@ -262,9 +285,32 @@ struct BundleReceiptCommand: NodeCommand {
         }
         if json {
             Console.say(
-                .members(["author": .count(part.author), "downlink": .count(part.last), "receipt": .string(to)]))
+                .members([
+                    "author": .count(part.author), "downlink": .count(part.last), "receipt": .string(to),
+                    "next": .string(part.next),
+                ]))
         } else {
             Console.say("Carry \(to) to the territory: esep bundle import \(to)")
+            if !part.next.isEmpty { Console.say(part.next) }
+        }
+    }
+}
+
+extension BundleWriter {
+    /// Adds the parts with messages, which begin a bundle and a receipt. Returns the last part, with the advice of all.
+    fileprivate mutating func addMessages(
+        of operation: Contract.Operation, _ first: BundlePartQuestion, _ client: Client
+    ) async throws -> BundlePartAnswer {
+        var question = first
+        question.step = BundlePartQuestion.firstStep
+        var advice: [String] = []
+        while true {
+            var part: BundlePartAnswer = try await client.ask(operation, question)
+            if !part.frame.isEmpty { try add(part.frame) }
+            if !part.next.isEmpty, !advice.contains(part.next) { advice.append(part.next) }
+            part.next = advice.joined(separator: " ")
+            if part.step.isEmpty { return part }
+            question = BundlePartQuestion(author: part.author, step: part.step)
         }
     }
 }
@@ -272,7 +318,6 @@ struct BundleReceiptCommand: NodeCommand {
 /// Writer of a receipt, which arrives in parts, to one file.
 enum ReceiptFile {
     /// Writes the receipt and returns its last part.
-    @discardableResult
     static func write(
         _ path: String, _ question: BundlePartQuestion, _ client: Client
     ) async throws -> BundlePartAnswer {
@@ -280,16 +325,18 @@ enum ReceiptFile {
             name: path, maxSize: nil,
             remedyForSize: "This file system accepts no larger file. Use another one, such as exFAT.")
         do {
-            var question = question
-            while true {
-                let part: BundlePartAnswer = try await client.ask(.receiptOfBundle, question)
+            var part = try await writer.addMessages(of: .receiptOfBundle, question, client)
+            let next = part.next
+            var question = BundlePartQuestion(author: part.author)
+            while !part.isFinal {
+                part = try await client.ask(.receiptOfBundle, question)
                 try writer.add(part.frame)
-                guard part.last < part.until else {
-                    try writer.finish()
-                    return part
-                }
+                part.isFinal = part.last >= part.until
                 question = BundlePartQuestion(author: part.author, after: part.last, until: part.until)
             }
+            try writer.finish()
+            part.next = next
+            return part
         } catch {
             writer.discard()
             throw error

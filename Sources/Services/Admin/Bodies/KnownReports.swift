@@ -1,12 +1,13 @@
 package import Contract
 import Law
 package import NodeBase
+import Records
 import Replication
 package import Reports
 package import Roles
 import Storage
 import Synchronization
-import Uplink
+package import Uplink
 package import Wire
 
 /// Last report and last contact of each territory's node, as this node of the centre knows it.
@@ -23,6 +24,9 @@ package final class KnownReports: Sendable {
         /// Refused cards, in the lines of `RefusedCards`.
         @OptionalMember var refused: [String] = []
         @OptionalMember var line: Line?
+        /// Author and last entry of the node's log, if the report came in a bundle.
+        @OptionalMember var author: UInt64?
+        @OptionalMember var last: UInt64?
 
         fileprivate var key: String { KnownReports.key(node, territory) }
     }
@@ -128,6 +132,28 @@ package final class KnownReports: Sendable {
             return false
         default: return false
         }
+    }
+
+    /// Notes the report in a bundle under the time of its export, unless a later report is known.
+    package func take(carried report: NodeReport, _ hello: Hello?, of peer: CentrePeer, _ greeting: Greeting) {
+        let time = min(greeting.wallMilliseconds, SystemClock.wallMilliseconds)
+        let answer = NodeReportAnswer(report, release: greeting.software, level: greeting.level, now: time)
+        guard self.report(of: peer.name, in: peer.territory)?.at ?? "" <= answer.at else { return }
+        note(answer, of: peer, refused: report.refused.map(\.line))
+        state.withLock { state in
+            let key = Self.key(peer.name, peer.territory)
+            guard var known = state.known[key] else { return }
+            (known.author, known.last) = (hello.map { UInt64($0.author) }, hello?.last)
+            if let heard = known.line?.heard, heard < time { known.line?.heard = time }
+            state.known[key] = known
+        }
+    }
+
+    /// Returns the entries that a node had at its last export and the centre lacks; nil if it last reported by line.
+    func carriedBacklog(of seat: CentreSeat) -> UInt64? {
+        let known = state.withLock { $0.known[Self.key(seat.name, seat.territory)] }
+        guard let last = known?.last, known?.author == UInt64(seat.author.number) else { return nil }
+        return last - min(last, seat.frontier)
     }
 
     private func note(_ report: NodeReportAnswer, of peer: CentrePeer, refused: [String] = []) {

@@ -31,6 +31,7 @@ package struct TerritoryOverview {
             view.seating = awaited == nil ? try seating(of: seat) : awaited
             view.cap = LineCapAnswer(seat.cap, wallMilliseconds: now)
             view.report = report(of: seat, now: now)
+            if view.state == "away" { view.backlog = reports.carriedBacklog(of: seat) }
             views.append(view)
         }
         return views

@@ -291,7 +291,9 @@ extension CentreService {
     var imports: BundleImports {
         BundleImports(
             store: store, node: node, acts: acts, keys: keys, epochs: epochs, desk: desk, own: own,
-            authority: authority, renewal: renewal, law: law, noteRenewal: { self.renewed.noteRenewal(of: $0) })
+            authority: authority, renewal: renewal, law: law, addresses: addresses,
+            takeReport: { self.nodeReports.take(carried: $0, $1, of: $2, $3) },
+            noteRenewal: { self.renewed.noteRenewal(of: $0) })
     }
 }
 

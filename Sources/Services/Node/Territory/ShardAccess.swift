@@ -53,8 +53,15 @@ extension TerritoryNode {
     nonisolated func take(
         _ downlink: Downlink, _ frontier: Frontier
     ) -> @Sendable () async throws(NodeError) -> String? {
+        submitReceipt { .carried($0, frontier, downlink) }
+    }
+
+    /// Submits a part of a receipt. The result waits for its turn, and returns the reason why the part is not stored.
+    nonisolated func submitReceipt(
+        _ input: (Ticket) -> TerritoryInput
+    ) -> @Sendable () async throws(NodeError) -> String? {
         let (ticket, reply) = receipts.open()
-        give(.carried(Ticket(ticket), frontier, downlink))
+        give(input(Ticket(ticket)))
         return { () async throws(NodeError) -> String? in
             switch await reply.value() {
             case .stored?: return nil

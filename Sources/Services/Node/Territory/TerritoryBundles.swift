@@ -20,22 +20,19 @@ struct TerritoryBundles {
     let link: CentreLink
     let reseating: TerritoryReseating
 
-    private var keys: BundleKeys { BundleKeys(keyring: files.keyring) }
+    var keys: BundleKeys { BundleKeys(keyring: files.keyring) }
 
     func export(_ request: BundlePartQuestion, caller: Caller) async throws(NodeError) -> BundlePartAnswer {
-        guard let epoch = try NodeError.translated(keys.epoch()) else {
-            throw NodeError(
-                .refused, "This node has no key of the centre to seal a bundle to.",
-                remedy:
-                    "Make one at the centre with `esep bundle rekey`. The node receives it with its next connection.")
-        }
-        let before = await node.standing.state
-        if request.until == nil, before.fence == nil {
-            let after = request.after ?? before.frontier
-            try await journal.write("bundle.export", "after entry \(after)", at: before.last, caller)
+        let before = await node.standing
+        guard request.step.isEmpty else { return try messages(request.step, before) }
+        // The recovered centre lacks entries that the lost one had confirmed.
+        let confirmed = min(before.state.frontier, try notice()?.frontier ?? .max)
+        let after = request.after ?? confirmed
+        // A node that must not continue its log has no journal. The centre journals the import.
+        if request.until == nil, before.state.fence == nil, requests(before).cause == nil {
+            try await journal.write("bundle.export", "after entry \(after)", at: before.state.last, caller)
         }
         let state = await node.standing.state
-        let after = request.after ?? state.frontier
         let until = request.until ?? state.last
         guard after <= until, until <= state.last else {
             throw NodeError(
@@ -54,23 +51,37 @@ struct TerritoryBundles {
                 maximumEntries: Int(min(until - after, UInt64(UplinkLimits.batchEntries))))
             return (start, entries)
         }
-        let reply = try NodeError.translated(keys.replyForExport())
         let body = BundleEntries(
             previous: start.digest, digest: entries.reduce(start.digest) { LogChain.digest(after: $0, $1) },
             isFenced: state.fence != nil, entries: entries)
         let last = after + UInt64(entries.count)
+        let frame = try sealed(.entries, body.encoded(), after + 1, last, state)
+        return BundlePartAnswer(
+            author: UInt64(node.seat.author.number), first: after + 1, last: last, until: until, frame: frame)
+    }
+
+    /// Returns the bytes of a frame for the centre.
+    func sealed(
+        _ what: BundleFrame.What, _ body: [UInt8], _ first: UInt64, _ last: UInt64, _ state: TerritoryState,
+        at time: UInt64 = SystemClock.wallMilliseconds
+    ) throws(NodeError) -> [UInt8] {
+        guard let epoch = try NodeError.translated(keys.epoch()) else {
+            throw NodeError(
+                .refused, "This node has no key of the centre to seal a bundle to.",
+                remedy:
+                    "Make one at the centre with `esep bundle rekey`. The node receives it with its next connection.")
+        }
+        let reply = try NodeError.translated(keys.replyForExport())
         let head = BundleSealing.Head(
-            what: .entries, cluster: node.seat.cluster, author: node.seat.author.number, first: after + 1, last: last,
-            keyNumber: epoch.number, wallMilliseconds: SystemClock.wallMilliseconds,
+            what: what, cluster: node.seat.cluster, author: node.seat.author.number, first: first, last: last,
+            keyNumber: epoch.number, wallMilliseconds: time,
             reply: BundleFrame.Reply(
                 downlink: state.downlink, number: reply.number, key: Envelope.publicKey(of: reply.secret),
                 takesCredentials: true),
             certificate: own.identity.certificates[0])
-        let frame = try BundleSealing.sealed(head, body.encoded(), to: epoch.key) { bytes throws(TransportError) in
+        return try BundleSealing.sealed(head, body, to: epoch.key) { bytes throws(TransportError) in
             try own.identity.signature(over: bytes)
-        }
-        return BundlePartAnswer(
-            author: UInt64(node.seat.author.number), first: after + 1, last: last, until: until, frame: frame.bytes)
+        }.bytes
     }
 
     // MARK: Receipts
@@ -79,41 +90,71 @@ struct TerritoryBundles {
         _ bytes: [UInt8], isCheck: Bool, caller: Caller
     ) async throws(NodeError) -> BundleImportAnswer {
         let frame = try BundleSealing.frame(bytes)
-        let receipt = try await read(frame)
-        let state = await node.standing.state
+        let before = await node.standing
+        // The first part of a receipt can bring a new seat, whose author the other parts name.
+        let mayBeForHeir = isCheck && requests(before).cause != nil && frame.author > node.seat.author.number
+        let body = try open(frame, isAnyAuthor: mayBeForHeir || frame.what == .messages && frame.first == 1)
+        if frame.what == .messages {
+            try await take(try BundleSealing.messages(body), of: frame, isCheck: isCheck, caller)
+        } else if !mayBeForHeir {
+            try await take(receipt: body, of: frame, isCheck: isCheck, caller)
+        }
+        let after = await node.standing
         var taken = BundleImportAnswer(
             author: UInt64(frame.author), territory: node.seat.territory, first: frame.first, last: frame.last,
-            outcome: .sound, frontier: state.frontier, downlink: state.downlink)
-        if isCheck { return taken }
-        guard frame.first <= state.downlink + 1 else {
-            throw NodeError(
-                .refused,
-                "The receipt starts at position \(frame.first) of the downlink. This node has only the positions up to "
-                    + "\(state.downlink).",
-                remedy: "Import the earlier receipts first, or export again and import the receipt of that bundle.",
-                field: "bundle")
-        }
-        if state.fence == nil {
-            try await journal.write(
-                "bundle.import", "receipt up to entry \(receipt.frontier)", at: receipt.frontier, caller)
+            outcome: isCheck ? .sound : .taken, frontier: after.state.frontier, downlink: after.state.downlink)
+        if !isCheck { (taken.restarts, taken.next) = (reseating.wantsRestart, try advice(after)) }
+        return taken
+    }
+
+    /// Prepares the import of a frame that has passed its checks.
+    func begin(_ frame: BundleFrame, _ what: String?, at position: UInt64, _ caller: Caller) async throws(NodeError) {
+        do throws(NodeError) {
+            if let what { try await journal.write("bundle.import", what, at: position, caller) }
+        } catch {
+            // A node that must not continue its log has no journal. The centre has journaled the receipt.
+            guard error.code == .readOnly, await node.standing.unavailability != .diskFull else { throw error }
         }
         // Its decisions can need the law of the centre's level.
         link.raiseLevel(to: frame.reply.centreLevel)
         // The receipt can bring a destruction, which deletes used keys as soon as the receipt is stored.
-        let key = BundleFrame.Reply.number(frame.keyNumber)
-        try NodeError.translated(keys.used(key))
+        try NodeError.translated(keys.used(BundleFrame.Reply.number(frame.keyNumber)))
+    }
+
+    private func take(
+        receipt body: [UInt8], of frame: BundleFrame, isCheck: Bool, _ caller: Caller
+    ) async throws(NodeError) {
+        guard let receipt = try? BundleReceipt(decoding: body),
+            frame.last == frame.first - 1 + UInt64(receipt.items.count)
+        else { throw .changedBundle("its content is not a receipt") }
         let frontier = Frontier(author: frame.author, index: receipt.frontier, digest: receipt.digest)
-        let refusal = try await node.take(Downlink(first: frame.first, items: receipt.items), frontier)()
-        if let refusal { throw .changedBundle(refusal) }
-        if let copy = receipt.credentials {
-            // An earlier receipt can come again. It must not delete passwords that later decisions name.
-            link.credentials.replace(
-                with: copy, keeping: node.law.current.secretNames(on: SystemClock.today), isReceipt: true)
-            try follow(copy)
+        let refusal = try await refusal(at: frontier)
+        if let refusal, frame.reply.centreLevel < .fifth {
+            throw NodeError(
+                .refused, "The receipt was not imported: \(refusal.reason).",
+                remedy: "Connect this node to the centre: it then gets a new seat, and keeps its entries.",
+                field: "bundle")
         }
-        let after = await node.standing.state
-        (taken.outcome, taken.frontier, taken.downlink) = (.taken, after.frontier, after.downlink)
-        return taken
+        if isCheck { return }
+        let stored = await node.standing.state.downlink
+        guard frame.first <= stored + 1 || refusal != nil else {
+            throw NodeError(
+                .refused,
+                "The receipt starts at position \(frame.first) of the downlink. This node has only the positions up to "
+                    + "\(stored).",
+                remedy: "Import the earlier receipts first, or export again and import the receipt of that bundle.",
+                field: "bundle")
+        }
+        try await begin(frame, "receipt up to entry \(receipt.frontier)", at: receipt.frontier, caller)
+        if let refusal { return try await submit(.refused(refusal)) }
+        if let fault = try await node.take(Downlink(first: frame.first, items: receipt.items), frontier)() {
+            throw .changedBundle(fault)
+        }
+        guard let copy = receipt.credentials else { return }
+        // An earlier receipt can come again. It must not delete passwords that later decisions name.
+        link.credentials.replace(
+            with: copy, keeping: node.law.current.secretNames(on: SystemClock.today), isReceipt: true)
+        try follow(copy)
     }
 
     /// Takes over a renewed certificate or those of a new authority, if the receipt has them. The node restarts with
@@ -130,58 +171,41 @@ struct TerritoryBundles {
         }
     }
 
-    /// Opens the receipt in a frame and checks its author, signature and content.
-    private func read(_ frame: BundleFrame) async throws(NodeError) -> BundleReceipt {
-        guard frame.what == .receipt else {
+    /// Checks the author and the signature of a frame, and decrypts it.
+    private func open(_ frame: BundleFrame, isAnyAuthor: Bool) throws(NodeError) -> [UInt8] {
+        guard frame.isOfCentre else {
             throw NodeError(
                 .wrongRole, "This bundle contains a territory's log. A territory imports only receipts.",
                 remedy: "Import the bundle at the centre.", field: "bundle")
         }
         guard frame.cluster == node.seat.cluster else { throw .foreignBundle("it belongs to another cluster") }
-        guard frame.author == node.seat.author.number else {
-            throw .foreignBundle(
-                "it is the receipt of author \(frame.author), and this node is author \(node.seat.author.number)")
-        }
+        guard isAnyAuthor || frame.author == node.seat.author.number else { throw foreign(frame) }
         let successions = NodeCertificates.certificates(String(decoding: frame.certificate, as: UTF8.self))
         let authorities = try NodeCertificates.authorityKeys(of: own.identity, after: successions)
         guard authorities.contains(where: { $0.verifies(frame.signature, over: frame.signed) }) else {
             throw .changedBundle("the centre's authority has not signed these bytes")
         }
         let key = BundleFrame.Reply.number(frame.keyNumber)
-        guard let reply = try NodeError.translated(keys.reply(key)) else {
-            throw NodeError(
-                .refused, "The receipt is sealed to key \(key), which this node has deleted.",
-                remedy: "Export a new bundle, import it at the centre, and bring its receipt here.", field: "bundle")
-        }
-        let body = try BundleSealing.body(of: frame, with: reply.secret)
-        guard let receipt = try? BundleReceipt(decoding: body),
-            frame.last == frame.first - 1 + UInt64(receipt.items.count)
-        else { throw .changedBundle("its content is not a receipt") }
-        try await compare(receipt)
-        return receipt
+        let reply = try NodeError.translated(keys.reply(key))
+        // The signature proves that the bytes are unchanged. So only another key can fail to open them.
+        if let reply, let body = try? BundleSealing.body(of: frame, with: reply.secret) { return body }
+        guard frame.author == node.seat.author.number else { throw foreign(frame) }
+        let whose = reply == nil ? ", which this node has deleted" : " of another copy of this node"
+        throw NodeError(
+            .refused, "The receipt is sealed to key \(key)\(whose).",
+            remedy: "Export a new bundle, import it at the centre, and bring its receipt here.", field: "bundle")
     }
 
-    /// Throws if the centre's copy of this log differs from the log at the receipt's frontier.
-    private func compare(_ receipt: BundleReceipt) async throws(NodeError) {
+    func foreign(_ frame: BundleFrame) -> NodeError {
+        .foreignBundle(
+            "it is the receipt of author \(frame.author), and this node is author \(node.seat.author.number)")
+    }
+
+    /// Returns why this log cannot continue the centre's copy of it; nil if it can.
+    func refusal(at frontier: Frontier) async throws(NodeError) -> Refusal? {
         let last = await node.standing.state.last
-        let own = try NodeError.translated(node.store.digest(at: min(receipt.frontier, last)))
-        let frontier = Frontier(author: node.seat.author.number, index: receipt.frontier, digest: receipt.digest)
-        switch CarriedFrontier(frontier, last: last, own: own?.digest) {
-        case .agrees: return
-        case .isAhead:
-            throw NodeError(
-                .refused,
-                "The centre has this log up to entry \(receipt.frontier), but this node only up to \(last): its files "
-                    + "were restored from an older copy.",
-                remedy: "Connect this node to the centre, or replace it with `esep node join --rebuild`.",
-                field: "bundle")
-        case .differs:
-            throw NodeError(
-                .refused, "This node and the centre hold different logs up to entry \(receipt.frontier).",
-                remedy:
-                    "Connect this node to the centre: it then moves the entries that only this node has to a new log.",
-                field: "bundle")
-        }
+        let own = try NodeError.translated(node.store.digest(at: min(frontier.index, last)))
+        return CarriedFrontier(frontier, last: last, own: own?.digest).refusal(at: frontier.index, last: last)
     }
 
     func status() throws(NodeError) -> BundlesAnswer {
@@ -199,7 +223,11 @@ extension TerritoryService {
             let isCheck = call.query["check"] == "only"
             return .value(try await self.importBundle(call.body, isCheck: isCheck, caller: call.caller))
         }
-        handlers[.listBundles] = { _ throws(NodeError) in .value(try self.bundleFiles.status()) }
+        handlers[.listBundles] = { _ throws(NodeError) in
+            // An import learns from this answer that a restart has ended.
+            let files = self.bundleFiles
+            return .value(try await files.reseating.delayingRestart(files.status))
+        }
         handlers[.receiptOfBundle] = { _ throws(NodeError) in
             throw NodeError(.wrongRole, "Only the centre writes receipts.", remedy: "Give --data of a centre's node.")
         }
@@ -212,7 +240,9 @@ extension TerritoryService {
     func importBundle(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
         if !isCheck { lastReceipt.withLock { $0 = .now } }
         defer { if !isCheck { lastReceipt.withLock { $0 = .now } } }
-        return try await bundleFiles.take(bytes, isCheck: isCheck, caller: caller)
+        return try await bundleFiles.reseating.delayingRestart { () async throws(NodeError) in
+            try await bundleFiles.take(bytes, isCheck: isCheck, caller: caller)
+        }
     }
 }
 

@@ -1,0 +1,77 @@
+package import Records
+package import Uplink
+package import Vault
+
+/// Requests of a territory's node in a bundle. A line would carry them one after another, each after an answer. A
+/// bundle has them all, so that one receipt can bring a new seat together with its former logs.
+package struct BundleRequests: Sendable {
+    private let seat: TerritorySeat
+    private let state: TerritoryState
+    private let told: EntryIndex
+    /// Reason why the node needs a new seat; nil if it needs none, or is a second copy that gets none.
+    package let cause: Reseat.Cause?
+    /// False if the log cannot continue the centre's, so that only the request for a new seat travels.
+    package let sendsEntries: Bool
+
+    /// - Parameter told: the last reported index of this log.
+    package init(seat: TerritorySeat, state: TerritoryState, trust: DirectoryTrust, told: EntryIndex) {
+        (self.seat, self.state, self.told) = (seat, state, told)
+        sendsEntries = state.isCloned || state.fence == nil && told <= state.last
+        if state.isCloned || sendsEntries && trust != .copied {
+            cause = nil
+        } else {
+            // The code of a refusal is not stored. Entries that the centre has not confirmed can differ from its own.
+            cause = state.fence != nil && state.last > state.frontier ? .diverged : .behind
+        }
+    }
+
+    /// Returns the messages. After a hello, the centre assigns a seat only when it has all entries of the hello.
+    ///
+    /// - Parameter seed: seed of the new author's key tree; needed only with a `cause`.
+    package func messages(seed: Secret?, wallMilliseconds: UInt64) -> [UplinkMessage] {
+        let hello = Hello(
+            cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number, last: state.last,
+            digest: state.digest, pass: [], downlink: state.downlink, wallMilliseconds: wallMilliseconds)
+        var messages: [UplinkMessage] = sendsEntries ? [.hello(hello)] : []
+        // New entries of a former log are stored only after all logs are compared.
+        let formers = state.formers.filter { $0.kind == .continued }
+        let logs = formers.filter { !$0.isCompared } + formers.filter(\.isCompared)
+        var held = logs.map { Frontier(author: $0.author.number, index: $0.held, digest: $0.digest) }
+        if let cause, let seed {
+            messages.append(
+                .reseat(
+                    Reseat(
+                        cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number,
+                        last: max(state.last, told), cause: cause, treeSeed: seed, wallMilliseconds: wallMilliseconds)))
+            held.insert(
+                Frontier(author: seat.author.number, index: state.frontier, digest: state.frontierDigest), at: 0)
+        }
+        return messages + held.map { .formerAsked(FormerLogRequest(after: $0)) }
+    }
+}
+
+extension FormerLogRequest {
+    /// Creates a request for as many entries as one batch holds.
+    package init(after held: Frontier) {
+        self.init(
+            author: held.author, after: held.index, digest: held.digest, maximumBytes: UInt32(UplinkLimits.batchBytes))
+    }
+}
+
+extension TerritoryState {
+    /// Returns the part of a former log's batch that the node needs next; nil if there is none. A receipt can come
+    /// twice, or after a line has brought some of its entries.
+    package func wanted(of batch: Batch) -> Batch? {
+        guard let log = formers.first(where: { $0.author.number == batch.author }), log.held < log.goal,
+            batch.first <= log.held + 1
+        else { return nil }
+        let known = Int(clamping: log.held + 1 - batch.first)
+        let rest = Array(batch.entries.dropFirst(known))
+        guard rest.reduce(log.digest, { LogChain.digest(after: $0, $1) }) == batch.digest else {
+            // The centre starts at the first entry if it does not know the node's digest.
+            return batch.first == 1 ? batch : nil
+        }
+        return rest.isEmpty
+            ? nil : Batch(author: batch.author, first: log.held + 1, entries: rest, digest: batch.digest)
+    }
+}

@@ -1,0 +1,128 @@
+import Contract
+import NodeBase
+import Records
+import Replication
+import Roles
+import Storage
+import TerritoryShard
+import Uplink
+import Vault
+import Wire
+
+/// Messages of bundles at a territory (design, "Without a line").
+extension TerritoryBundles {
+    func requests(_ standing: TerritoryNode.Standing) -> BundleRequests {
+        BundleRequests(seat: node.seat, state: standing.state, trust: standing.trust, told: node.store.toldIndex)
+    }
+
+    // MARK: Export
+
+    /// Returns one part with messages. Part 1 has the requests. Each later part has one message of the report for a
+    /// recovered centre. A step names the part, and the time of the export, which all parts share.
+    func messages(_ step: String, _ standing: TerritoryNode.Standing) throws(NodeError) -> BundlePartAnswer {
+        let (author, state, requests) = (node.seat.author.number, standing.state, requests(standing))
+        guard link.currentLevel >= .fifth, !state.isCloned else {
+            return BundlePartAnswer(author: author, messages: [])
+        }
+        let isFirst = step == BundlePartQuestion.firstStep
+        let numbers =
+            isFirst ? [1, SystemClock.wallMilliseconds] : step.split(separator: "-").compactMap { UInt64($0) }
+        // A report counts only after the node has discarded what the centre has lost.
+        let notice = try notice().flatMap { state.downlink <= $0.downlink ? $0 : nil }
+        let isDue = notice != nil || state.hasLostDecisions
+        let report = try NodeError.translated(isDue ? node.store.told(after: notice?.frontier ?? state.last) : [])
+        guard numbers.count == 2, numbers[0] >= (isFirst ? 1 : 2), numbers[0] <= report.count + 1 else {
+            throw NodeError(
+                .invalid, "step is not that of a previous part.", remedy: "Start the export again.", field: "step")
+        }
+        let (part, time) = (numbers[0], numbers[1])
+        var uplink = notice.map { [UplinkMessage.recovered($0)] } ?? []
+        if isFirst {
+            let seed = requests.cause == nil ? nil : try NodeError.translated(reseating.seed(for: node.store))
+            uplink += requests.messages(seed: seed, wallMilliseconds: time)
+        } else {
+            uplink.append(.told(report[Int(part) - 2]))
+        }
+        let said = BundleMessages((isFirst ? link.reports(wallMilliseconds: time) : []) + uplink.map { .uplink($0) })
+        let next = "The bundle requests a new seat. The node registers documents again when it has the receipt."
+        return BundlePartAnswer(
+            author: author, messages: try sealed(.messages, said.encoded(), part, part, state, at: time),
+            step: part <= report.count ? "\(part + 1)-\(time)" : "", isFinal: !requests.sendsEntries,
+            next: requests.cause == nil ? "" : next)
+    }
+
+    // MARK: Import
+
+    func take(_ said: BundleMessages, of frame: BundleFrame, isCheck: Bool, _ caller: Caller) async throws(NodeError) {
+        for case .reseated(let seat) in said.uplink {
+            // The receipt can come twice.
+            if seat.author == node.seat.author.number { return }
+            guard frame.author == node.seat.author.number else { throw foreign(frame) }
+            let seed = try NodeError.translated(reseating.seed(for: node.store))
+            guard said.request == JoinToken.hash(of: seed).bytes else {
+                throw .foreignBundle("another copy of this node has requested the seat in it")
+            }
+        }
+        guard frame.author == node.seat.author.number || frame.first > 1 else { throw foreign(frame) }
+        if isCheck { return }
+        try await begin(frame, frame.first == 1 ? "messages" : nil, at: 0, caller)
+        for message in said.messages {
+            if case .uplink(let uplink) = message { try await take(uplink) } else { try link.take(carried: message) }
+        }
+    }
+
+    private func take(_ message: UplinkMessage) async throws(NodeError) {
+        let state = await node.standing.state
+        switch message {
+        case .former(let batch):
+            if let wanted = state.wanted(of: batch) { try await submit(.former(wanted)) }
+        case .recovered(let notice):
+            // The items of every earlier receipt can be among the lost ones. This receipt must not count twice either:
+            // it would discard items of the recovered centre.
+            try NodeError.translated(keys.dropAll())
+            try NodeError.translated(
+                files.keyring.store(Message.uplink(.recovered(notice)).encoded(), name: Self.noticeName))
+            try await submit(message)
+        case .welcome(let welcome):
+            if let refusal = try await refusal(at: welcome.frontier) { return try await submit(.refused(refusal)) }
+            if welcome.frontier.index >= state.frontier, try notice() != nil {
+                try NodeError.translated(files.keyring.remove(Self.noticeName))
+            }
+            try await submit(message)
+        case .reseated:
+            try await submit(message)
+            guard reseating.wantsRestart else { throw .receiptWithoutSpace }
+        default: try await submit(message)
+        }
+    }
+
+    func submit(_ message: UplinkMessage) async throws(NodeError) {
+        if let fault = try await node.submitReceipt({ .carriedMessage($0, message) })() { throw .changedBundle(fault) }
+    }
+
+    private static let noticeName = "notice of a recovery"
+
+    /// Returns the notice of a recovered centre from a receipt, until a receipt shows that the centre has all again.
+    func notice() throws(NodeError) -> RecoveryNotice? {
+        guard let bytes = try NodeError.translated(files.keyring.secret(Self.noticeName)) else { return nil }
+        guard case .uplink(.recovered(let notice))? = try? Message(decoding: bytes) else {
+            throw NodeError(StorageError.damaged(file: files.directory.keyring, what: "the \(Self.noticeName)"))
+        }
+        return notice.author == node.seat.author.number ? notice : nil
+    }
+
+    /// Returns why the node needs another exchange after a receipt; empty if it needs none.
+    func advice(_ standing: TerritoryNode.Standing) throws(NodeError) -> String {
+        let trip = "One more trip is needed: export a bundle, import it at the centre, and bring its receipt here."
+        let state = standing.state
+        if state.isCloned { return "Another copy of this node is in use. `esep node status` names the next step." }
+        if let notice = try notice(), state.downlink <= notice.downlink {
+            return "The centre has lost data, which the next bundle brings back. \(trip)"
+        }
+        if requests(standing).cause != nil {
+            return "This node needs a new seat before it registers documents. \(trip)"
+        }
+        guard state.awaitsDownlink else { return "" }
+        return "New documents are registered, but earlier records are not complete yet. \(trip)"
+    }
+}
