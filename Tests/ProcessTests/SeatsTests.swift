@@ -16,6 +16,8 @@ extension ProcessTests {
             try house.registers(10, seed: 2)
             try house.everyNumberIsThereOnce(at: house.seat, house.cluster.centre)
             #expect(try states(house.cluster) == ["kz-75-1 1 connected"])
+            let told = try house.cluster.centre.status()["territories"].list.first?["seating"]
+            #expect(told?["state"].text == "cloned" && told?["next"].text?.contains("esep node adopt") == true)
         }
 
         @Test func twoNodesOfATerritoryAreListedAwaitedRestoredAndClosedEachAlone() throws {

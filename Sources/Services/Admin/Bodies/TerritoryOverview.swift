@@ -127,7 +127,7 @@ package struct TerritoryOverview {
 
     func seating(of seat: CentreSeat) throws(NodeError) -> SeatingAnswer? {
         let stored = try NodeError.translated(store.seating.report(of: seat, limit: SeatingAnswer.movedLimit))
-        guard let stored else { return nil }
+        guard let stored else { return namingCopy(of: seat, formers: [], in: nil) }
         let why =
             switch stored.cause {
             case .behind: "which was restored from an older copy"
@@ -150,18 +150,27 @@ package struct TerritoryOverview {
             let adopt = "If the disk of the former node still exists, run `esep node adopt DIR` at the new one."
             view.next = view.next.isEmpty ? adopt : adopt + " " + view.next
         }
-        let fenced = node.published.contacts.filter {
-            stored.formers.contains($0.key) && $0.value.refusal?.code == .cloned
+        return namingCopy(of: seat, formers: Array(stored.formers), in: view)
+    }
+
+    /// Time for which the last call of a fenced copy is shown.
+    private static let fencedMilliseconds: UInt64 = 86_400_000
+
+    /// Adds the latest fenced copy of a node: one of a former seat, or one that called beside the connected node.
+    private func namingCopy(of seat: CentreSeat, formers: [AuthorNumber], in view: SeatingAnswer?) -> SeatingAnswer? {
+        let (contacts, now) = (node.published.contacts, SystemClock.wallMilliseconds)
+        let calls = (formers + [seat.author]).compactMap { author -> (author: AuthorNumber, at: UInt64)? in
+            guard let contact = contacts[author] else { return nil }
+            let isFenced = author != seat.author && contact.refusal?.code == .cloned
+            return (isFenced ? contact.heardMilliseconds : contact.copyMilliseconds).map { (author, min($0, now)) }
         }
-        if let clone = fenced.max(by: { $0.value.heardMilliseconds < $1.value.heardMilliseconds }) {
-            let now = SystemClock.wallMilliseconds
-            let seconds = (now - min(now, clone.value.heardMilliseconds)) / 1_000
-            view.state = "cloned"
-            view.sentence += " A second copy (author \(clone.key.number)) connected \(seconds) s ago and is fenced."
-            view.next = """
-                Stop the second copy, bring its directory to the node in use, and run `esep node adopt DIR` there.
-                """
-        }
+        guard let copy = calls.max(by: { $0.at < $1.at }), now - copy.at < Self.fencedMilliseconds else { return view }
+        var view = view ?? SeatingAnswer(state: "", sentence: "")
+        let seconds = (now - copy.at) / 1_000
+        view.state = "cloned"
+        view.sentence += view.sentence.isEmpty ? "" : " "
+        view.sentence += "A second copy (author \(copy.author.number)) connected \(seconds) s ago and is fenced."
+        view.next = "Stop the second copy, bring its directory to the node in use, and run `esep node adopt DIR` there."
         return view
     }
 }
