@@ -11,13 +11,14 @@ struct SourceSentences {
         var needsTranslation: Bool
     }
 
-    /// Folders whose sentences appear only at a start, in a log, or in commands without `--language`.
-    private static let englishOnly = [
-        "Cluster/NodeBase/Directory", "Cluster/Replication/Backup", "Cluster/Replication/Bundles",
-        "Cluster/Replication/Links", "Cluster/Replication/Recovery", "Engine/Roles/Centre", "Engine/Transport",
-        "Engine/Uplink", "Law/Generator", "Law/Law", "Programs/Bench", "Programs/esep", "Services/Admin/Proofs",
-        "Services/Node/Factory",
-    ].map { "Sources/\($0)/" }
+    /// Folders and files whose sentences appear only at a start, in a log, or in commands without `--language`.
+    private static let englishOnly =
+        [
+            "Cluster/NodeBase/Directory", "Cluster/Replication/Backup", "Cluster/Replication/Bundles",
+            "Cluster/Replication/Links", "Cluster/Replication/Recovery", "Engine/Roles/Centre", "Engine/Transport",
+            "Engine/Uplink", "Law/Generator", "Law/Law", "Programs/Bench", "Programs/esep", "Services/Admin/Proofs",
+            "Services/Node/Factory",
+        ].map { "Sources/\($0)/" } + ["Sources/Services/Node/Territory/TerritoryBundles"]
 
     static func all() throws -> [Found] {
         try Repository.files(under: "Sources", suffix: ".swift").filter { !$0.hasSuffix(".pb.swift") }.flatMap { file in

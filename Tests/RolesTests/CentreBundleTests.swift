@@ -71,6 +71,50 @@ struct CentreBundleTests {
         #expect(outcomes(waived, 1) == [.taken(Frontier(author: 2, index: 2, digest: chain.digest))])
     }
 
+    private func seat(_ gathering: NumberRecovery? = nil) -> CentreSeat {
+        var seat = CentreSeat(
+            author: CentreBench.territory, name: "kz-75-1", territory: "KZ-75", seat: 1, frontier: 5,
+            digest: genesis.digest, pass: [1, 2])
+        seat.gathering = gathering
+        return seat
+    }
+
+    @Test func aReceiptAnswersAsALineWouldWithoutAPass() {
+        func answer(_ seat: CentreSeat) -> UplinkMessage? {
+            CentreSeats.answer(toBundleOf: seat.author, among: [seat], wallMilliseconds: 0)
+        }
+        if case .welcome(let welcome)? = answer(seat()) { #expect(welcome.frontier.index == 5) } else { Issue.record() }
+        let lost = NumberRecovery(generation: 3, downlink: 4, own: 1, told: nil, isWaived: true)
+        #expect(
+            answer(seat(lost)) == .recovered(RecoveryNotice(generation: 3, author: 2, frontier: 5, downlink: 4, own: 1))
+        )
+        var replaced = seat()
+        replaced.successor = AuthorNumber(9)
+        if case .refused(let refusal)? = answer(replaced) { #expect(refusal.code == .behind) } else { Issue.record() }
+    }
+
+    /// A node that has not read the present notice still has downlink items of the lost centre.
+    @Test func aReportCountsOnlyForTheNoticeThatItAnswers() {
+        var lost = NumberRecovery(generation: 3, downlink: 4, own: 1, told: nil, isWaived: false)
+        let notice = RecoveryNotice(generation: 3, author: 2, frontier: 5, downlink: 4, own: 1)
+        var earlier = notice
+        earlier.generation = 2
+        #expect([notice, earlier, nil].map(seat(lost).accepts) == [true, false, false])
+        lost.told = 9
+        #expect([notice, earlier, nil].map(seat(lost).accepts) == [false, false, true])
+    }
+
+    @Test func aLogEndsOnlyAfterTheReportAndTheEntriesOfItsCopiedFiles() {
+        func hello(_ last: UInt64) -> Hello {
+            Hello(
+                cluster: [], version: 1, author: 2, last: last, digest: Digest(), pass: [], downlink: 0,
+                wallMilliseconds: 0)
+        }
+        #expect([hello(4), hello(5), hello(6), nil].map(seat().mayEnd) == [true, true, false, true])
+        let lost = NumberRecovery(generation: 3, downlink: 4, own: 1, told: nil, isWaived: false)
+        #expect(!seat(lost).mayEnd(after: hello(5)))
+    }
+
     @Test func aNodeThatDoesNotLeadRefusesBundles() throws {
         var bench = try CentreBench()
         var chain = genesis

@@ -78,6 +78,52 @@ struct TerritoryBundleTests {
         #expect(bench.role.state.frontier == frontier.index)
     }
 
+    @Test func aFormerLogComesBackFromOverlappingReceipts() throws {
+        let start = LogChain.genesis(cluster: Bench.seat.cluster, author: 2).digest
+        var writer = Bench()
+        let entries = ["a", "b", "c"].flatMap {
+            writer.run(.submit(Ticket(1), [Bench.draft($0)])).appended.map(\.bytes)
+        }.suffix(3)
+        func batch(_ count: Int) -> Batch {
+            let some = Array(entries.prefix(count))
+            return Batch(
+                author: 2, first: 1, entries: some, digest: some.reduce(start) { LogChain.digest(after: $0, $1) })
+        }
+        var state = Territory.genesis(of: Bench.seat)
+        state.awaitsDownlink = true
+        state.formers = [
+            FormerProgress(author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 0, goal: 3, told: 3)
+        ]
+        var bench = Bench(state: state)
+        let welcome = Welcome(
+            frontier: Frontier(author: 4, index: 0, digest: state.digest), pass: [], wallMilliseconds: 0,
+            windowBytes: 0, downlinkLast: 0)
+        for (count, stored) in [(2, 2), (3, 1)] {
+            _ = bench.run(.carriedMessage(Ticket(1), .welcome(welcome)))
+            #expect(bench.role.state.awaitsDownlink, "earlier blocks stay closed while entries are missing")
+            let wanted = try #require(bench.role.state.wanted(of: batch(count)))
+            let turn = bench.run(.carriedMessage(Ticket(2), .former(wanted)))
+            #expect(outcomes(turn) == [.stored] && turn.taken.count == stored)
+            #expect(bench.role.state.wanted(of: batch(count)) == nil)
+        }
+        _ = bench.run(.carriedMessage(Ticket(3), .welcome(welcome)))
+        #expect(!bench.role.state.awaitsDownlink && bench.role.state.mustRebuildIndex)
+    }
+
+    @Test func onlyALogThatCannotContinueRequestsASeat() {
+        func requests(_ trust: DirectoryTrust, fence: String? = nil, isCloned: Bool = false) -> CarriedRequests {
+            var state = Territory.genesis(of: Bench.seat)
+            (state.fence, state.isCloned) = (fence, isCloned)
+            let all = BundleRequests(seat: Bench.seat, state: state, trust: trust, told: 0)
+            return CarriedRequests(all.messages(seed: Secret(), wallMilliseconds: 0))
+        }
+        #expect(requests(.confirmed).reseat == nil && requests(.unconfirmed).reseat == nil)
+        #expect(requests(.copied).reseat != nil && requests(.copied).hello != nil)
+        let refused = requests(.confirmed, fence: "behind")
+        #expect(refused.reseat != nil && refused.hello == nil)
+        #expect(requests(.copied, fence: "a copy", isCloned: true).reseat == nil)
+    }
+
     @Test func aFenceIsNotEndedByAReceipt() {
         var bench = Bench()
         _ = bench.submit(Bench.draft("a"))

@@ -1,5 +1,6 @@
 import TestSupport
 import Testing
+import Uplink
 import Vault
 import Wire
 
@@ -41,7 +42,20 @@ struct BundleFrameTests {
         let body = try Envelope.open(frame.sealed, key: frame.key, with: reader, head: frame.envelopeHead)
         switch what {
         case .entries: #expect(try BundleEntries(decoding: body) == Self.entries)
-        case .receipt: #expect(try BundleReceipt(decoding: body) == Self.receipt)
+        case .receipt, .messages: #expect(try BundleReceipt(decoding: body) == Self.receipt)
+        }
+    }
+
+    @Test func messagesReadBackAndTheReplyKeyShowsTheirDirection() throws {
+        let said = BundleMessages(
+            [.uplink(.downlinkTaken(position: 7)), .bundleKey(BundleKey(number: 2, key: Digest.of([1]).bytes))],
+            request: Digest.of([2]).bytes)
+        #expect(try BundleMessages(decoding: said.encoded()) == said)
+        #expect(throws: WireError.self) { try BundleMessages(decoding: said.encoded().dropLast()) }
+        for (what, isOfCentre) in [(BundleFrame.What.entries, false), (.receipt, true)] {
+            var frame = Self.frame(what)
+            frame.what = .messages
+            #expect(try BundleFrame(decoding: frame.bytes).isOfCentre == isOfCentre)
         }
     }
 

@@ -27,7 +27,7 @@ extension SystemWorld {
         default: break
         }
         switch input {
-        case .submit(let ticket, _), .access(let ticket, _), .carried(let ticket, _, _):
+        case .submit(let ticket, _), .access(let ticket, _), .carried(let ticket, _, _), .carriedMessage(let ticket, _):
             callers.asks(ticket.number, at: .territory(host.number, run: host.run), now: agenda.now)
         default: break
         }

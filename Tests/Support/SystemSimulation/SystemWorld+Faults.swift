@@ -166,6 +166,7 @@ extension SystemWorld {
             try mendCopies()
         }
         try tendBundles()
+        try tendSticks()
         try tendClocks()
         unblockSome()
         try receiptsAreTrue()

@@ -146,12 +146,16 @@ extension SystemWorld {
     /// Draws the seed of the next author's key tree once. A node that knows that its files were copied draws its own
     /// seed.
     func drawSeed(_ host: TerritoryHost) {
+        if let seed = seatSeed(of: host) { give(.seed(seed), to: host) }
+    }
+
+    func seatSeed(of host: TerritoryHost) -> Secret? {
         let isShared = host.isInPlace || nodeBug == .seedSharedByCopies
         let name = SeedName(author: host.seat.author.number, place: isShared ? nil : host.placeFile)
         if host.seeds[name] == nil {
             host.seeds[name] = Secret((0..<32).map { _ in UInt8(truncatingIfNeeded: chance.next()) })
         }
-        if let seed = host.seeds[name] { give(.seed(seed), to: host) }
+        return host.seeds[name]
     }
 
     /// Stores the new identity of a node. Then the node restarts under it.

@@ -188,6 +188,7 @@ extension SystemWorld {
     }
 
     func send(_ message: UplinkMessage, on session: Session, isUpward: Bool) throws {
+        try seatedByStick(session, message)
         guard let line = lines[session], line.isUp, let message = try completed(message, on: line) else { return }
         if case .carried(let piece) = message { countDelivery(piece, by: line.territory) }
         if case .downlink(let downlink) = message { try downlinks.sent(line.territory.name, downlink) }

@@ -44,6 +44,7 @@ package final class SystemWorld {
         case frame(Frame)
         case receipt(CentreHost, UInt32)
         case receiptArrives(CarriedReceipt)
+        case stick(StickEvent)
         case work(TerritoryHost)
         case operate
         case compare
@@ -99,6 +100,8 @@ package final class SystemWorld {
     package let seed: UInt64
     let hasSecondSeats: Bool
     let hasPartners: Bool
+    /// Nil in seeds outside `withSticks`.
+    var sticks: Sticks?
     package let mix: SystemMix
     package var writeLine: ((String) -> Void)?
     /// Name of the planted bug that is switched on.
@@ -181,9 +184,11 @@ package final class SystemWorld {
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
         hasSecondSeats = Self.withSecondSeats.contains(seed)
         hasPartners = Self.withPartners.contains(seed)
+        let hasSticks = Self.withSticks.contains(seed)
+        if hasSticks { sticks = Sticks() }
         var dice = SplitMix(seed: seed ^ 0x5e5)
         let like = hasPartners && seed % 2 == 1 ? Self.withPersonalActs : Self.withAllEvents
-        let seed = hasSecondSeats || hasPartners ? like + seed % Self.withAllEvents : seed
+        let seed = hasSecondSeats || hasPartners || hasSticks ? like + seed % Self.withAllEvents : seed
         self.seed = seed
         self.planted = planted
         self.reduction = reduction
@@ -212,6 +217,7 @@ package final class SystemWorld {
         }
         if hasSecondSeats { drawn += mix.drawSecondSeats(&dice, after: drawn.count) }
         if hasPartners { drawn += mix.drawPartnerFaults(&dice, after: drawn.count) }
+        if hasSticks { drawn += mix.drawSticks(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
 
@@ -328,6 +334,7 @@ package final class SystemWorld {
         case .frame(let frame): try arrives(frame)
         case .receipt(let host, let author): try writeReceipt(author, at: host)
         case .receiptArrives(let receipt): try arrives(receipt)
+        case .stick(let event): try execute(event)
         case .work(let host): try work(host)
         case .operate: try operate()
         case .compare: try compare()

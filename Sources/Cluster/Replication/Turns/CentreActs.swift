@@ -101,7 +101,7 @@ package struct CentreActs {
             answers questions about persons as soon as one territory has reported.
             """,
             remedy: """
-                Connect a territory, then repeat the query. `esep cluster status` names the territories. If none can \
+                Connect a territory or exchange bundles with it, then repeat the query. `esep cluster status` names the territories. If none can \
                 come back: `esep centre recover go-on`.
                 """)
     }

@@ -25,11 +25,14 @@ extension TerritoryService {
             state.fence != nil || state.continuedLogs.isEmpty && state.aside == 0 || standing.trust == .copied
         {
             var view = SeatingAnswer(state: "restoring", sentence: reason)
-            view.next = "Nothing to do: the node requests a new seat as soon as it reaches the centre."
+            view.next = """
+                Nothing to do: the node requests a new seat as soon as it reaches the centre. Without a line, run \
+                `esep bundle export`: the receipt of that bundle brings the seat.
+                """
             if standing.trust == .copied {
                 view.next += """
-                     If the line stays down for long, and only if nothing was registered after the copy: stop the node \
-                    and run `esep node moved`.
+                     If the files were only moved, and no bundle was exported since: stop the node and run \
+                    `esep node moved`.
                     """
             }
             return view
