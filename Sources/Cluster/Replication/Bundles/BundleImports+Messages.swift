@@ -29,8 +29,17 @@ extension BundleImports {
                 takeReport(report, said.asked.hello, signer.peer, greeting)
             }
         }
-        for case .told(let told) in said.uplink {
-            guard told.author == frame.author, seat.accepts(reportAnswering: said.asked.notice) else { continue }
+        for case .carried(let piece) in said.uplink { try await take(piece, carriedBy: seat) }
+        for case .told(let sent) in said.uplink {
+            let own = seat.accepts(reportAnswering: said.asked.notice) && !sent.isByPartner ? sent : nil
+            guard
+                let told = sent.author == frame.author
+                    ? own : try report(sent, carriedBy: seat, answering: said.asked.notice)
+            else {
+                // A report for another log can follow.
+                if await desk.continuesReport(frame) { await desk.noteReport(frame) }
+                continue
+            }
             guard await desk.continuesReport(frame) else {
                 throw NodeError(
                     .refused, "The earlier parts of this report are missing. This part was not imported.",
@@ -51,7 +60,7 @@ extension BundleImports {
         if seat.owesReport, said.asked.hello != nil, !seat.accepts(reportAnswering: said.asked.notice) {
             return Self.reportAdvice(seat)
         }
-        guard said.asked.reseat != nil, seat.isInUse else { return "" }
+        guard said.asked.reseat != nil, seat.isInUse else { return try advice(on: said.asked.copies, of: seat) }
         return "\(seat.name) requests a new seat, and registers nothing until it has imported a receipt."
     }
 
@@ -68,7 +77,7 @@ extension BundleImports {
     private struct Step {
         /// Author that wrote the requests. After a new seat, it is the previous one.
         var asker: UInt64
-        /// Position of the former log among those that the node lacks.
+        /// Position of the log among those that the node lacks, from 1; 0 for the list of the territory's other logs.
         var log: UInt64 = 0
         /// Last entry of that log in the receipt so far; 0 before its first batch.
         var after: UInt64 = 0
@@ -77,7 +86,7 @@ extension BundleImports {
         var text: String { "\(asker)-\(log)-\(after)-\(bytes)" }
     }
 
-    /// Returns one part with messages: first keys, addresses and a new seat, then former logs, last the answer to the
+    /// Returns one part with messages: first keys, addresses and a new seat, then former and other logs, last the answer to the
     /// hello.
     func messages(
         _ text: String, to seat: CentreSeat, _ reply: BundleStore.Reply
@@ -92,12 +101,20 @@ extension BundleImports {
         let asked = try await requests(of: UInt32(clamping: step.asker))?.said.asked
         let seats = try NodeError.translated(store.seats())
         let logs = asked?.lackingLogs(of: seat, among: seats, cluster: authority.cluster) ?? []
-        guard step.log < logs.count else { return try closing(to: seat, reply) }
+        if step.log == 0 {
+            step.log = 1
+            let others = try self.logs(for: seat, holding: asked?.copies ?? [])
+            let frame =
+                others.isEmpty ? [] : try sealed(BundleMessages([.uplink(.logs(others))]), part: 2, for: author, reply)
+            let next = try advice(on: asked?.copies ?? [], of: seat)
+            return BundlePartAnswer(author: author, messages: frame, step: step.text, next: next)
+        }
+        guard step.log <= logs.count else { return try closing(to: seat, reply) }
         guard step.bytes < Self.formerBytesMost else {
             let next = "The former logs do not fit into one receipt. The next bundle requests the rest."
             return BundlePartAnswer(author: author, messages: [], isFinal: true, next: next)
         }
-        var (ask, goal) = logs[Int(step.log)]
+        var (ask, goal) = logs[Int(step.log) - 1]
         if step.after > 0,
             let digest = try NodeError.translated(store.digest(of: AuthorNumber(ask.author), at: step.after))
         {

@@ -169,7 +169,7 @@ package struct BundleImports {
     }
 
     /// Passes a batch to the next turn, and returns the outcome.
-    private func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
+    func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
         let (ticket, reply) = node.carried.open()
         node.give(.carried(Ticket(ticket), batch, previous: previous, downlinkTaken: downlinkTaken))
         return await reply.value()

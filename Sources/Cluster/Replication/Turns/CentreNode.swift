@@ -226,6 +226,7 @@ package actor CentreNode: TurnTaking {
     private func publishState(_ moment: Moment) {
         publishing.withLock { state in
             state.contacts = role.contacts
+            state.deliveries = role.deliveries
             state.downlinksTaken = role.downlinksTaken
             state.openTerm = role.openTerm
             state.isRising = role.isRising

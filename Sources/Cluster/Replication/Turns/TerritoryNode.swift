@@ -110,7 +110,8 @@ package actor TerritoryNode: TurnTaking {
     /// State of the role for answers to callers.
     package var standing: Standing {
         Standing(
-            state: role.state, lacksCopiedEntries: role.lacksCopiedEntries, unavailability: role.unavailability,
+            state: role.state, lacksCopiedEntries: role.lacksCopiedEntries, copyRequests: role.copyRequests,
+            isPaired: role.pairing?.phase == .paired, unavailability: role.unavailability,
             registrationStop: role.registrationStop,
             clockOffset: role.clockOffset, trust: role.trust, cap: role.cap, stalledSeconds: role.stalledSeconds)
     }
@@ -119,6 +120,8 @@ package actor TerritoryNode: TurnTaking {
         package var state: TerritoryState
         /// True while the centre has entries of another node of the territory that this node lacks.
         package var lacksCopiedEntries: Bool
+        package var copyRequests: [Frontier]
+        package var isPaired: Bool
         /// Reason why nothing can be written now.
         package var unavailability: Unavailability?
         /// Reason why no document is registered now.

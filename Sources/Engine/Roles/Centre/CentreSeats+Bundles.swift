@@ -65,6 +65,7 @@ package struct CarriedRequests: Sendable {
     package private(set) var reseat: Reseat?
     /// Notice that the node repeats with its report.
     package private(set) var notice: RecoveryNotice?
+    package private(set) var copies: [LogCopy] = []
     private var asks: [FormerLogRequest] = []
 
     package init(_ messages: [UplinkMessage]) {
@@ -74,21 +75,27 @@ package struct CarriedRequests: Sendable {
             case .reseat(let reseat): self.reseat = reseat
             case .recovered(let notice): self.notice = notice
             case .formerAsked(let ask): asks.append(ask)
+            case .copies(let copies): self.copies = copies
             default: continue
             }
         }
     }
 
-    /// Returns a request for each former log of a seat that the node lacks, with the last entry of that log. A new seat
-    /// can continue logs of which the node knows nothing.
+    /// Returns a request for each log of a seat's territory that the node lacks, with the last entry of that log. The
+    /// node can know nothing of a log that a new seat continues, or that a new partner writes.
     package func lackingLogs(
         of seat: CentreSeat, among seats: [CentreSeat], cluster: [UInt8]
     ) -> [(ask: FormerLogRequest, goal: EntryIndex)] {
         let formers = seat.isInUse ? seats.succeeded(by: seat.author) : []
-        let unknown = formers.map(\.author.number).filter { author in !asks.contains { $0.author == author } }.map {
+        let others = seat.isInUse ? seats.others(beside: seat.author) : []
+        let unknown = (formers + others).map(\.author.number).filter { author in !asks.contains { $0.author == author }
+        }.map {
             Frontier(author: $0, index: 0, digest: LogChain.genesis(cluster: cluster, author: $0).digest)
         }
         return (asks + unknown.map(FormerLogRequest.init)).compactMap { ask in
+            if let other = others.first(where: { $0.author.number == ask.author }) {
+                return ask.after < other.frontier ? (ask, other.frontier) : nil
+            }
             let goal = formers.first { $0.author.number == ask.author }?.frontier ?? 0
             return goal > 0 && ask.after != goal ? (ask, goal) : nil
         }

@@ -28,7 +28,8 @@ package struct BundleRequests: Sendable {
     /// Returns the messages. After a hello, the centre assigns a seat only when it has all entries of the hello.
     ///
     /// - Parameter seed: seed of the new author's key tree; needed only with a `cause`.
-    package func messages(seed: Secret?, wallMilliseconds: UInt64) -> [UplinkMessage] {
+    /// - Parameter copies: value of `Territory.copyRequests`.
+    package func messages(seed: Secret?, copies: [Frontier] = [], wallMilliseconds: UInt64) -> [UplinkMessage] {
         let hello = Hello(
             cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number, last: state.last,
             digest: state.digest, pass: [], downlink: state.downlink, wallMilliseconds: wallMilliseconds)
@@ -46,7 +47,23 @@ package struct BundleRequests: Sendable {
             held.insert(
                 Frontier(author: seat.author.number, index: state.frontier, digest: state.frontierDigest), at: 0)
         }
-        return messages + held.map { .formerAsked(FormerLogRequest(after: $0)) }
+        let others = state.formers.filter { $0.kind != .continued }
+        if !others.isEmpty {
+            messages.append(
+                .copies(others.map { LogCopy(author: $0.author.number, last: $0.held, isDelivered: false) }))
+        }
+        return messages + (held + copies).map { .formerAsked(FormerLogRequest(after: $0)) }
+    }
+
+    /// Returns the first entry that a bundle delivers for another node; nil if there is none.
+    ///
+    /// - Parameter last: last entry that the bundle has delivered so far.
+    package func nextCarried(after last: LogAddress?) -> LogAddress? {
+        for log in state.formers where log.kind == .partner && log.author >= last?.author ?? log.author {
+            let sent = log.author == last?.author ? last?.index : log.frontier?.index
+            if sent ?? 0 < log.held { return LogAddress(author: log.author, index: (sent ?? 0) + 1) }
+        }
+        return nil
     }
 }
 
@@ -62,6 +79,8 @@ extension TerritoryState {
     /// Returns the part of a former log's batch that the node needs next; nil if there is none. A receipt can come
     /// twice, or after a line has brought some of its entries.
     package func wanted(of batch: Batch) -> Batch? {
+        // The role compares a batch of another node's log with its copy.
+        if formers.contains(where: { $0.author.number == batch.author && $0.kind != .continued }) { return batch }
         guard let log = formers.first(where: { $0.author.number == batch.author }), log.held < log.goal,
             batch.first <= log.held + 1
         else { return nil }

@@ -1,5 +1,5 @@
 package import Records
-import Uplink
+package import Uplink
 import Vault
 
 /// The centre's view of the territory's other logs, and the work on their copies that is under way. Only the copies and
@@ -25,6 +25,14 @@ extension Territory {
     /// True while the centre is known to have entries of the territory that this node lacks.
     package var lacksCopiedEntries: Bool {
         others.list.contains { log in (copy(of: log.author)?.held ?? 0) < log.frontier.index }
+    }
+
+    /// For each copy, the entry after which a receipt must bring the centre's log, if that is longer.
+    package var copyRequests: [Frontier] {
+        state.formers.filter { $0.kind != .continued }.map { copy in
+            let end = Frontier(author: copy.author.number, index: copy.held, digest: copy.digest)
+            return others.differing.contains(end.author) ? shared(copy) : end
+        }
     }
 
     func copy(of author: UInt32) -> FormerProgress? {

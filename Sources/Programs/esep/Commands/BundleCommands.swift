@@ -84,10 +84,10 @@ struct BundleExport: Command {
     }
 
     private func write(_ client: Client, _ writer: inout BundleWriter) async throws -> (UInt64, UInt64, next: String) {
-        let said = try await writer.addMessages(of: .exportBundle, BundlePartQuestion(), client)
-        guard !said.isFinal else { return (said.first, said.last, said.next) }
         // A frame is a little larger than its entries. Entries of half the file size leave enough room.
         let wanted = maxSize.map { UInt64($0.bytes / 2) }
+        let said = try await writer.addMessages(of: .exportBundle, BundlePartQuestion(bytes: wanted), client)
+        guard !said.isFinal else { return (said.first, said.last, said.next) }
         var question = BundlePartQuestion(after: from.map { $0 - 1 }, bytes: wanted)
         var first: UInt64?
         var bar: ProgressBar?
@@ -310,7 +310,7 @@ extension BundleWriter {
             if !part.next.isEmpty, !advice.contains(part.next) { advice.append(part.next) }
             part.next = advice.joined(separator: " ")
             if part.step.isEmpty { return part }
-            question = BundlePartQuestion(author: part.author, step: part.step)
+            question = BundlePartQuestion(author: part.author, bytes: first.bytes, step: part.step)
         }
     }
 }

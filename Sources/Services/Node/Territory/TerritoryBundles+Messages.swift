@@ -18,37 +18,57 @@ extension TerritoryBundles {
     // MARK: Export
 
     /// Returns one part with messages. Part 1 has the requests. Each later part has one message of the report for a
-    /// recovered centre. A step names the part, and the time of the export, which all parts share.
-    func messages(_ step: String, _ standing: TerritoryNode.Standing) throws(NodeError) -> BundlePartAnswer {
+    /// recovered centre, or entries of another node. A step names the part, the time of the export, which all parts
+    /// share, and the first of those entries; 0 in a report.
+    func messages(
+        _ step: String, bytes: Int, _ standing: TerritoryNode.Standing
+    ) throws(NodeError) -> BundlePartAnswer {
         let (author, state, requests) = (node.seat.author.number, standing.state, requests(standing))
         guard link.currentLevel >= .fifth, !state.isCloned else {
             return BundlePartAnswer(author: author, messages: [])
         }
         let isFirst = step == BundlePartQuestion.firstStep
         let numbers =
-            isFirst ? [1, SystemClock.wallMilliseconds] : step.split(separator: "-").compactMap { UInt64($0) }
+            isFirst ? [1, SystemClock.wallMilliseconds, 0] : step.split(separator: "-").compactMap { UInt64($0) }
+        let wrongStep = NodeError(
+            .invalid, "step is not that of a previous part.", remedy: "Start the export again.", field: "step")
+        guard numbers.count == 3, numbers[0] >= (isFirst ? 1 : 2), numbers[0] < 1 << 40 else { throw wrongStep }
+        let (part, time) = (numbers[0], numbers[1])
         // A report counts only after the node has discarded what the centre has lost.
         let notice = try notice().flatMap { state.downlink <= $0.downlink ? $0 : nil }
-        let isDue = notice != nil || state.hasLostDecisions
-        let report = try NodeError.translated(isDue ? node.store.told(after: notice?.frontier ?? state.last) : [])
-        guard numbers.count == 2, numbers[0] >= (isFirst ? 1 : 2), numbers[0] <= report.count + 1 else {
-            throw NodeError(
-                .invalid, "step is not that of a previous part.", remedy: "Start the export again.", field: "step")
-        }
-        let (part, time) = (numbers[0], numbers[1])
+        let report = numbers[2] == 0 ? try report(answering: notice, standing) : []
         var uplink = notice.map { [UplinkMessage.recovered($0)] } ?? []
+        var carried: LogAddress?
         if isFirst {
             let seed = requests.cause == nil ? nil : try NodeError.translated(reseating.seed(for: node.store))
-            uplink += requests.messages(seed: seed, wallMilliseconds: time)
-        } else {
+            uplink += requests.messages(seed: seed, copies: standing.copyRequests, wallMilliseconds: time)
+        } else if part <= report.count + 1 {
             uplink.append(.told(report[Int(part) - 2]))
+        } else {
+            let first = LogAddress(packed: Int64(clamping: numbers[2]))
+            guard let piece = try NodeError.translated(piece(from: first, bytes: bytes, state)) else { throw wrongStep }
+            uplink.append(.carried(piece))
+            carried = LogAddress(author: first.author, index: piece.last)
         }
         let said = BundleMessages((isFirst ? link.reports(wallMilliseconds: time) : []) + uplink.map { .uplink($0) })
+        let following = part <= report.count ? 0 : requests.nextCarried(after: carried)?.packed
         let next = "The bundle requests a new seat. The node registers documents again when it has the receipt."
         return BundlePartAnswer(
             author: author, messages: try sealed(.messages, said.encoded(), part, part, state, at: time),
-            step: part <= report.count ? "\(part + 1)-\(time)" : "", isFinal: !requests.sendsEntries,
+            step: following.map { "\(part + 1)-\(time)-\($0)" } ?? "", isFinal: !requests.sendsEntries,
             next: requests.cause == nil ? "" : next)
+    }
+
+    /// Returns the messages with the numbers and decisions that the centre has lost.
+    private func report(
+        answering notice: RecoveryNotice?, _ standing: TerritoryNode.Standing
+    ) throws(NodeError) -> [ReceivedNumbers] {
+        guard let after = notice?.frontier ?? (standing.state.hasLostDecisions ? standing.state.last : nil) else {
+            return []
+        }
+        return try NodeError.translating { () throws(StorageError) in
+            try node.store.told(after: after) + (notice == nil ? [] : reportsForOthers(standing))
+        }
     }
 
     // MARK: Import

@@ -24,7 +24,9 @@ struct TerritoryBundles {
 
     func export(_ request: BundlePartQuestion, caller: Caller) async throws(NodeError) -> BundlePartAnswer {
         let before = await node.standing
-        guard request.step.isEmpty else { return try messages(request.step, before) }
+        let most = min(
+            max(request.bytes.map { Int(clamping: $0) } ?? UplinkLimits.batchBytes, 1), UplinkLimits.batchBytes)
+        guard request.step.isEmpty else { return try messages(request.step, bytes: most, before) }
         // The recovered centre lacks entries that the lost one had confirmed.
         let confirmed = min(before.state.frontier, try notice()?.frontier ?? .max)
         let after = request.after ?? confirmed
@@ -39,8 +41,6 @@ struct TerritoryBundles {
                 .invalid, "The log ends at entry \(state.last). Entries \(after + 1) to \(until) were requested.",
                 remedy: "Start the export again.", field: "after")
         }
-        let most = min(
-            max(request.bytes.map { Int(clamping: $0) } ?? UplinkLimits.batchBytes, 1), UplinkLimits.batchBytes)
         let (start, entries) = try NodeError.translating { () throws(StorageError) in
             guard let start = try node.store.digest(at: after) else {
                 throw StorageError.damaged(file: files.directory.store, what: "entry \(after) is missing")
