@@ -27,11 +27,13 @@ package struct TerritoryOverview {
         var views: [TerritoryAnswer] = []
         for seat in try seats() {
             var view = line(of: seat, now: now)
-            let awaited = gathering(of: seat)
-            view.seating = awaited == nil ? try seating(of: seat) : awaited
+            let delivery = view.state == "away" ? node.published.deliveries[seat.author] : nil
+            let passing = gathering(of: seat) ?? delivery.map { self.delivery($0, of: seat) }
+            view.seating = passing == nil ? try seating(of: seat) : passing
             view.cap = LineCapAnswer(seat.cap, wallMilliseconds: now)
             view.report = report(of: seat, now: now)
             if view.state == "away" { view.backlog = reports.carriedBacklog(of: seat) }
+            if let delivery, delivery.waiting > 0 { view.backlog = delivery.waiting }
             views.append(view)
         }
         return views
@@ -122,6 +124,22 @@ package struct TerritoryOverview {
             """
         var view = SeatingAnswer(state: "awaited", sentence: loss + effect)
         view.next = "Check that \(seat.name) runs and has a line. To continue without it: `esep centre recover go-on`."
+        return view
+    }
+
+    /// Returns the status of an absent node whose log its partner delivers.
+    private func delivery(_ delivery: CopyDelivery, of seat: CentreSeat) -> SeatingAnswer {
+        let state =
+            delivery.waiting > 0
+            ? "\(delivery.node) delivers its copy of the log of \(seat.name)."
+            : "The centre has all entries of \(seat.name) that \(delivery.node) has."
+        var view = SeatingAnswer(
+            state: "carried", sentence: state + " Entries that \(seat.name) wrote without its partner are unknown.")
+        view.waiting = delivery.waiting
+        guard delivery.waiting == 0 else { return view }
+        view.next = """
+            If \(seat.name) is lost for good, close its seat: `esep territory reseat \(seat.territory) --node \(seat.name)`.
+            """
         return view
     }
 
