@@ -86,8 +86,8 @@ extension BundleImports {
         var text: String { "\(asker)-\(log)-\(after)-\(bytes)" }
     }
 
-    /// Returns one part with messages: first keys, addresses and a new seat, then former and other logs, last the answer to the
-    /// hello.
+    /// Returns one part with messages: first keys, addresses and a new seat, then former and other logs, last the
+    /// answer to the hello.
     func messages(
         _ text: String, to seat: CentreSeat, _ reply: BundleStore.Reply
     ) async throws(NodeError) -> BundlePartAnswer {

@@ -200,6 +200,11 @@ struct BundleImportCommand: Command {
                     if answer.restarts { try await awaitRestart(client) }
                 } catch let error as NodeError {
                     throw Failure("\(path), from byte \(at): \(error.sentence)", remedy: error.remedy.text)
+                } catch let problem as ProblemAnswer where problem.status == 401 && answers.contains(where: \.restarts)
+                {
+                    throw Failure(
+                        "The node has imported a part of the receipt and restarted, which ended your session.",
+                        remedy: "Sign in again, and repeat this command. It continues with the rest.")
                 } catch var problem as ProblemAnswer {
                     problem.detail = "\(path), from byte \(at): \(problem.detail)"
                     throw problem
@@ -214,13 +219,23 @@ struct BundleImportCommand: Command {
     /// Returns when a node that restarts answers again.
     private func awaitRestart(_ client: Client) async throws {
         let end = ContinuousClock.now + Restart.patience
-        while (try? await client.bytes(.listBundles)) == nil {
+        while await !isBack(client) {
             guard .now < end else {
                 throw Failure(
                     "The node has not come back from its restart, so a part of the receipt may be missing.",
                     remedy: "Import the receipt again when the node runs.")
             }
             try await Task.sleep(for: .milliseconds(100))
+        }
+    }
+
+    private func isBack(_ client: Client) async -> Bool {
+        do {
+            _ = try await client.bytes(.listBundles)
+            return true
+        } catch {
+            // A restart ends the caller's session.
+            return (error as? ProblemAnswer)?.status == 401
         }
     }
 

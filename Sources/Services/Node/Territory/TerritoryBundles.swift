@@ -117,6 +117,8 @@ struct TerritoryBundles {
         }
         // Its decisions can need the law of the centre's level.
         link.raiseLevel(to: frame.reply.centreLevel)
+        // Messages can restart the node, and the rest of their receipt needs the key afterwards.
+        guard frame.what == .receipt else { return }
         // The receipt can bring a destruction, which deletes used keys as soon as the receipt is stored.
         try NodeError.translated(keys.used(BundleFrame.Reply.number(frame.keyNumber)))
     }
