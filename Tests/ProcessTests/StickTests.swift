@@ -125,7 +125,7 @@ extension ProcessTests {
 }
 
 /// Carrier of files between a territory and the centre.
-private final class Stick {
+final class Stick {
     private let house: BackupHouse
     private var files = 0
 
