@@ -129,6 +129,30 @@ tests:
               summary: The last rehearsed restore of a found a fault.
               manual: Backups and restoring
 
+  - name: a lost partner is reported, and the restart of a partner is not
+    interval: 1m
+    input_series:
+      - {series: 'esep_copies{instance="a"}', values: 2x4 1x90}
+      - {series: 'esep_copies{instance="b"}', values: 2x4 1x2 2x90}
+      - {series: 'esep_territory_copies{territory="KZ-75", seat="1"}', values: 2x4 1x90}
+      - {series: 'esep_territory_copies{territory="KZ-75", seat="2"}', values: 2x95}
+    alert_rule_test:
+      - {alertname: EsepOneCopy, eval_time: 7m, exp_alerts: []}
+      - alertname: EsepOneCopy
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "New numbers of a are on one disk: its partner is away or behind."
+              manual: Partners
+      - alertname: EsepTerritoryOneCopy
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {severity: warning, territory: KZ-75}
+            exp_annotations:
+              summary: A node of KZ-75 has reported that its new numbers are on one disk.
+              manual: Partners
+
   - name: records that cannot be read are reported at once
     interval: 1m
     input_series:

@@ -137,6 +137,22 @@ groups:
           summary: "{{ $labels.territory }} has reported no verified backup of the last seven days."
           manual: Backups and restoring
 
+      - alert: EsepOneCopy
+        expr: esep_copies < 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "New numbers of {{ $labels.instance }} are on one disk: its partner is away or behind."
+          manual: Partners
+
+      - alert: EsepTerritoryOneCopy
+        expr: min by (territory) (esep_territory_copies) < 2
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A node of {{ $labels.territory }} has reported that its new numbers are on one disk."
+          manual: Partners
+
       - alert: EsepBacklogStands
         expr: esep_territory_stalled_seconds > 0
         for: 10m
