@@ -23,6 +23,35 @@ extension TerritoryStore {
         return digests
     }
 
+    /// Notes copied documents that could not be read. The table is created with its first row, as `other_log` is.
+    func noteUnread(_ addresses: [LogAddress]) throws(StorageError) {
+        guard !addresses.isEmpty else { return }
+        try file.turn { connection in
+            try connection.statement("CREATE TABLE IF NOT EXISTS unread_copy(at INTEGER PRIMARY KEY)").run()
+            let insert = try connection.statement("INSERT OR IGNORE INTO unread_copy(at) VALUES(?)")
+            for at in addresses { try insert.run(at.packed) }
+        }
+    }
+
+    func forgetUnread(_ addresses: [LogAddress]) throws(StorageError) {
+        guard !addresses.isEmpty else { return }
+        try file.turn { connection in
+            let delete = try connection.statement("DELETE FROM unread_copy WHERE at = ?")
+            for at in addresses { try delete.run(at.packed) }
+        }
+    }
+
+    /// Returns the next entries that `noteUnread` has noted.
+    func unread(after last: LogAddress?, limit: Int) throws(StorageError) -> [(at: LogAddress, bytes: [UInt8])] {
+        try file.read { connection in
+            guard try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'unread_copy'") else { return [] }
+            return try connection.rows(
+                "SELECT at, bytes FROM unread_copy JOIN entries USING(at) WHERE at > ? ORDER BY at LIMIT ?",
+                last?.packed ?? 0, Int64(limit)
+            ) { (at: LogAddress(packed: $0.integer(0)), bytes: $0.bytes(1)) }
+        }
+    }
+
     /// Returns the later entries of the records that these entries open.
     func amendments(of openings: [LogAddress]) throws(StorageError) -> [(at: LogAddress, bytes: [UInt8])] {
         try file.read { connection in

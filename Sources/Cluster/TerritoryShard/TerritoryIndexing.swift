@@ -91,6 +91,7 @@ package struct TerritoryIndexing: Sendable {
         var count = 0
         for end in store.growingLogs { count += try complete(upTo: end, &report, goesOn) }
         count += try completeForeign(&report, goesOn)
+        try retryUnread(isStart: true)
         report.end()
         return count
     }
@@ -112,7 +113,7 @@ package struct TerritoryIndexing: Sendable {
             let placed = entries.enumerated().map { offset, bytes in
                 (LogAddress(author: author, index: next + UInt64(offset)), bytes)
             }
-            let read = try placed.map { at, bytes throws(StorageError) in try self.read(bytes, at: at) }
+            let read = try read(placed)
             var known = try index.knownSoFar(read.compactMap(\.identity))
             try index.insert(try appended(read, after: &known))
             next += UInt64(entries.count)
@@ -146,8 +147,7 @@ package struct TerritoryIndexing: Sendable {
                 continue
             }
             count += entries.count
-            let read = try entries.map { at, bytes throws(StorageError) in try self.read(bytes, at: at) }
-                .filter { $0.identity != nil }
+            let read = try read(entries).filter { $0.identity != nil }
             var known = try index.knownSoFar(read.compactMap(\.identity))
             var missing = read.filter { one in
                 one.at.index > index.indexedUpTo(one.at.author) || one.identity.map { known[$0] == nil } ?? false
@@ -163,17 +163,61 @@ package struct TerritoryIndexing: Sendable {
         }
     }
 
-    /// Indexes the amendments that arrived before these entries, which open their records. The downlink and the logs of
-    /// other nodes reach a node in any order.
-    package func addWaiting(for entries: [AppendedEntry]) throws(StorageError) {
-        guard store.hasUnlinked else { return }
-        let openings = entries.filter { $0.indexed?.document.opening == $0.at }.map(\.at)
-        let read = try store.amendments(of: openings).map { at, bytes throws(StorageError) in
-            try self.read(bytes, at: at)
+    // MARK: Entries that arrive early
+
+    /// Continues after the entries of other authors that a turn has indexed. The downlink and the logs of other nodes
+    /// reach a node in any order. So an amendment can precede the opening of its record, and a copied document its key
+    /// or its edition.
+    package func follow(_ entries: [AppendedEntry]) throws(StorageError) {
+        var indexed = entries
+        if store.hasUnlinked {
+            let openings = entries.filter { $0.indexed?.document.opening == $0.at }.map(\.at)
+            let read = try read(store.amendments(of: openings))
+            var known = try index.knownSoFar(read.compactMap(\.identity))
+            let waiting = try appended(read.filter { $0.identity.map { known[$0] == nil } ?? false }, after: &known)
+            try index.insert(waiting, areLast: false)
+            indexed += waiting
         }
-        var known = try index.knownSoFar(read.compactMap(\.identity))
-        let waiting = read.filter { $0.identity.map { known[$0] == nil } ?? false }
-        try index.insert(try appended(waiting, after: &known), areLast: false)
+        let copies = store.formers.filter { $0.kind != .continued }.map(\.author)
+        let unread = indexed.filter { copies.contains($0.at.author) && isUnread($0) }.map(\.at)
+        try withoutFailingIfFull { () throws(StorageError) in try store.noteUnread(unread) }
+    }
+
+    /// Writes a note beside a turn or a start. A full disk must undo neither.
+    private func withoutFailingIfFull(_ write: () throws(StorageError) -> Void) throws(StorageError) {
+        do throws(StorageError) { try write() } catch .full {}
+    }
+
+    private func isUnread(_ entry: AppendedEntry) -> Bool {
+        guard case .document(let document) = entry.entry.body, let known = entry.indexed?.document, known.at == entry.at
+        else { return false }
+        return known.content == nil || catalogue.edition(on: document.edition).kind(document.kind) == nil
+    }
+
+    /// Indexes the copied documents again that could not be read when they arrived.
+    ///
+    /// - Parameter isStart: true at a start. Documents that the index's file has in readable form are then forgotten.
+    package func retryUnread(isStart: Bool) throws(StorageError) {
+        var last: LogAddress?
+        while true {
+            let read = try read(store.unread(after: last, limit: Self.group))
+            guard let end = read.last else { return }
+            last = end.at
+            var known = try index.knownSoFar(read.compactMap(\.identity))
+            let before = known
+            let entries = try appended(read, after: &known)
+            try index.insert(entries, areLast: false)
+            let done = entries.filter {
+                !isUnread($0) && $0.indexed.map { before[$0.identity]?.content != nil } ?? true
+            }
+            if isStart {
+                try withoutFailingIfFull { () throws(StorageError) in try store.forgetUnread(done.map(\.at)) }
+            }
+        }
+    }
+
+    private func read(_ rows: [(at: LogAddress, bytes: [UInt8])]) throws(StorageError) -> [ReadEntry] {
+        try rows.map { at, bytes throws(StorageError) in try read(bytes, at: at) }
     }
 
     /// Stored entry after decoding.

@@ -75,8 +75,12 @@ package struct TerritoryStoring: Sendable {
             try index.insert([], upTo: copies.map { LogAddress(author: $0.author, index: $0.local) })
         }
         if index.lacks == 0, !turn.taken.isEmpty, store.formers.contains(where: { $0.kind != .continued }) {
-            try TerritoryIndexing(store: store, index: index, opener: opener, blind: blind, catalogue: law.catalogue)
-                .addWaiting(for: logs.dropFirst().flatMap { $0 })
+            let indexing = TerritoryIndexing(
+                store: store, index: index, opener: opener, blind: blind, catalogue: law.catalogue)
+            try indexing.follow(logs.dropFirst().flatMap { $0 })
+            if decisions.contains(where: { $0.decision.editionText != nil }) {
+                try indexing.retryUnread(isStart: false)
+            }
         }
         if !turn.taken.isEmpty { try index.cover(downlink: downlink) }
         return Commit(logs: logs, marks: marks, duration: duration)
