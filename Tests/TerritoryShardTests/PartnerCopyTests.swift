@@ -69,6 +69,20 @@ struct PartnerCopyTests {
         try again.close()
     }
 
+    @Test func aNewSeatKeepsTheCopyAndForgetsWhatThePartnerHadOfTheOldLog() throws {
+        let scratch = try Scratch()
+        let store = try StoreBench(scratch).store
+        try copy(1...3, into: store)
+        try store.close()
+        var seat = Fixture.seat
+        (seat.author, seat.seat) = (AuthorNumber(10), 3)
+        let again = try StoreBench(scratch, seat: seat, formers: [FormerLog(author: 4, seat: 1, last: 0, told: 0)])
+            .store
+        #expect(again.formers.map(\.kind) == [.continued, .partner])
+        #expect(again.formers.map(\.held) == [0, 3] && again.formers.map(\.acknowledged) == [0, 0])
+        try again.close()
+    }
+
     @Test func aStartIndexesTheCopiedEntriesThatTheIndexLacksWithTheirContent() throws {
         let scratch = try Scratch()
         for indices in [1...3, 4...5] as [ClosedRange<EntryIndex>] {

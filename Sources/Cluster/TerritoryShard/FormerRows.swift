@@ -116,7 +116,12 @@ enum TerritorySeating {
         select.reset()
         state.awaitsDownlink = true
         var writer = try TerritoryWriter(connection, seat: seat)
-        let held = try Self.formers(connection)
+        var held = try Self.formers(connection)
+        for place in held.indices where held[place].acknowledged > 0 {
+            // The partner has nothing of the new log yet.
+            held[place].acknowledged = 0
+            try writer.save(held[place])
+        }
         for former in formers {
             var progress =
                 held.first { $0.author.number == former.author }

@@ -144,7 +144,6 @@ package actor TerritoryNode: TurnTaking {
 
     /// Runs the waiting turns, the last of this node. Callers whose entries are not stored get an answer that says so.
     package func finish() {
-        give(.partner(.stopping))
         drainTurns()
         isHalted = true
         closeReplies()

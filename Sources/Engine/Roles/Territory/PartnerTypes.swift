@@ -34,8 +34,6 @@ package enum PartnerInput: Sendable {
     /// A read is about to show numbers of own entries up to this one. `recorded` permits it, and `answer` with the
     /// outcome `unavailable` forbids it, as for an access entry.
     case shows(Ticket, upTo: EntryIndex)
-    /// The last input before an orderly stop. It ends the wait of all callers.
-    case stopping
 }
 
 /// Effect on the connection to the partner.

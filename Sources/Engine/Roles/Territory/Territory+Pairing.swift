@@ -16,7 +16,7 @@ extension Territory {
         decidePhase(&pair, &work)
         journalPhase(&pair, &work)
         sendToPartner(&pair, &work)
-        if let reason = withholding(pair, work) {
+        if let reason = withholding(pair) {
             // The centre's copy is a second copy, too.
             let last = LogAddress(author: seat.author, index: max(pair.pairing.acknowledged, state.frontier))
             pair.held.withhold(after: last, because: reason, into: &work.turn.effectsAfterCommit)
@@ -38,12 +38,10 @@ extension Territory {
     }
 
     /// Returns why numbers without a second copy are not shown; nil if they wait or are shown.
-    private func withholding(_ pair: Partnership, _ work: TurnWork) -> String? {
+    private func withholding(_ pair: Partnership) -> String? {
         if pair.isOutrun { return "the partner has other entries of this log, so the number may be in use already" }
-        guard !pair.holdsAnswers else {
-            return work.isStopping ? "the node stopped before its partner had stored the document" : nil
-        }
-        return pair.settings.requiresCopy ? "two copies are required, and the partner has not stored the document" : nil
+        guard pair.settings.requiresCopy, !pair.holdsAnswers else { return nil }
+        return "two copies are required, and the partner has not stored the document"
     }
 
     private func decidePhase(_ pair: inout Partnership, _ work: inout TurnWork) {

@@ -54,7 +54,6 @@ extension Territory {
         case .shows(let ticket, let index):
             let at = LogAddress(author: seat.author, index: min(index, state.last))
             pair.held.add(.shows(ticket, at: at), of: seat.author, now: work.now)
-        case .stopping: work.isStopping = true
         }
     }
 

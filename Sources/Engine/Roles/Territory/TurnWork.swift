@@ -18,7 +18,6 @@ struct TurnWork {
     var asideAfter: [AuthorNumber: EntryIndex] = [:]
     /// Documents that this turn has copied from another node's log. Their content is known only after the commit.
     var copied: Set<RecordID> = []
-    var isStopping = false
     var drafts = 0
     var bytes = 0
     var takenUpTo: DownlinkPosition?
