@@ -41,6 +41,10 @@ extension SystemWorld {
         if isMet { cases[`case`, default: 0] += 1 }
     }
 
+    var casesMet: String {
+        PartnerCase.allCases.compactMap { one in cases[one].map { "\($0) \(one.rawValue)" } }.joined(separator: ", ")
+    }
+
     func countStart(of host: TerritoryHost) {
         let author = host.seat.author
         let frontier = host.role?.state.frontier ?? 0

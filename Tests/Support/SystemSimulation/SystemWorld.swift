@@ -241,6 +241,7 @@ package final class SystemWorld {
             }
             try checkAtRest()
             try loseCentre()
+            if hasPartners { say(casesMet) }
             return nil
         } catch let violation as Violation {
             say("\(violation)")

@@ -69,7 +69,8 @@ extension SystemWorld {
             let closed = kind?.fields(in: closures, of: id) ?? []
             hidden[record.anchor] = closed
             if let difference = model.difference(from: view, except: closed) {
-                throw Violation("I6", "\(record.kind) \(id) at the centre: \(difference)")
+                let names = record.documents.map { "\($0.entry.document) at \($0.at)" }.joined(separator: ", ")
+                throw Violation("I6", "\(record.kind) \(id) at the centre: \(difference); it has \(names)")
             }
             let fields = model.standing.filter { field, values in
                 values.count > 1 && field != RecordField.cancelled && !closed.contains(field)

@@ -71,8 +71,10 @@ struct PlainRecords {
         let root = root(of: line)
         return meant.writes.map { write in
             var write = write
-            write.replaces = write.replaces.map { dot in
-                if let copied = meant.copies[dot.at], let now = address(of: copied) {
+            write.replaces = write.replaces.compactMap { dot in
+                if let copied = meant.copies[dot.at] {
+                    // An entry that stays in its log is not rewritten. So it does not replace a value that was moved.
+                    guard let now = address(of: copied), now == dot.at || line.after != root else { return nil }
                     return Dot(at: now, place: dot.place)
                 }
                 // The entry that held the dot, in the branch where the author saw it.

@@ -66,6 +66,10 @@ package enum PlantedRoleBug: String, CaseIterable, Sendable {
     case passProvesOwnSession
     /// Lists and counts know only the newest seat of a territory.
     case newestSeatAlone
+    /// A paired node shows numbers before its partner has acknowledged their entries.
+    case answersBeforeCopy
+    /// Callers wait ten seconds for a partner that has failed.
+    case partnerAwaitedLong
 }
 
 extension PlantedRoleBug {
