@@ -204,6 +204,7 @@ struct ClusterToken: NodeCommand {
         return """
             The territory has \(isOne ? "a running node" : "running nodes"): \(nodes.joined(separator: ", ")).
               `esep node join` adds another node beside \(isOne ? "it, and both" : "them, and all") register documents.
+              `esep node join --partner HOST:PORT` also keeps each number on two machines.
               `esep node join --rebuild --replace \(nodes.joined(separator: ","))` replaces \(isOne ? "it" : "them").
             """
     }
