@@ -137,6 +137,7 @@ extension SystemWorld {
             if !keepsReplyKeys || lines.values.contains(where: { $0.territory === host }) { try host.dropReplyKeys() }
         }
         if let last = host.erasure.confirming, agenda.now < last.at + 5_000_000 { return }
+        guard host.role?.lacksCopiedEntries == false else { return }
         let confirmed = try host.confirmedErasures()
         guard confirmed < destroyed.count, try host.erase([destroyed[confirmed]], planted: nodeBug) else { return }
         if keepsReplyKeys { try host.dropReplyKeys() }

@@ -337,6 +337,10 @@ final class TerritoryHost {
         for case .setAside(let common, _) in turn.taken where role.state.copy(of: common.author) != nil {
             hasCutCopy = true
         }
+        // A copy that has grown can have destroyed blocks, so a round follows, as in `ErasureRounds`.
+        for case .former(let entry, _) in turn.taken where role.state.copy(of: entry.at.author) != nil {
+            erasure.nextRound = 0
+        }
         shard.took(turn.taken)
         turnsSinceCheckpoint += 1
         return try turn.appended.map { try shard.append($0) }
