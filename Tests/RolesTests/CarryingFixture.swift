@@ -74,8 +74,17 @@ struct CarryingBench {
         centre.give(.submit(Ticket(8), [.control(.started(nonceSalt: 2, software: "test"))]))
     }
 
-    mutating func submit(_ document: String) {
-        inbox.append(.submit(Ticket(1), [TerritoryBench.draft(document)]))
+    /// Puts an opening of the copy into the node's index.
+    mutating func knowOpening(_ document: String, at place: EntryIndex) {
+        let (id, at) = (TerritoryBench.id(document), LogAddress(author: Self.other, index: place))
+        index[id] = KnownDocument(
+            at: at, content: nil, record: id, opening: at, number: Serial(year: 2026, serial: 1), kind: "CR-1")
+    }
+
+    /// - Parameter record: opening that the document corrects; nil for a new record.
+    mutating func submit(_ document: String, of record: String? = nil) {
+        let draft = TerritoryBench.draft(document, act: record == nil ? .register : .correct, of: record)
+        inbox.append(.submit(Ticket(1), [draft]))
         settle()
     }
 

@@ -10,18 +10,44 @@ struct CarryingTests {
     private let log = CarryingBench.log(["a", "b", "c", "d"])
     private let owner = Session(2)
 
-    @Test func aNodeDeliversTheLogOfAnAbsentSeatBeforeItsOwnEntries() throws {
+    @Test func aNodeDeliversTheLogOfAnAbsentSeat() throws {
         var bench = try CarryingBench(copy: log)
         bench.submit("own")
         bench.connect()
         #expect(bench.frontiers == [5, 2] && bench.centre.seats[0].digest == CarryingBench.end(of: log).digest)
-        let authors = bench.sent.compactMap { message -> UInt32? in
-            if case .carried(let piece) = message { return piece.author }
-            if case .batch(let batch) = message { return batch.author }
+        #expect(bench.role.state.formers.first?.frontier?.index == 5)
+    }
+
+    @Test func aCorrectionWaitsUntilTheConnectedPartnerHasDeliveredItsOpening() throws {
+        var bench = try CarryingBench(copy: log)
+        bench.knowOpening("c", at: 4)
+        bench.submit("before")
+        bench.submit("correction", of: "c")
+        bench.centre.link(owner)
+        bench.connect()
+        bench.pass(4_000)
+        #expect(bench.frontiers == [0, 2])
+        var chain = CarryingBench.end(of: [])
+        bench.centre.give(.received(owner, .batch(CentreBench.batch(after: &chain, entries: Array(log[..<4])))))
+        bench.pass(4_000)
+        #expect(bench.frontiers == [4, 3])
+    }
+
+    @Test func twoLogsThatCorrectEachOthersRecordsAreDeliveredInTheOrderOfTheOpenings() throws {
+        var other = TerritoryBench()
+        _ = other.submit(TerritoryBench.draft("a"), TerritoryBench.draft("own"))
+        _ = other.submit(TerritoryBench.draft("theirs", act: .correct, of: "own"))
+        var bench = try CarryingBench(copy: [other.log[0].bytes, other.log[2].bytes])
+        bench.knowOpening("a", at: 1)
+        bench.submit("mine", of: "a")
+        bench.submit("own")
+        bench.connect()
+        let ends = bench.sent.compactMap { message -> String? in
+            if case .carried(let piece) = message { return "copy \(piece.last)" }
+            if case .batch(let batch) = message { return "own \(Int(batch.first) + batch.entries.count - 1)" }
             return nil
         }
-        #expect(authors == [2, 2, 2, 3])
-        #expect(bench.role.state.formers.first?.frontier?.index == 5)
+        #expect(ends.filter { $0 != "own 1" } == ["copy 1", "own 3", "copy 2"] && bench.frontiers == [2, 3])
     }
 
     @Test func nothingIsDeliveredForAConnectedSeatUntilItsSessionEnds() throws {

@@ -57,7 +57,7 @@ package struct UplinkSender: Sendable {
     /// True while this node may still add earlier entries with their old stamps. The keep-alives report it.
     package var isRestoring = false
 
-    /// Last entry that may be sent now; nil for no limit. Later ones wait for earlier entries of another log.
+    /// Last entry that may be sent now; nil for no limit. The next one waits for an entry of another log.
     package var sendsUpTo: UInt64?
 
     /// Last entry sent in this session. The next batch continues after it.
@@ -378,7 +378,6 @@ package struct UplinkSender: Sendable {
     package mutating func read(first: UInt64, entries: [[UInt8]], now: UInt64) -> [Action] {
         guard case .streaming = state, isReading else { return [] }
         isReading = false
-        let entries = sendsUpTo.map { Array(entries.prefix(Int(clamping: $0 - min($0, sent.index)))) } ?? entries
         guard first == sent.index + 1, !entries.isEmpty else { return [] }
         var digest = sent.digest
         var bytes = 0

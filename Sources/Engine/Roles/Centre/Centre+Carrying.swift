@@ -121,7 +121,7 @@ extension Centre {
             let openedAt = links[session]?.carrier.openedAt
         else { return false }
         // After a break of the line, the partner dials within its longest usual pause.
-        let isExpected = reseat.last > seat.frontier && now <= openedAt + UplinkLimits.dialPauses.upperBound + 1_000
+        let isExpected = now <= openedAt + UplinkLimits.dialPauses.upperBound + 1_000
         return seats.others(beside: seat.author).filter(\.isInUse).contains { partner in
             guard let carrier = links.sessions(of: partner.author).first.flatMap({ links[$0]?.carrier }),
                 let copies = carrier.copies

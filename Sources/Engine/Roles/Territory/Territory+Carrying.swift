@@ -1,6 +1,7 @@
 package import Records
 import Uplink
 import Vault
+import Wire
 
 /// Read of the copy of another node's log, for the centre.
 package enum CopyRead: Hashable, Sendable {
@@ -15,8 +16,8 @@ struct Delivery: Sendable {
     /// The centre's frontier that the batch under way continues, and the time of its read. One batch is under way at
     /// most, so a returning owner waits for no more.
     var underWay: (after: Frontier, since: UInt64)?
-    /// Ends of the own log and of the copies at one moment. Those own entries leave when the centre has those copies.
-    var round: (own: EntryIndex, copies: [UInt32: EntryIndex])?
+    /// Opening in another log that the centre must have before the next entry of an author (`OpeningOrder`).
+    var waitsFor: [UInt32: LogAddress] = [:]
     /// Last report on the copies, and its time.
     var reported: [LogCopy]?
     var reportedAt: UInt64 = 0
@@ -34,6 +35,7 @@ struct Delivery: Sendable {
 extension Territory {
     /// Runs after all inputs of a turn, before the own entries are sent.
     mutating func tendOtherLogs(_ work: inout TurnWork) {
+        releaseWaiting()
         guard !others.list.isEmpty else { return }
         followCentre(&work)
         guard let session, isStreaming else { return }
@@ -76,20 +78,44 @@ extension Territory {
         work.turn.effectsAfterCommit.append(.send(session, .copies(copies)))
     }
 
-    /// Holds own entries back behind the undelivered entries that they may name. A partner without a line keeps
-    /// writing, so both logs advance in rounds.
-    mutating func orderDelivery() {
-        let waiting = undelivered
-        guard !waiting.isEmpty else { return (uplink.sendsUpTo, others.delivery.round) = (nil, nil) }
-        if let round = others.delivery.round {
-            guard waiting.allSatisfy({ $0.frontier.index >= round.copies[$0.frontier.author] ?? 0 }) else { return }
-            uplink.sendsUpTo = round.own
-        } else {
-            uplink.sendsUpTo = 0
-        }
-        let ends = Dictionary(waiting.map { ($0.frontier.author, $0.copy.held) }, uniquingKeysWith: max)
-        others.delivery.round = (state.last, ends)
+    // MARK: Order
+
+    /// Returns the records that a turn must look up before it sends these entries.
+    func records(sentIn entries: [[UInt8]]) -> [RecordID] {
+        others.list.isEmpty ? [] : entries.compactMap(EntryCodec.record)
     }
+
+    /// Returns the entries that can leave now, and notes the opening for which the next one waits.
+    private mutating func sendable(_ entries: [[UInt8]], of author: AuthorNumber, _ work: TurnWork) -> [[UInt8]] {
+        guard !others.list.isEmpty,
+            let (place, opening) = OpeningOrder.firstWaiting(in: entries, of: author, work.known, isLacking: isLacking)
+        else { return entries }
+        others.delivery.waitsFor[author.number] = opening
+        return Array(entries[..<place])
+    }
+
+    /// True if the centre does not have this entry of the territory yet, and will get it.
+    private func isLacking(_ at: LogAddress) -> Bool {
+        guard at.author != seat.author else { return at.index > state.frontier }
+        return others.list.contains {
+            $0.author == at.author.number && $0.state != .ended && $0.frontier.index < at.index
+        }
+    }
+
+    /// Sends own entries that were read from the log.
+    mutating func send(own entries: [[UInt8]], first: EntryIndex, _ work: inout TurnWork) {
+        let ready = sendable(entries, of: seat.author, work)
+        if ready.count < entries.count { uplink.sendsUpTo = first + UInt64(ready.count) - 1 }
+        perform(uplink.read(first: first, entries: ready, now: work.now), &work)
+    }
+
+    /// Ends the wait of the logs whose openings the centre has by now.
+    private mutating func releaseWaiting() {
+        others.delivery.waitsFor = others.delivery.waitsFor.filter { isLacking($0.value) }
+        if others.delivery.waitsFor[seat.author.number] == nil { uplink.sendsUpTo = nil }
+    }
+
+    // MARK: Entries of a copy
 
     private mutating func readUndelivered(on session: Session, _ work: inout TurnWork) {
         let waiting = undelivered
@@ -100,12 +126,10 @@ extension Territory {
             uplink.carriedArrived(after: waited)
             others.delivery.underWay = nil
         }
-        // A log that the present round waits for goes first.
-        let ends = others.delivery.round?.copies ?? [:]
-        let ready = waiting.filter { $0.frontier == shared($0.copy) }.map(\.frontier)
-        guard let after = ready.first(where: { $0.index < ends[$0.author] ?? 0 }) ?? ready.first,
-            let room = uplink.roomForCarried
-        else { return }
+        let ready = waiting.first {
+            $0.frontier == shared($0.copy) && others.delivery.waitsFor[$0.frontier.author] == nil
+        }
+        guard let after = ready?.frontier, let room = uplink.roomForCarried else { return }
         others.delivery.underWay = (after, work.now)
         let first = LogAddress(author: AuthorNumber(after.author), index: after.index + 1)
         // The downlink can have brought single entries from beyond the end of the copy.
@@ -115,14 +139,35 @@ extension Territory {
     }
 
     /// Sends the entries that were read from a copy.
-    mutating func carry(_ entries: [[UInt8]], first: LogAddress, _ work: inout TurnWork) {
-        guard let session, isStreaming, let after = others.delivery.underWay?.after, !entries.isEmpty,
+    mutating func carry(_ read: [[UInt8]], first: LogAddress, _ work: inout TurnWork) {
+        guard let session, isStreaming, let after = others.delivery.underWay?.after, !read.isEmpty,
             first == LogAddress(author: AuthorNumber(after.author), index: after.index + 1)
         else { return }
+        let entries = sendable(read, of: first.author, work)
+        guard !entries.isEmpty else { return others.delivery.underWay = nil }
         uplink.spend(carried: entries.reduce(0) { $0 + $1.count })
         let piece = BundledBatch(
             author: after.author, first: first.index, previous: after.digest,
             digest: entries.reduce(after.digest) { LogChain.digest(after: $0, $1) }, entries: entries)
         work.turn.effectsAfterCommit.append(.send(session, .carried(piece)))
+    }
+}
+
+/// Order of the entries of a territory's logs on their way to the centre.
+///
+/// An amendment must not pass the opening of its record. If another territory has a card with the same id, the centre
+/// could not tell which record is meant. An opening is older than its amendments, so two logs never wait for each other.
+package enum OpeningOrder {
+    /// Returns the place of the first entry whose record was opened in another log by an entry that the centre lacks,
+    /// and that opening.
+    package static func firstWaiting(
+        in entries: [[UInt8]], of author: AuthorNumber, _ known: (RecordID) -> KnownDocument?,
+        isLacking: (LogAddress) -> Bool
+    ) -> (place: Int, opening: LogAddress)? {
+        for (place, bytes) in entries.enumerated() {
+            guard let opening = EntryCodec.record(of: bytes).flatMap(known)?.opening else { continue }
+            if opening.author != author, isLacking(opening) { return (place, opening) }
+        }
+        return nil
     }
 }

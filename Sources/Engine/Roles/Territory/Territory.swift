@@ -110,10 +110,11 @@ package struct Territory: Sendable {
                 identities += isCopy ? batch.documents : batch.entries.compactMap { EntryCodec.record(of: $0) }
             case .partner(.received(_, .entries(let batch))):
                 identities += batch.documents
+            case .logRead(_, _, let entries), .copyRead(_, _, let entries): identities += records(sentIn: entries)
             case .moved(_, let entries):
                 for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
-                .capped, .logRead, .toldRead, .copyRead, .carriedMessage,
+                .capped, .toldRead, .carriedMessage,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:
                 continue
             }
@@ -136,7 +137,6 @@ package struct Territory: Sendable {
         }
         tendOtherLogs(&work)
         settlePartnership(&work)
-        orderDelivery()
         perform(uplink.appended(to: held), &work)
         if let taken = work.takenUpTo, let session {
             work.turn.effectsAfterCommit.append(.send(session, .downlinkTaken(position: taken)))

@@ -34,7 +34,7 @@ extension Territory {
             if case .keepAlive(let wall, _, _) = message { noteTime(ofCentre: wall, &work) }
             perform(uplink.received(message, now: now), &work)
         case .logRead(let from, let first, let entries) where from == session:
-            perform(uplink.read(first: first, entries: entries, now: now), &work)
+            send(own: entries, first: first, &work)
         case .toldRead(let from, let told) where from == session:
             for message in told { work.turn.effectsAfterCommit.append(.send(from, .told(message))) }
         case .copyRead(let from, let first, let entries) where from == session: carry(entries, first: first, &work)

@@ -19,7 +19,7 @@ extension TerritoryBundles {
 
     /// Returns one part with messages. Part 1 has the requests. Each later part has one message of the report for a
     /// recovered centre, or entries of another node. A step names the part, the time of the export, which all parts
-    /// share, and the first of those entries; 0 in a report.
+    /// share, the first of those entries (0 in a report), and the last own entry that precedes them.
     func messages(
         _ step: String, bytes: Int, _ standing: TerritoryNode.Standing
     ) throws(NodeError) -> BundlePartAnswer {
@@ -27,13 +27,15 @@ extension TerritoryBundles {
         guard link.currentLevel >= .fifth, !state.isCloned else {
             return BundlePartAnswer(author: author, messages: [])
         }
+        let confirmed = min(state.frontier, try notice()?.frontier ?? .max)
         let isFirst = step == BundlePartQuestion.firstStep
         let numbers =
-            isFirst ? [1, SystemClock.wallMilliseconds, 0] : step.split(separator: "-").compactMap { UInt64($0) }
+            isFirst
+            ? [1, SystemClock.wallMilliseconds, 0, confirmed] : step.split(separator: "-").compactMap { UInt64($0) }
         let wrongStep = NodeError(
             .invalid, "step is not that of a previous part.", remedy: "Start the export again.", field: "step")
-        guard numbers.count == 3, numbers[0] >= (isFirst ? 1 : 2), numbers[0] < 1 << 40 else { throw wrongStep }
-        let (part, time) = (numbers[0], numbers[1])
+        guard numbers.count == 4, numbers[0] >= (isFirst ? 1 : 2), numbers[0] < 1 << 40 else { throw wrongStep }
+        let (part, time, own) = (numbers[0], numbers[1], numbers[3])
         // A report counts only after the node has discarded what the centre has lost.
         let notice = try notice().flatMap { state.downlink <= $0.downlink ? $0 : nil }
         let report = numbers[2] == 0 ? try report(answering: notice, standing) : []
@@ -46,16 +48,24 @@ extension TerritoryBundles {
             uplink.append(.told(report[Int(part) - 2]))
         } else {
             let first = LogAddress(packed: Int64(clamping: numbers[2]))
-            guard let piece = try NodeError.translated(piece(from: first, bytes: bytes, state)) else { throw wrongStep }
-            uplink.append(.carried(piece))
-            carried = LogAddress(author: first.author, index: piece.last)
+            let before = requests.sendsEntries ? own : nil
+            switch try NodeError.translated(self.part(from: first, after: before, bytes: bytes, state)) {
+            case nil: throw wrongStep
+            case .ownLog(let opening)?:
+                let sent = try entries(after: own, until: opening, bytes: bytes, state)
+                return BundlePartAnswer(
+                    author: author, messages: sent.frame, step: "\(part)-\(time)-\(numbers[2])-\(sent.last)")
+            case .entries(let piece)?:
+                uplink.append(.carried(piece))
+                carried = LogAddress(author: first.author, index: piece.last)
+            }
         }
         let said = BundleMessages((isFirst ? link.reports(wallMilliseconds: time) : []) + uplink.map { .uplink($0) })
         let following = part <= report.count ? 0 : requests.nextCarried(after: carried)?.packed
         let next = "The bundle requests a new seat. The node registers documents again when it has the receipt."
         return BundlePartAnswer(
             author: author, messages: try sealed(.messages, said.encoded(), part, part, state, at: time),
-            step: following.map { "\(part + 1)-\(time)-\($0)" } ?? "", isFinal: !requests.sendsEntries,
+            step: following.map { "\(part + 1)-\(time)-\($0)-\(own)" } ?? "", isFinal: !requests.sendsEntries,
             next: requests.cause == nil ? "" : next)
     }
 

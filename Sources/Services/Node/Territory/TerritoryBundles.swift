@@ -41,6 +41,13 @@ struct TerritoryBundles {
                 .invalid, "The log ends at entry \(state.last). Entries \(after + 1) to \(until) were requested.",
                 remedy: "Start the export again.", field: "after")
         }
+        return try entries(after: after, until: until, bytes: most, state)
+    }
+
+    /// Returns a part with the next entries of the own log.
+    func entries(
+        after: EntryIndex, until: EntryIndex, bytes most: Int, _ state: TerritoryState
+    ) throws(NodeError) -> BundlePartAnswer {
         let (start, entries) = try NodeError.translating { () throws(StorageError) in
             guard let start = try node.store.digest(at: after) else {
                 throw StorageError.damaged(file: files.directory.store, what: "entry \(after) is missing")
