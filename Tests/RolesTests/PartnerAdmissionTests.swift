@@ -71,7 +71,7 @@ import Wire
         bench.nodes[1].clockLead = 380 * 86_400_000
         #expect(bench.outcome(of: TerritoryBench.draft("a"), at: 1)?.shownEntry != nil)
         bench.pass(1_000)
-        #expect(bench.nodes[0].role.pairing?.clockOffset == 380 * 86_400_000)
+        #expect(bench.nodes[0].role.pairing?.clockOffset == Int64(bench.nodes[1].clockLead))
         #expect(bench.nodes[0].remarks.count { $0.contains("380 days ahead") } == 1)
         guard case .registered(_, let number)? = bench.outcome(of: TerritoryBench.draft("b"), at: 0) else {
             Issue.record("the document was not registered")

@@ -131,8 +131,10 @@ package struct TerritoryIndexing: Sendable {
     ) throws(StorageError) -> Int {
         if hasDownlink { return 0 }
         let state = store.recovered
-        // The logs of earlier seats are complete then, and were indexed in their order.
-        let whole = state.awaitsDownlink ? [] : state.formers.filter { index.indexedUpTo($0.author) >= $0.local }
+        // Copies were indexed just before. The logs of earlier seats are complete, and were indexed in their order.
+        let whole = state.formers.filter {
+            $0.kind != .continued || !state.awaitsDownlink && index.indexedUpTo($0.author) >= $0.local
+        }
         var count = 0
         var after: LogAddress?
         while true {
@@ -142,8 +144,8 @@ package struct TerritoryIndexing: Sendable {
                 try index.cover(downlink: state.downlink)
                 return count
             }
-            if let log = whole.first(where: { $0.author == entries[0].at.author }) {
-                after = LogAddress(author: log.author, index: 1 << 40 - 1)
+            if let log = whole.first(where: { $0.author == entries[0].at.author && entries[0].at.index <= $0.local }) {
+                after = LogAddress(author: log.author, index: log.local)
                 continue
             }
             count += entries.count

@@ -19,8 +19,8 @@ struct Partnership: Sendable {
     /// True from the start until a known partner has compared its copy with this log, or the wait has ended. These
     /// files can be an older image, whose next numbers are already on paper.
     var isStarting = false
-    /// True if the partner has shown entries of the own log that this node lacks.
-    var isOutrun = false
+    /// Finding that the partner has entries of the own log that this node lacks; nil without one.
+    var outrun: String?
     /// Last own entry that the partner must acknowledge before the node is paired. Answers wait from then on.
     var goal: EntryIndex?
     /// Phases that the journal has since the node was last paired, or `paired` alone.
@@ -28,6 +28,8 @@ struct Partnership: Sendable {
     /// Last reason in the operator's log. A dial that fails for the same reason is not logged again.
     var remarked: String?
     var rest = PartnerRest()
+
+    var isOutrun: Bool { outrun != nil }
 
     /// True if answers with numbers wait for the partner.
     var holdsAnswers: Bool { pairing.phase == .paired || goal != nil || isStarting }

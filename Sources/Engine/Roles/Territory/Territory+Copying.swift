@@ -136,7 +136,7 @@ extension Territory {
         let reason =
             "the log of seat \(seat.seat) \(finding) the partner's copy of \(end.index) entries: " + Self.outrun
         if let link = pair.link { pair.refuse(link.session, reason, &work) }
-        pair.isOutrun = true
+        pair.outrun = reason
         restoring.trust = .copied
         restoring.told = max(restoring.told, end.index > state.last ? end.index : 0)
         work.turn.effectsAfterCommit.append(.startDecided)

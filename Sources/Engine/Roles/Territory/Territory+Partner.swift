@@ -24,7 +24,7 @@ extension Territory {
         let partners = state.formers.filter { $0.kind == .partner }
         partnership?.life = life
         partnership?.isStarting = !partners.isEmpty
-        partnership?.isOutrun = state.fence?.hasSuffix(Self.outrun) ?? false
+        if let fence = state.fence, fence.hasSuffix(Self.outrun) { partnership?.outrun = fence }
         partnership?.heardAt = work.now
         partnership?.pairing.sinceMilliseconds = work.moment.wallMilliseconds
         partnership?.pairing.acknowledged = min(state.last, partners.map(\.acknowledged).max() ?? 0)
@@ -126,7 +126,8 @@ extension Territory {
     private func take(
         _ hello: PartnerHello, on connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnWork
     ) {
-        if let refusal = refusal(of: hello, key: connection.key) ?? refusal(of: hello, beside: pair.link, work.now) {
+        let stranger = refusal(of: hello, key: connection.key)
+        if let refusal = stranger ?? pair.outrun ?? refusal(of: hello, beside: pair.link, work.now) {
             return pair.refuse(connection.session, refusal, &work)
         }
         if let old = pair.link {
