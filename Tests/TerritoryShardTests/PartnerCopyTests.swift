@@ -115,6 +115,28 @@ struct PartnerCopyTests {
         try store.close()
     }
 
+    /// Regression: the partner's log came first, so a short or dated search missed the looks at this node.
+    @Test func theJournalHasTheEntriesOfBothNodesInTheOrderOfTime() throws {
+        func look(_ author: AuthorNumber, _ index: EntryIndex, second: UInt64) -> AppendedEntry {
+            let access = AccessEntry(officer: "clerk", action: "record.show", subjects: [], position: 0, block: nil)
+            let entry = Entry(stamp: Stamp(milliseconds: second * 1_000), seen: 0, body: .access(access))
+            return AppendedEntry(
+                at: LogAddress(author: author, index: index), entry: entry, bytes: EntryCodec.encode(entry),
+                indexed: nil)
+        }
+        let scratch = try Scratch()
+        let store = try StoreBench(scratch).store
+        var turn = TerritoryTurn()
+        turn.appended = zip(1..., [2, 3, 6]).map { look(Fixture.seat.author, $0, second: $1) }
+        turn.taken = zip(1..., [1, 4, 5]).map { .former(look(Self.partner, $0, second: $1), seat: 2) }
+        turn.formers = [Self.emptyCopy]
+        try store.commit(turn)
+        var reader = JournalReader(store)
+        let seconds = try (0..<7).map { _ in try reader.next()?.entry.map { $0.stamp.milliseconds / 1_000 } }
+        #expect(seconds == [6, 5, 4, 3, 2, 1, nil])
+        try store.close()
+    }
+
     @Test func aReadForThePartnerHasTheDigestInsideATurn() throws {
         let scratch = try Scratch()
         var bench = try StoreBench(scratch)

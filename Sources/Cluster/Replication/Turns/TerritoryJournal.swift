@@ -25,19 +25,16 @@ package struct TerritoryJournal: Sendable {
                 remedy: "Ask the centre for the journal about a person.", field: "iin")
         }
         var scan = JournalScan(filter)
-        var before: LogAddress?
-        while !scan.isComplete {
-            let addresses = try NodeError.translated(node.store.journal(before: before, limit: 1_000))
-            guard let last = addresses.last else { break }
-            before = last
-            for address in addresses where !scan.isComplete { try add(address, to: &scan) }
+        var reader = JournalReader(node.store)
+        while !scan.isComplete, let line = try NodeError.translating({ () throws(StorageError) in try reader.next() }) {
+            try add(line, to: &scan)
         }
         return scan.lines.reversed().marked(where: scan.looks.areUnusual)
     }
 
-    private func add(_ address: LogAddress, to scan: inout JournalScan) throws(NodeError) {
-        let stored = try NodeError.translated(node.store.entry(address))
-        guard let stored, let entry = try? EntryCodec.decode(stored.bytes) else {
+    private func add(_ read: JournalReader.Line, to scan: inout JournalScan) throws(NodeError) {
+        let (address, salt) = (read.at, read.salt)
+        guard let entry = read.entry else {
             // Entries that cannot be read are always listed, because one of them may be the wanted entry.
             scan.add(
                 JournalLine(
@@ -50,7 +47,6 @@ package struct TerritoryJournal: Sendable {
         guard scan.take(entry, in: node.seat.territory) else { return }
         var notes: [Write] = []
         if case .access(let access) = entry.body {
-            let salt = stored.nonceSalt ?? 0
             notes = node.opener.open(access, at: address, salt: salt) ?? []
             if let block = access.block, node.opener.unopened(in: access, at: address, salt: salt).contains(block) {
                 let damage = try NodeError.translated(node.blocks.damage(among: [block], of: nil, at: address))
