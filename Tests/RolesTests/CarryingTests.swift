@@ -156,7 +156,7 @@ struct CarryingTests {
         #expect(!isGranted())
         if partnerComes {
             bench.connect { $0.frontiers[0] > 0 }
-            bench.centre.now += 7_000
+            bench.centre.now += 5_500
             bench.centre.give(.tick)
             #expect(!isGranted() && bench.centre.centre.deliveries[CarryingBench.other]?.waiting == 3)
         }

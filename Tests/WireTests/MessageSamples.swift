@@ -21,8 +21,31 @@ extension Samples {
         ("alive", .alive(wallMilliseconds: 100)),
     ].map { ("message-partner-" + $0, .partner($1)) }
 
+    private static var otherLog: TerritoryLog {
+        var log = TerritoryLog(
+            frontier: Frontier(author: 7, index: 80, digest: Digest.of([1])), seat: 2, name: "kz-75-2",
+            key: Digest.of([2]), state: .absent)
+        let key = Secret([UInt8](repeating: 3, count: Secret.byteCount))
+        log.hasKeys = true
+        log.keys = key.map { [Reseated.Key(author: 7, node: KeyNode(depth: 2, place: 3, key: $0))] } ?? []
+        return log
+    }
+
+    private static let copyMessages: [(name: String, message: Message)] = [
+        ("message-logs", .uplink(.logs([otherLog]))),
+        ("message-copies", .uplink(.copies([LogCopy(author: 7, last: 90, isDelivered: true)]))),
+        (
+            "message-carried",
+            .uplink(
+                .carried(
+                    BundledBatch(
+                        author: 7, first: 81, previous: Digest.of([1]), digest: Digest.of([2]), entries: [[1, 2], [3]]))
+            )
+        ),
+    ]
+
     static let messages: [(name: String, message: Message)] =
-        partnerMessages + [
+        partnerMessages + copyMessages + [
             (
                 "message-greeting-full",
                 .greeting(
