@@ -70,16 +70,23 @@ extension ProcessTests {
             }
 
             second.stop()
-            second.extra = ["--highest-level", "4"]
-            try second.start()
-            try awaitFault("partners need level 5", at: second)
-            second.stop()
+            let older = Seat(name: "kz-75-3", directory: cluster.folder.path("kz-75-3"))
+            _ = try older.done(["node", "join", "--token", try cluster.token("KZ-75"), "--partner", String(own)])
+            older.extra = ["--highest-level", "4"]
+            try older.start()
+            try awaitFault("partners need level 5", at: older)
+            older.stop()
 
             // The closed node has no line, so only its partner can tell it.
-            _ = try cluster.centre.done(["territory", "reseat", "KZ-75", "--node", second.name] + Acts.grounds)
+            for node in [second, older] {
+                // The centre closes no seat while another node delivers its log.
+                try untilTrue("\(node.name) is closed") {
+                    try cluster.centre.run(["territory", "reseat", "KZ-75", "--node", node.name] + Acts.grounds).status
+                        == 0
+                }
+            }
             try untilTrue("the first node misses no partner") { try first.nodeStatus()["copies"].integer == nil }
             cluster.centre.stop()
-            second.extra = []
             try second.start()
             try awaitFault("seat 2 has ended", at: second)
         }
