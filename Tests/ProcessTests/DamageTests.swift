@@ -34,6 +34,7 @@ extension ProcessTests {
             try centre.start()
             try untilTrue("the status names the record") { try centre.nodeStatus()["unread_records"].integer == 1 }
             let period = ["1-M", "--period", String(Today.text(daysAgo: 40).prefix(7))]
+            try untilTrue("the centre counts") { try centre.run(["report", "run"] + period).status == 0 }
             #expect(try centre.json(["report", "run"] + period)["unread_records"].integer == 1)
             #expect(try centre.done(["report", "run", "--format", "csv"] + period).output.contains(",unread,1,"))
             let act = ["--act", "41", "--basis", "Order 25", "--note", "without KZ-75"]

@@ -61,6 +61,28 @@ extension ProcessTests {
             try Self.expectFound(iins, at: restored, from: new)
         }
 
+        @Test(.enabled(if: LongRun.isWanted))
+        func aReturnedEditionThatLacksANewCodeIsNamedUntilItIsReplaced() throws {
+            let house = try BackupHouse()
+            let (coming, today) = (Today.text(daysAgo: -30), Today.text(daysAgo: 0))
+            _ = try house.backUp(house.cluster.centre)
+            try Self.enact(from: coming, withCode: false, at: house.cluster.centre, house)
+            try untilTrue("the territory has the edition", tries: 600) { try Self.hasEdition(house.seat) }
+            house.seat.stop()
+            let centre = try house.isLostAndRestored(house.cluster.centre)
+            try RestoreHouse.isTakenForMoved(centre)
+            try centre.start()
+            try Self.enact(from: today, withCode: true, at: centre, house)
+            try house.seat.start()
+            let gap = "the edition of \(coming) lacks what the edition of \(today) has (code LETTER"
+            try untilTrue("status and check name the gap", tries: 600) {
+                try [["node", "status"], ["cluster", "check"]].map { try centre.run($0) }
+                    .allSatisfy { ($0.output + $0.errors).contains(gap) }
+            }
+            try Self.enact(from: coming, withCode: true, at: centre, house)
+            #expect(try !centre.done(["node", "status"]).output.contains(gap))
+        }
+
         @Test func anExportTakesTheEditionOfTheDayThatNamesItsFolder() throws {
             let cluster = try TestCluster()
             func export(_ name: String, _ more: [String] = []) throws -> String {
@@ -85,21 +107,26 @@ extension ProcessTests {
             }
         }
 
+        private static func enact(from day: String, withCode: Bool, at centre: Seat, _ house: BackupHouse) throws {
+            let folder = house.cluster.folder.path(day)
+            _ = try centre.done(["catalogue", "export", folder])
+            let lists = String(decoding: try TestFile.bytes(folder + "/code_lists.json"), as: UTF8.self)
+            let first = "{\"code\":\"ERR\","
+            let code = withCode ? "{\"code\":\"LETTER\",\"labels\":[\"letter\",\"хат\",\"письмо\"]}," : ""
+            try TestFile.write(
+                Array(lists.replacing(first, with: code + first, maxReplacements: 1).utf8),
+                to: folder + "/code_lists.json")
+            _ = try centre.done(["catalogue", "enact", folder, "--act", "5-q", "--basis", "Law 510"])
+            try FileManager.default.removeItem(atPath: folder)
+        }
+
         /// Enacts an edition with one more code from today on, and registers 40 wanted persons.
         ///
         /// - Returns: their IINs.
         static func registerWanted(
             underNewEditionAt seat: Seat, of region: String, _ house: BackupHouse
         ) throws -> [String] {
-            let (centre, folder) = (house.cluster.centre, house.cluster.folder.path(Today.text(daysAgo: 0)))
-            _ = try centre.done(["catalogue", "export", folder])
-            let lists = String(decoding: try TestFile.bytes(folder + "/code_lists.json"), as: UTF8.self)
-            let first = "{\"code\":\"ERR\","
-            let code = "{\"code\":\"LETTER\",\"labels\":[\"letter\",\"хат\",\"письмо\"]},"
-            try TestFile.write(
-                Array(lists.replacing(first, with: code + first, maxReplacements: 1).utf8),
-                to: folder + "/code_lists.json")
-            _ = try centre.done(["catalogue", "enact", folder, "--act", "5-q", "--basis", "Law 510"])
+            try enact(from: Today.text(daysAgo: 0), withCode: true, at: house.cluster.centre, house)
             try untilTrue("the territory has the edition", tries: 600) { try hasEdition(seat) }
 
             let example = try Desk(seat).card("WN-1", ["region": region], without: ["settlement"])
