@@ -177,8 +177,10 @@ final class Stage {
         let first = try territory(code, of: centre)
         let address = "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))"
         try Self.run(["node", "address", address, "--data", first.directory])
+        first.end()
+        try first.start()
         let second = StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
-        let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory])
+        let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory], isQuiet: true)
         // A new centre needs a moment for the level of partners.
         try await Self.untilDone([
             "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--partner", address,
