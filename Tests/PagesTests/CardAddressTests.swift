@@ -38,6 +38,19 @@ struct CardAddressTests {
                     "/kk/cards/CR-1/registered/\(PreparedNode.number)?form=page-abcdefghijklmnopqrst&repeat=true"))
     }
 
+    @Test(arguments: [nil, 1, 2] as [UInt64?]) func aNumberWithOneCopySaysSo(copies: UInt64?) async throws {
+        let desk = try CardDesk(answers: [.listRecords: Self.registered.json])
+        var answer = AcknowledgementAnswer(number: PreparedNode.number, isRepeat: false)
+        answer.copies = copies
+        var draft = try CardDraft(desk.newCard("CR-1"), kind: "CR-1")
+        draft.typed[draft.documentIDPath] = "page-abcdefghijklmnopqrst"
+        let pairs = RegisteredCard.address(answer, of: draft).matches(of: /[?&](\w+)=([^&]*)/)
+        let query = Dictionary(uniqueKeysWithValues: pairs.map { (String($0.1), String($0.2)) })
+        let visit = desk.visit("cards", ["kind": "CR-1", "number": answer.number], query: query)
+        let page = try CardDesk.content(try await RegisteredCard().show(visit)).text
+        #expect(page.contains("бір ғана көшірмесі") == (copies == 1))
+    }
+
     @Test func anotherCaseInTheFormOfARegisteredCardIsNotLost() async throws {
         let used = DocumentProblemAnswer(code: "V004", field: "doc_id", message: "", remedy: "")
         let problem = ProblemAnswer(code: "document-refused", status: 422, title: "", detail: "", problems: [used])
