@@ -68,6 +68,17 @@ struct ClockTests {
         #expect(year1 == nil && year2 == 2026)
     }
 
+    @Test func aJumpAfterAConfirmationStaysAFaultWhenTheLineCloses() {
+        var (bench, _) = welcomed(ahead: 2 * Self.day)
+        _ = bench.run(.clockTrusted)
+        let centre = bench.moment.wallMilliseconds - 2 * Self.day
+        bench.moment.wallMilliseconds += 300 * Self.day
+        _ = bench.run(.received(Session(1), .keepAlive(wallMilliseconds: centre, backlog: 0)))
+        _ = bench.run(.linkDown(Session(1)))
+        let year1 = year("a", &bench)
+        #expect(year1 == nil)
+    }
+
     @Test func numbersAreAssignedAgainAfterTheCentresClockIsCorrectedOnTheOpenLine() {
         var (bench, _) = welcomed(ahead: 2 * Self.day)
         let year1 = year("a", &bench)

@@ -106,7 +106,14 @@ package struct ClockWatch: Hashable, Sendable {
         let remedy = "set it, or confirm it with `esep node trust-clock`"
         if let confirmed {
             let jump = difference(from: confirmed, moment)
-            let most = ahead == nil || isAlone ? Int64(Self.silentMilliseconds) : Self.wrongMilliseconds
+            // A jump that was there while another clock was heard is no pause without a line.
+            let wasHeard = references.values.contains { other in
+                let own = Moment(
+                    wallMilliseconds: UInt64(clamping: Int64(clamping: other.wall) + other.ahead),
+                    steadyMilliseconds: other.steady)
+                return other.steady >= confirmed.steady && difference(from: confirmed, own) > Self.wrongMilliseconds
+            }
+            let most = ahead == nil || (isAlone && !wasHeard) ? Int64(Self.silentMilliseconds) : Self.wrongMilliseconds
             guard jump > most else { return nil }
             return "this machine's clock has jumped \(Self.span(jump)) ahead since `trust-clock`: \(remedy)"
         }
