@@ -39,14 +39,15 @@ struct SystemRungTests {
 
     @Test func drawnSeedsAreOfEachRangeAndNeverRepeat() {
         let drawn = DrawnSeeds(first: 999_999_999)
-        let seeds = (0..<42 as Range<UInt64>).map { drawn[$0] }
-        #expect(Set(seeds).count == 42)
+        let seeds = (0..<54 as Range<UInt64>).map { drawn[$0] }
+        #expect(Set(seeds).count == 54)
         let ranges: [UInt64] = [
             1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs, SystemWorld.withCases, SystemWorld.withLastActs,
-            SystemWorld.withHostileTexts, SystemRung.restores.lowerBound, .max,
+            SystemWorld.withHostileTexts, SystemRung.restores.lowerBound, SystemWorld.withDials,
+            SystemWorld.withSecondSeats.lowerBound, .max,
         ]
         let counts = zip(ranges, ranges.dropFirst()).map { range in seeds.count { $0 >= range.0 && $0 < range.1 } }
-        #expect(counts == [6, 21, 3, 3, 3, 3, 3])
+        #expect(counts == [6, 27, 3, 3, 3, 3, 3, 3, 3])
     }
 
     @Test func seedsThatOnceFailedStillPass() throws {

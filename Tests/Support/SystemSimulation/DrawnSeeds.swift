@@ -7,7 +7,8 @@ package struct DrawnSeeds: Sendable, CustomStringConvertible {
         SystemWorld.withAllEvents, 1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs,
         SystemWorld.withAllEvents, SystemWorld.withCases, SystemWorld.withAllEvents, 1,
         SystemWorld.withAllEvents, SystemWorld.withLastActs, SystemWorld.withAllEvents, SystemWorld.withHostileTexts,
-        SystemWorld.withAllEvents, SystemRung.withKills,
+        SystemWorld.withAllEvents, SystemRung.withKills, SystemWorld.withAllEvents, SystemWorld.withDials,
+        SystemWorld.withAllEvents, SystemWorld.withSecondSeats.lowerBound,
     ]
 
     /// Place of the first seed in the sequence.

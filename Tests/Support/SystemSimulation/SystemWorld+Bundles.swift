@@ -2,9 +2,11 @@ import CentreState
 import Records
 import Roles
 import Simulation
+import Storage
 import TerritoryShard
 import Uplink
 import Vault
+import Wire
 
 /// Logs and receipts that travel as files: in any order, twice, changed or never (design, "Link"). Signatures are not
 /// simulated, and only receipts are sealed. Everything else follows `TerritoryService` and `CentreService`.
@@ -56,6 +58,7 @@ extension SystemWorld {
         _ author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, from host: TerritoryHost
     ) throws {
         guard let state = host.role?.state, let store = host.store else { return }
+        let last = try lastInOrder(of: author, after: frontier, through: last, at: host)
         var after = frontier
         repeat {
             let most = chance.pick([1, 3, 40])
@@ -79,6 +82,21 @@ extension SystemWorld {
             carry(.frame(frame))
         } while after < last
         say("\(host.label) exports entries \(frontier + 1) to \(last) of \(author.number)")
+    }
+
+    /// Returns the last entry that passes no opening in the partner's log. A real bundle has the opening in an earlier
+    /// frame, and the operator must import the files in their order. Here, frames arrive in any order.
+    private func lastInOrder(
+        of author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, at host: TerritoryHost
+    ) throws -> EntryIndex {
+        guard isPaired(host.place), frontier < last, let store = host.store, let index = host.index else { return last }
+        let entries = try store.entries(
+            from: LogAddress(author: author, index: frontier + 1), count: Int(last - frontier))
+        let known = try index.known(entries.compactMap(EntryCodec.record))
+        let waiting = OpeningOrder.firstWaiting(in: entries, of: author, { known[$0] }) {
+            $0.index > archive.last(of: $0.author.number)
+        }
+        return waiting.map { frontier + EntryIndex($0.place) } ?? last
     }
 
     /// Carries a file by hand: usually once, sometimes twice or never.
