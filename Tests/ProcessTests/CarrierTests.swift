@@ -104,6 +104,27 @@ extension ProcessTests {
             #expect(try centre.status()["territories"].list.map { $0["seat"].integer } == [2, 1])
         }
 
+        @Test(.enabled(if: LongRun.isWanted)) func aBundleHasAnOwnOpeningBeforeThePartnersCancellationOfIt() throws {
+            let office = try Office()
+            let (first, second, centre) = (office.first, office.second, office.centre)
+            try office.awaitPairing()
+            centre.stop()
+            try office.register(2, at: second)
+            _ = try first.done(["record", "cancel", office.given[0], "--reason", "DUP"])
+            try office.register(1, at: first, isCopied: false)
+            try untilTrue("the copy is whole") { try office.shows(office.given[2], in: office.given[2], at: second) }
+            first.kill()
+            try office.stick.cutLine(of: second)
+            try centre.start()
+            try office.stick.trip(second, centre)
+            let shown = try office.given.map {
+                try centre.json(["record", "show", $0, "--basis", "test", "--purpose", "training"])
+            }
+            let numbers = shown.compactMap { $0["number"].text }
+            #expect(numbers.sorted() == [numbers[0], numbers[2], numbers[1]], "the logs alternate")
+            #expect(shown[0]["state"].text == "cancelled", "\(shown[0])")
+        }
+
         @Test func newKeysAndADestructionReachACopyThatIsMadeAfterThem() throws {
             let office = try Office()
             let (first, second, centre) = (office.first, office.second, office.centre)

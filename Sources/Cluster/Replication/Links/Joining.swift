@@ -244,8 +244,8 @@ package struct Joining {
             throw JoinRefusal(
                 code: .badRequest,
                 reason: """
-                    \(delivery.node) still delivers \(delivery.waiting) entries of \(seat.name). The token was not used: \
-                    join again when `esep territory list` shows no backlog for \(seat.name)
+                    \(delivery.node) still delivers \(delivery.waiting) entries of \(seat.name). The token was not \
+                    used: join again when `esep territory list` shows no backlog for \(seat.name)
                     """)
         }
     }

@@ -138,7 +138,8 @@ package struct TerritoryOverview {
         view.waiting = delivery.waiting
         guard delivery.waiting == 0 else { return view }
         view.next = """
-            If \(seat.name) is lost for good, close its seat: `esep territory reseat \(seat.territory) --node \(seat.name)`.
+            If \(seat.name) is lost for good, close its seat: \
+            `esep territory reseat \(seat.territory) --node \(seat.name)`.
             """
         return view
     }
