@@ -19,16 +19,20 @@ extension ProcessTests {
             #expect(listed["state"].text == "away" && listed["backlog"].integer == 0, "\(listed)")
 
             let restored = try house.isLostAndRestored(house.seat)
+            try stick.cutLine(of: restored)
+            let request = try stick.export(restored)
+            // The copy has the key that opens the receipt.
+            restored.stop()
             let copy = Seat(name: "copy", directory: house.cluster.folder.path("copy"))
             try FileManager.default.copyItem(atPath: restored.directory, toPath: copy.directory)
             for node in [restored, copy] { try stick.cutLine(of: node) }
-            let lost = try stick.carry(try stick.export(restored), to: centre)
+            let lost = try stick.carry(request, to: centre)
             #expect(lost.answer["next"].text?.contains("seat 2") == true, "\(lost.answer)")
             // The first receipt does not arrive. The second one has the same seat.
             let receipt = house.cluster.folder.path("again.receipt")
             _ = try centre.done(["bundle", "receipt", "--territory", "KZ-75", "--to", receipt])
             let refused = try copy.run(["bundle", "import", receipt])
-            #expect(refused.status == 1 && refused.errors.contains("not for this node"), "\(refused)")
+            #expect(refused.status == 1 && refused.errors.contains("has requested the seat"), "\(refused)")
             for _ in 1...2 { #expect(try restored.json(["bundle", "import", receipt])["next"].text == "") }
             #expect(try restored.records().count == 30, "the cards after the backup are back")
             #expect(try restored.json(["node", "status"])["seating"]["state"].text == "restored")

@@ -42,13 +42,13 @@ extension SystemWorld {
 
     // MARK: - At the territory
 
-    /// Lets each node that waits for a seat or its former logs export a bundle.
+    /// Lets each node without a line export a bundle.
     func tendSticks() throws {
         guard sticks != nil, !isHealing, !isQuiet else { return }
         for host in active {
             guard let role = host.role, let store = host.store, host.identity.seat == host.seat else { continue }
             let requests = BundleRequests(seat: host.seat, state: role.state, trust: role.trust, told: store.toldIndex)
-            guard requests.cause != nil || role.state.awaitsDownlink else { continue }
+            guard !role.status().isConnected else { continue }
             if requests.sendsEntries { try export(host) }
             let messages = requests.messages(
                 seed: requests.cause == nil ? nil : seatSeed(of: host), wallMilliseconds: Papers.noon)

@@ -18,7 +18,7 @@ extension BundleImports {
         if let asked = request.author {
             author = UInt32(clamping: asked)
         } else {
-            author = try newest(of: request.territory)
+            author = try await newest(of: request.territory)
         }
         let seat = try seated(author)
         guard let reply = try await desk.reply(to: author) else {
@@ -82,15 +82,20 @@ extension BundleImports {
             })
     }
 
-    /// Returns the author number of the territory's newest node.
-    private func newest(of territory: String?) throws(NodeError) -> UInt32 {
+    /// Returns the author of the territory's newest bundle among its seats in use, or else of its newest seat.
+    private func newest(of territory: String?) async throws(NodeError) -> UInt32 {
         guard let territory else {
             throw NodeError(
                 .invalid, "territory is missing.", remedy: "Give the territory that the receipt is for.",
                 field: "territory")
         }
-        let seats = try NodeError.translated(store.seats())
-        guard let seat = seats.last(where: { $0.territory == territory }) else {
+        let seats = try NodeError.translated(store.seats()).filter { $0.territory == territory }
+        var exports: [(time: UInt64, author: UInt32)] = []
+        for author in seats.filter(\.isInUse).map(\.author.number) {
+            if let reply = try await desk.reply(to: author) { exports.append((reply.wallMilliseconds, author)) }
+        }
+        if let newest = exports.max(by: <) { return newest.author }
+        guard let seat = seats.last else {
             throw NodeError(
                 .notFound, "No node has joined for \(territory).", remedy: "See `esep territory list`.",
                 field: "territory")

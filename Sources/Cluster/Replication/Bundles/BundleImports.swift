@@ -163,7 +163,7 @@ package struct BundleImports {
                         + "`esep catalogue export` there, and enact its files here with `--from` and `--date` of the "
                         + "old act. Then import again."
                     : seat.successor != nil
-                        ? "If the directory that wrote the bundle still exists, run `esep node adopt` at the node in use."
+                        ? "If the bundle's directory still exists, run `esep node adopt` at the node in use."
                         : "Compare the versions of this program at both ends.", field: "bundle")
         }
     }
@@ -335,8 +335,8 @@ package struct BundleImports {
             "The centre has other entries of author \(frame.author) up to entry \(index). Either another copy of the "
                 + "node's directory has sent entries, or the directory was restored from a backup and then used.",
             remedy:
-                "Connect the node by a line, or carry a receipt to it: `esep bundle receipt --territory CODE --to FILE`. "
-                + "It then requests a new seat, and sends the entries that only it has under new numbers.",
+                "Connect the node by a line, or carry a receipt to it: `esep bundle receipt --territory CODE --to "
+                + "FILE`. It then requests a new seat, and sends the entries that only it has under new numbers.",
             field: "bundle")
     }
 

@@ -101,8 +101,8 @@ package struct CentreActs {
             answers questions about persons as soon as one territory has reported.
             """,
             remedy: """
-                Connect a territory or exchange bundles with it, then repeat the query. `esep cluster status` names the territories. If none can \
-                come back: `esep centre recover go-on`.
+                Connect a territory or exchange bundles with it, then repeat the query. `esep cluster status` names \
+                the territories. If none can come back: `esep centre recover go-on`.
                 """)
     }
 

@@ -285,7 +285,8 @@ struct BundleReceiptCommand: NodeCommand {
         abstract: "Write another receipt for a territory whose bundle was imported. At the centre; journaled.",
         discussion: """
             A receipt tells the territory which entries the centre has. It also contains confirmed numbers, entries of \
-            other territories on the same records, decisions, and a new key for bundles.
+            other territories on the same records, decisions, and a new key for bundles. Of several nodes, it is for \
+            the one with the newest bundle.
 
               esep bundle receipt --territory KZ-75 --to kz-75.receipt --data centre-1
             """)

@@ -123,7 +123,10 @@ package struct TerritoryOverview {
             lost: \(state).
             """
         var view = SeatingAnswer(state: "awaited", sentence: loss + effect)
-        view.next = "Check that \(seat.name) runs and has a line. To continue without it: `esep centre recover go-on`."
+        view.next = """
+            Check that \(seat.name) runs and has a line. Without a line, exchange bundles with it twice. To continue \
+            without it: `esep centre recover go-on`.
+            """
         return view
     }
 
