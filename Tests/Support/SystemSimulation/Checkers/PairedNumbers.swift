@@ -134,7 +134,7 @@ extension SystemWorld {
     func pairedNumbersHold(_ plain: PlainRecords, _ store: CentreStore) throws {
         guard hasPartners else { return }
         countWorkAtBoth()
-        cases[.pairedNumber] = paired.promises.count
+        if !paired.promises.isEmpty { cases[.pairedNumber] = paired.promises.count }
         for promise in paired.promises {
             let at = try paired.address(of: promise, in: plain)
             guard let line = archive.logs[at.author.number]?[Int(at.index) - 1] else { continue }

@@ -1,0 +1,18 @@
+import Simulation
+import SystemSimulation
+import Testing
+
+/// Runs seeds in which territories have partners.
+struct PartnerSeedsTests {
+    /// The first seeds meet all cases. A change of the product shifts their events, and further seeds then follow.
+    @Test func partnersKeepTheirNumbersInEveryCase() {
+        let chosen: [UInt64] = [37, 38, 5, 101, 74, 61]
+        var unmet = Set(PartnerCase.allCases)
+        for number in chosen + (0..<36).filter({ !chosen.contains($0) }) where !unmet.isEmpty {
+            let world = SystemWorld(seed: SystemWorld.withPartners.lowerBound + number)
+            #expect(world.run() == nil, "seed \(SystemWorld.withPartners.lowerBound + number)")
+            unmet.subtract(world.cases.keys)
+        }
+        #expect(unmet == [])
+    }
+}
