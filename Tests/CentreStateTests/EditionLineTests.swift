@@ -326,6 +326,21 @@ extension CentreFixture {
         #expect(try loss.gaps() == [])
     }
 
+    /// The next edition has begun, so it cannot get the lost kind first.
+    @Test func twoEditionsOfOneDayAreUnitedAlthoughTheNextOneLacksTheLostKind() throws {
+        let lost = EditionDraft(3, 1, hasNewKind: true)
+        let loss = try Loss(of: lost)
+        for day in 1...2 { #expect(try loss.centre.decide(EditionDraft(3, day).withCode("CALL").decision) == nil) }
+        try loss.report([lost.decision])
+        #expect(try loss.decideAgain() == ["refused"])
+        #expect(try loss.centre.reasons(against: lost.withCode("CALL")) == [])
+        #expect(try loss.centre.decide(lost.withCode("CALL").decision) == nil)
+        #expect(try loss.isBatchApplied())
+        #expect(try loss.gaps().map { $0.contains("the edition of 2026-03-02 lacks") } == [true])
+        #expect(try loss.centre.decide(EditionDraft(3, 2, hasNewKind: true).withCode("CALL").decision) == nil)
+        #expect(try loss.gaps() == [])
+    }
+
     /// A replacement with the earlier meaning would misread the cards of the returned edition.
     @Test func aReturnedEditionThatContradictsAFieldIsNamedAndNotReplaced() throws {
         let lost = EditionDraft(3, 2).withField("day")

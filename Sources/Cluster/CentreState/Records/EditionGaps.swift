@@ -24,9 +24,12 @@ struct EditionGaps {
         try mark(of: day, &counters) == .lacking
     }
 
-    /// Compares an edition that was just enacted with its neighbours, if it has returned or replaces one with a gap.
-    func note(enacted day: Day, isReturned: Bool, _ counters: inout CentreCounters) throws {
-        guard try isReturned || Self.mark(of: day, &counters) != .none else { return }
+    static func hasGap(_ day: Day, _ counters: inout CentreCounters) throws -> Bool {
+        try mark(of: day, &counters) != .none
+    }
+
+    /// Compares an edition with its neighbours, after it has returned or has united two editions.
+    func note(enacted day: Day, isReturned: Bool, _ counters: inout CentreCounters) {
         let editions = catalogue.editions
         for (before, edition) in zip(editions, editions.dropFirst()) where before.from == day || edition.from == day {
             var mark = Mark.none

@@ -117,8 +117,11 @@ struct ReturnedActRows: CentreDuty {
     func noteEnacted(_ text: EditionText) throws {
         let day = text.from
         let texts = try Self.others(connection).compactMap(\.editionText).filter { $0.from == day }
-        try EditionGaps(catalogue: law.catalogue).note(enacted: day, isReturned: texts.contains(text), &apply.counters)
-        guard try apply.counters.value(Self.awaited(day)) != 0 else { return }
+        let (isReturned, isAwaited) = (texts.contains(text), try apply.counters.value(Self.awaited(day)) != 0)
+        if try isReturned || isAwaited || EditionGaps.hasGap(day, &apply.counters) {
+            EditionGaps(catalogue: law.catalogue).note(enacted: day, isReturned: isReturned, &apply.counters)
+        }
+        guard isAwaited else { return }
         if texts.allSatisfy(law.nation.readsCards) { apply.counters.set(Self.awaited(day), 0) }
     }
 
@@ -134,27 +137,27 @@ struct ReturnedActRows: CentreDuty {
     fileprivate static func refusal(
         of decision: Decision, in nation: inout NationLaw, on today: Day, _ counters: CentreCounters
     ) throws -> NationLaw.Refusal? {
-        var (today, isReturned) = (today, false)
+        var (isReturned, isUniting) = (false, false)
         if let text = decision.editionText {
             isReturned = try others(counters.connection).contains { $0.editionText == text }
-            today = try day(ofEnacting: text.from, on: today, counters)
+            isUniting = try !isReturned && unites(text.from, counters)
         }
         do throws(NationLaw.Refusal) {
             // A returned edition was in force, and cards need it, whatever was enacted meanwhile.
             if isReturned, let text = decision.editionText { try nation.requireReplaceable(by: text) }
-            try nation.take(decision, proven: isReturned, on: today)
+            if isUniting, let text = decision.editionText { try nation.requireSound(uniting: text) }
+            try nation.take(decision, proven: isReturned || isUniting, on: today)
             return nil
         } catch {
             return error
         }
     }
 
-    /// Returns the day as of which a new edition is compared with the others. An edition that cannot read the cards of
-    /// a returned one, or that has a gap, can be replaced although it has begun.
-    fileprivate static func day(ofEnacting from: Day, on today: Day, _ counters: CentreCounters) throws -> Day {
+    /// Returns true if the edition of this day cannot read the cards of a returned one, or has a gap. Its replacement
+    /// then unites two editions (`EditionProof.init(uniting:in:)`).
+    fileprivate static func unites(_ from: Day, _ counters: CentreCounters) throws -> Bool {
         var counters = counters
-        let isReplaceable = try counters.value(awaited(from)) != 0 || EditionGaps.isReplaceable(from, &counters)
-        return isReplaceable ? min(today, from.adding(days: -1)) : today
+        return try counters.value(awaited(from)) != 0 || EditionGaps.isReplaceable(from, &counters)
     }
 }
 
@@ -209,9 +212,8 @@ extension CentreStore {
 
     /// Returns the defects for which an edition cannot be enacted today.
     package func defects(of source: EditionSource, on today: Day) throws(StorageError) -> [CatalogueDefect] {
-        let day = try file.read {
-            try ReturnedActRows.day(ofEnacting: source.from, on: today, CentreCounters(connection: $0))
-        }
-        return EditionProof(source: source, base: catalogue, today: day).defects()
+        let isUniting = try file.read { try ReturnedActRows.unites(source.from, CentreCounters(connection: $0)) }
+        if isUniting { return EditionProof(uniting: source, in: catalogue).defects() }
+        return EditionProof(source: source, base: catalogue, today: today).defects()
     }
 }

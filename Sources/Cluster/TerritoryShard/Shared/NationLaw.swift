@@ -295,10 +295,29 @@ extension NationLaw {
         (try? load(text, proven: true).edition).map(catalogue.readsCards) ?? false
     }
 
+    /// Throws if an edition that unites two others has a defect.
+    package func requireSound(uniting text: EditionText) throws(Refusal) {
+        do throws(CatalogueDefect) {
+            try EditionProof(uniting: Self.source(of: text, at: level).source, in: catalogue).requireSound()
+        } catch {
+            throw Refusal(code: "edition", reason: error.sentence, remedy: error.remedy)
+        }
+    }
+
     /// Throws if an edition could not read the cards of the edition that has the same first day.
     package func requireReplaceable(by text: EditionText) throws(Refusal) {
         guard let defect = catalogue.defect(ofReplacingBy: try load(text, proven: true).edition) else { return }
         throw Refusal(code: "edition", reason: defect.sentence, remedy: defect.remedy)
+    }
+}
+
+extension EditionProof {
+    /// Checks an edition that unites a lost one with a later act. It can replace an edition that has begun. Later
+    /// editions do not count: they can have begun too, and the centre names their gaps afterwards.
+    package init(uniting source: EditionSource, in catalogue: Catalogue) {
+        let count = max(1, catalogue.editions.count { $0.from <= source.from })
+        let base = Catalogue(editions: Array(catalogue.editions.prefix(count)))
+        self.init(source: source, base: base, today: source.from.adding(days: -1))
     }
 }
 

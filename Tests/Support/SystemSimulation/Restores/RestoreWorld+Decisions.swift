@@ -63,6 +63,7 @@ extension RestoreWorld {
         let defect = try centre.store.defects(of: source, on: today).first?.sentence
         let reason = try defect ?? refusal(of: .editionEnacted(source.text))
         say("\(draft) is \(reason.map { "refused: \($0)" } ?? "enacted")")
+        if try !centre.store.editionGaps(on: today).isEmpty { hadEditionGap = true }
     }
 
     // MARK: Personal data
