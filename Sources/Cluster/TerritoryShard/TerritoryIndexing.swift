@@ -329,7 +329,7 @@ package struct TerritoryIndexing: Sendable {
 }
 
 extension TerritoryStore {
-    /// Ends of the logs that grow beside the downlink, as of the start: the own log, and the copies of other nodes' logs.
+    /// Ends of the logs that grow beside the downlink, as of the start: the own log, and the copies.
     fileprivate var growingLogs: [LogAddress] {
         [LogAddress(author: seat.author, index: recovered.last)]
             + recovered.formers.filter { $0.kind != .continued }.map { LogAddress(author: $0.author, index: $0.local) }

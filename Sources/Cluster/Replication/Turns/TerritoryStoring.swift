@@ -70,7 +70,7 @@ package struct TerritoryStoring: Sendable {
             if index.lacks == 0 { try index.insert(entries) }
         }
         if index.lacks == 0, !logs[1].isEmpty {
-            // The downlink can bring a partner's entry from beyond the end of the copy. That is no progress of the copy.
+            // The downlink can bring a partner's entry from beyond the end of the copy, which has not grown by it.
             let copies = store.formers.filter { $0.kind != .continued }
             try index.insert([], upTo: copies.map { LogAddress(author: $0.author, index: $0.local) })
         }

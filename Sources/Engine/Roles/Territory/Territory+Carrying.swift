@@ -72,9 +72,9 @@ extension Territory {
         }
         let last = others.delivery.reported
         let canWait = last?.map(\.isDelivered) == copies.map(\.isDelivered)
-        guard copies != last, !canWait || work.now >= others.delivery.reportedAt + UplinkLimits.keepAliveMilliseconds
+        guard copies != last, !canWait || work.steady >= others.delivery.reportedAt + UplinkLimits.keepAliveMilliseconds
         else { return }
-        (others.delivery.reported, others.delivery.reportedAt) = (copies, work.now)
+        (others.delivery.reported, others.delivery.reportedAt) = (copies, work.steady)
         work.turn.effectsAfterCommit.append(.send(session, .copies(copies)))
     }
 
@@ -106,7 +106,7 @@ extension Territory {
     mutating func send(own entries: [[UInt8]], first: EntryIndex, _ work: inout TurnWork) {
         let ready = sendable(entries, of: seat.author, work)
         if ready.count < entries.count { uplink.sendsUpTo = first + UInt64(ready.count) - 1 }
-        perform(uplink.read(first: first, entries: ready, now: work.now), &work)
+        perform(uplink.read(first: first, entries: ready, now: work.steady), &work)
     }
 
     /// Ends the wait of the logs whose openings the centre has by now.
@@ -120,7 +120,7 @@ extension Territory {
     private mutating func readUndelivered(on session: Session, _ work: inout TurnWork) {
         let waiting = undelivered
         if let sent = others.delivery.underWay {
-            let waited = work.now - min(work.now, sent.since)
+            let waited = work.steady - min(work.steady, sent.since)
             guard waited >= Delivery.patienceMilliseconds || !waiting.contains(where: { $0.frontier == sent.after })
             else { return }
             uplink.carriedArrived(after: waited)
@@ -130,7 +130,7 @@ extension Territory {
             $0.frontier == shared($0.copy) && others.delivery.waitsFor[$0.frontier.author] == nil
         }
         guard let after = ready?.frontier, let room = uplink.roomForCarried else { return }
-        others.delivery.underWay = (after, work.now)
+        others.delivery.underWay = (after, work.steady)
         let first = LogAddress(author: AuthorNumber(after.author), index: after.index + 1)
         // The downlink can have brought single entries from beyond the end of the copy.
         let count = min(Int(clamping: (copy(of: after.author)?.held ?? 0) - after.index), UplinkLimits.batchEntries)

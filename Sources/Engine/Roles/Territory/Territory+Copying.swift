@@ -130,7 +130,7 @@ extension Territory {
         """
 
     /// Ends this log, because the partner has entries of it that this node lacks. The next numbers of this seat may be
-    /// on paper already. The node continues as one with copied files does: it delivers its entries, and gets a new seat.
+    /// on paper already. As with copied files, the node delivers its entries, and gets a new seat.
     private mutating func stopOutrun(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {
         let finding = end.index > state.last ? "ends at entry \(state.last), before" : "differs from"
         let reason =

@@ -94,10 +94,10 @@ extension Territory {
             guard var copy = copy(of: log.author) else { continue }
             compare(&copy, with: log, &work)
             keep(copy, &work)
-            guard let from = missing(of: copy, log, now: work.now), let session, isStreaming, !others.isAsking,
+            guard let from = missing(of: copy, log, now: work.steady), let session, isStreaming, !others.isAsking,
                 state.hasAllFormerLogs
             else { continue }
-            (others.isAsking, restoring.askedAt) = (true, work.now)
+            (others.isAsking, restoring.askedAt) = (true, work.steady)
             let ask = FormerLogRequest(
                 author: log.author, after: from.index, digest: from.digest,
                 maximumBytes: UInt32(clamping: restoring.batchSize.bytes))
@@ -140,7 +140,7 @@ extension Territory {
 
     /// Stores entries of another log that the centre has sent, or compares them with the copy.
     mutating func take(fetched batch: Batch, _ work: inout TurnWork) {
-        if others.isAsking { restoring.batchSize.adapt(to: work.now - min(work.now, restoring.askedAt)) }
+        if others.isAsking { restoring.batchSize.adapt(to: work.steady - min(work.steady, restoring.askedAt)) }
         others.isAsking = false
         guard var copy = copy(of: batch.author), hasSpace, !state.mustRebuildIndex, !batch.entries.isEmpty else {
             return

@@ -11,7 +11,7 @@ extension Territory {
         holdAnswers(&pair, &work)
         askPartner(&pair, &work)
         // The node registers nothing before its index is complete, so the wait of the start begins then.
-        if !hasIndex, pair.isStarting { pair.heardAt = work.now }
+        if !hasIndex, pair.isStarting { pair.heardAt = work.steady }
         pair.held.release(upTo: pair.pairing.acknowledged, into: &work.turn.effectsAfterCommit)
         decidePhase(&pair, &work)
         journalPhase(&pair, &work)
@@ -29,8 +29,9 @@ extension Territory {
         var others: [TerritoryTurn.EffectAfterCommit] = []
         for effect in work.turn.effectsAfterCommit {
             switch effect {
-            case .answer(let ticket, let all): pair.held.add(.outcomes(ticket, all), of: seat.author, now: work.now)
-            case .recorded(let ticket, let at): pair.held.add(.recorded(ticket, at: at), of: seat.author, now: work.now)
+            case .answer(let ticket, let all): pair.held.add(.outcomes(ticket, all), of: seat.author, now: work.steady)
+            case .recorded(let ticket, let at):
+                pair.held.add(.recorded(ticket, at: at), of: seat.author, now: work.steady)
             default: others.append(effect)
             }
         }
@@ -46,10 +47,10 @@ extension Territory {
 
     private func decidePhase(_ pair: inout Partnership, _ work: inout TurnWork) {
         let limit = PartnerLimits.waitMilliseconds
-        let isLate = pair.holdsAnswers && pair.held.oldest.map { work.now >= $0 + limit } ?? false
-        if isLate || work.now >= pair.heardAt + limit || pair.isOutrun {
+        let isLate = pair.holdsAnswers && pair.held.oldest.map { work.steady >= $0 + limit } ?? false
+        if isLate || work.steady >= pair.heardAt + limit || pair.isOutrun {
             guard pair.pairing.phase != .alone else { return pair.remark(&work) }
-            if pair.holdsAnswers { pair.rest.noteLoss(now: work.now) }
+            if pair.holdsAnswers { pair.rest.noteLoss(now: work.steady) }
             if pair.link != nil || pair.pairing.reason == nil { pair.pairing.reason = Self.silence }
             (pair.goal, pair.isStarting) = (nil, false)
             return pair.enter(.alone, &work)
@@ -57,7 +58,7 @@ extension Territory {
         guard let link = pair.link, let sent = link.sent else { return pair.remark(&work) }
         guard pair.pairing.phase != .paired else { return pair.pairing.reason = nil }
         pair.isStarting = false
-        guard work.now >= pair.rest.until else {
+        guard work.steady >= pair.rest.until else {
             pair.pairing.reason = "the partner has just failed, and is trusted again within a minute"
             return pair.remark(&work)
         }

@@ -25,7 +25,7 @@ extension Territory {
         partnership?.life = life
         partnership?.isStarting = !partners.isEmpty
         if let fence = state.fence, fence.hasSuffix(Self.outrun) { partnership?.outrun = fence }
-        partnership?.heardAt = work.now
+        partnership?.heardAt = work.steady
         partnership?.pairing.sinceMilliseconds = work.moment.wallMilliseconds
         partnership?.pairing.acknowledged = min(state.last, partners.map(\.acknowledged).max() ?? 0)
     }
@@ -40,35 +40,36 @@ extension Territory {
         switch input {
         case .tick: tick(&pair, &work)
         case .up(let session, let key, let isDialled, let level):
-            if isDialled { pair.callAt = work.now + PartnerLimits.aliveMilliseconds }
+            if isDialled { pair.callAt = work.steady + PartnerLimits.aliveMilliseconds }
             greet(
-                PartnerConnection(session: session, key: key, isDialled: isDialled, openedAt: work.now), level, &pair,
+                PartnerConnection(session: session, key: key, isDialled: isDialled, openedAt: work.steady), level,
+                &pair,
                 &work)
         case .down(let session): pair.forget(session, because: "the connection to the partner has closed")
         case .callFailed(let reason):
-            pair.callAt = work.now + PartnerLimits.aliveMilliseconds
+            pair.callAt = work.steady + PartnerLimits.aliveMilliseconds
             if pair.link == nil { pair.pairing.reason = "the partner cannot be reached: \(reason)" }
         case .received(let session, let message): take(message, from: session, &pair, &work)
         case .read(let session, let after, let entries):
             if pair.link?.session == session { take(read: entries, after: after, &pair, &work) }
         case .shows(let ticket, let index):
             let at = LogAddress(author: seat.author, index: min(index, state.last))
-            pair.held.add(.shows(ticket, at: at), of: seat.author, now: work.now)
+            pair.held.add(.shows(ticket, at: at), of: seat.author, now: work.steady)
         }
     }
 
     private mutating func tick(_ pair: inout Partnership, _ work: inout TurnWork) {
-        for connection in pair.greetings where work.now >= connection.openedAt + UplinkLimits.deadMilliseconds {
+        for connection in pair.greetings where work.steady >= connection.openedAt + UplinkLimits.deadMilliseconds {
             pair.close(connection.session, because: "the other node has sent no hello", &work)
         }
-        if let link = pair.link, work.now >= link.heardAt + UplinkLimits.deadMilliseconds {
+        if let link = pair.link, work.steady >= link.heardAt + UplinkLimits.deadMilliseconds {
             pair.close(link.session, because: Self.silence, &work)
         }
-        if let link = pair.link, work.now >= link.aliveAt + PartnerLimits.aliveMilliseconds {
-            pair.link?.aliveAt = work.now
+        if let link = pair.link, work.steady >= link.aliveAt + PartnerLimits.aliveMilliseconds {
+            pair.link?.aliveAt = work.steady
             work.send(.alive(wallMilliseconds: work.moment.wallMilliseconds), to: link.session)
         }
-        if pair.settings.dials, hasIndex, pair.link == nil, pair.greetings.isEmpty, work.now >= pair.callAt ?? .max {
+        if pair.settings.dials, hasIndex, pair.link == nil, pair.greetings.isEmpty, work.steady >= pair.callAt ?? .max {
             pair.callAt = nil
             work.turn.effectsAfterCommit.append(.partner(.call))
         }
@@ -119,7 +120,7 @@ extension Territory {
         case (.entries(let batch), nil): take(partner: batch, &pair, &work)
         case (.alive(let wall), nil): pair.noteClock(wall, &work)
         }
-        pair.link?.heardAt = work.now
+        pair.link?.heardAt = work.steady
         if pair.link?.sent != nil { pair.noteAnswer(work) }
     }
 
@@ -127,7 +128,7 @@ extension Territory {
         _ hello: PartnerHello, on connection: PartnerConnection, _ pair: inout Partnership, _ work: inout TurnWork
     ) {
         let stranger = refusal(of: hello, key: connection.key)
-        if let refusal = stranger ?? pair.outrun ?? refusal(of: hello, beside: pair.link, work.now) {
+        if let refusal = stranger ?? pair.outrun ?? refusal(of: hello, beside: pair.link, work.steady) {
             return pair.refuse(connection.session, refusal, &work)
         }
         if let old = pair.link {
@@ -135,14 +136,14 @@ extension Territory {
             let keepsOld =
                 old.life == hello.life && old.connection.isDialled != connection.isDialled
                 && old.connection.isDialled == (seat.author.number > hello.author)
-                && work.now < old.heardAt + PartnerLimits.waitMilliseconds
+                && work.steady < old.heardAt + PartnerLimits.waitMilliseconds
             pair.close(keepsOld ? connection.session : old.session, because: "another connection is used", &work)
             if keepsOld { return }
         }
         let author = AuthorNumber(hello.author)
         pair.greetings.removeAll { $0.session == connection.session }
         pair.link = PartnerLink(
-            connection: connection, author: author, life: hello.life, last: hello.last, heardAt: work.now)
+            connection: connection, author: author, life: hello.life, last: hello.last, heardAt: work.steady)
         pair.rest.noteHello(life: hello.life)
         pair.pairing.partner = author
     }
@@ -183,7 +184,7 @@ extension Territory {
 
 extension Partnership {
     mutating func noteAnswer(_ work: TurnWork) {
-        heardAt = work.now
+        heardAt = work.steady
         pairing.heardMilliseconds = work.moment.wallMilliseconds
     }
 
@@ -212,7 +213,7 @@ extension Partnership {
         guard isFault else { return }
         if link == nil {
             pairing.reason = reason
-            callAt = callAt.map { max($0, work.now + PartnerLimits.refusedMilliseconds) }
+            callAt = callAt.map { max($0, work.steady + PartnerLimits.refusedMilliseconds) }
         } else if reason != remarked {
             remarked = reason
             work.turn.remarks.append("a second connection beside the partner's is closed: \(reason)")
@@ -228,7 +229,7 @@ extension Partnership {
 }
 
 extension TurnWork {
-    var now: UInt64 { moment.steadyMilliseconds }
+    var steady: UInt64 { moment.steadyMilliseconds }
 
     mutating func send(_ message: PartnerMessage, to session: Session) {
         turn.effectsAfterCommit.append(.partner(.send(session, message)))
