@@ -168,7 +168,10 @@ extension Territory {
                 """
         }
         guard log.kind == .partner else { return "seat \(log.seat) has ended: join its machine again with a token" }
-        guard log.key ?? key == key else { return "the node that claims seat \(log.seat) has another key" }
+        // Certificates of any age pass the transport, so a seat without a known key admits none.
+        guard log.key == key else {
+            return "the node that claims seat \(log.seat) has another key than the centre has named"
+        }
         return hasIndex ? nil : "the node of seat \(seat.seat) is still building its search index"
     }
 
