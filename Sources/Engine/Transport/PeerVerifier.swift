@@ -24,7 +24,7 @@ struct PeerVerifier: Sendable {
     var isCaller = false
     /// Earlier authorities (DER). A peer with a certificate of one of them is accepted without a name, too.
     var earlier: [[UInt8]] = []
-    /// As in `Configuration`. Both ends then follow the authority's replacements, and no certificate lapses.
+    /// True between partners. Both ends then follow the authority's replacements, and no certificate lapses.
     var admitsByKey = false
 
     func verify(_ chain: [NIOSSLCertificate]) async throws(TransportError) -> VerifiedPeer {

@@ -17,7 +17,7 @@ package final class TerritoryReseating: Sendable {
     private let author: UInt32
     private let logger: Logger
     private let stopping: StopSignal
-    /// Whether a restart is due, and the number of callers for which it waits.
+    /// State of a restart: whether it is due, and the number of callers for which it waits.
     private let restart = Mutex((isDue: false, holds: 0))
     /// True if a receipt has brought keys that only a restart puts in use.
     package let awaitsRestart = Mutex(false)

@@ -5,7 +5,7 @@ import Wire
 
 /// Read of the copy of another node's log, for the centre.
 package enum CopyRead: Hashable, Sendable {
-    /// At most `count` entries from this one on. `TerritoryInput.copyRead` returns them.
+    /// Read at most `count` entries from this one on. `TerritoryInput.copyRead` returns them.
     case entries(Session, first: LogAddress, count: Int, maximumBytes: Int)
     /// Confirmed numbers of the entries after this one. `TerritoryInput.toldRead` returns them.
     case numbers(Session, after: LogAddress)

@@ -3,7 +3,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Both directions of a session with the partner: the copy of its log, and the stream of the own log.
+/// Streams of a session with the partner: the copy of its log, and the own log.
 ///
 /// A request names the end of the copy, with the digest there. The owner compares that with its log before it sends or
 /// counts anything. It then sends each turn's entries without a further request, as far as the window allows.

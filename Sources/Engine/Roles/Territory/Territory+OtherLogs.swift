@@ -27,7 +27,7 @@ extension Territory {
         others.list.contains { log in (copy(of: log.author)?.held ?? 0) < log.frontier.index }
     }
 
-    /// For each copy, the entry after which a receipt must bring the centre's log, if that is longer.
+    /// Entries of the copies after which a receipt must bring the centre's logs, if those are longer.
     package var copyRequests: [Frontier] {
         state.formers.filter { $0.kind != .continued }.map { copy in
             let end = Frontier(author: copy.author.number, index: copy.held, digest: copy.digest)

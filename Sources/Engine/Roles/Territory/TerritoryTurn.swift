@@ -36,7 +36,7 @@ package enum TerritoryInput: Sendable {
     /// A receipt that arrived as a file: the centre's frontier and downlink items. The caller has compared the digest
     /// of the frontier with the own log. `EffectAfterCommit.carried` answers.
     case carried(Ticket, Frontier, Downlink)
-    /// Any other message of the centre in a receipt. `EffectAfterCommit.carried` answers.
+    /// Message of the centre in a receipt, other than downlink items. `EffectAfterCommit.carried` answers.
     case carriedMessage(Ticket, UplinkMessage)
     /// True if the disk has space again, false if it is full.
     case space(Bool)
