@@ -21,7 +21,7 @@ struct MergeLoad {
     /// view.
     func mergeInMemory(corrections: Int) async throws -> MergeRate {
         let each = Self.correctionsOfOneRecord
-        let openings = try await openings(corrections / each)
+        let openings = try openings(corrections / each, upTo: await shard.state().last)
         var rate = MergeRate(corrections: 0, fields: 0, seconds: 0)
         let all = openings.enumerated().map { place, opening in
             (0..<each).map { number in
@@ -54,7 +54,7 @@ struct MergeLoad {
     /// it to its record, stores it durably and indexes it. Then reads all corrected records and checks that no value is
     /// lost.
     func mergeStored(corrections: Int) async throws -> MergeRate {
-        let openings = try await openings(corrections)
+        let openings = try openings(corrections, upTo: await shard.state().last)
         let state = await shard.state()
         var items: [[UInt8]] = []
         var rate = MergeRate(corrections: openings.count, fields: 0, seconds: 0)
@@ -94,8 +94,10 @@ struct MergeLoad {
     }
 
     /// Returns documents that opened records, taken from the whole log in a mixed order.
-    private func openings(_ count: Int) async throws -> [MergeOpening] {
-        let last = await shard.state().last
+    ///
+    /// The optimiser of Swift 6.2 crashes on this loop inside an async function.
+    @inline(never)
+    private func openings(_ count: Int, upTo last: EntryIndex) throws -> [MergeOpening] {
         var found: [MergeOpening] = []
         var taken: Set<EntryIndex> = []
         var place: UInt64 = 0
