@@ -39,7 +39,9 @@ extension ProcessTests {
             #expect(centre.contains("\nesep_leads 1\n"), "\(centre)")
             #expect(centre.contains("esep_territory_connected{territory=\"KZ-75\"} 1\n"), "\(centre)")
 
-            let known = Self.names(in: territory).union(Self.names(in: centre))
+            // These have no value without a partner. The tests of partners read them.
+            let ofPartners = ["esep_copies", "esep_territory_copies"]
+            let known = Self.names(in: territory).union(Self.names(in: centre)).union(ofPartners)
             for path in ["ops/watching/alerts.yml", "ops/watching/dashboard.json"] {
                 let used = Self.names(in: try Repository.text(of: path))
                 #expect(used.count > 10)

@@ -40,6 +40,8 @@ extension ProcessTests {
             try untilTrue("the centre knows of the loss") {
                 try cluster.centre.done(["territory", "list"]).output.contains("(kz-75-2): one copy since ")
             }
+            let watched = try RawHTTP.exchange(socket: cluster.centre.socket, "GET", "/metrics").body
+            #expect(String(decoding: watched, as: UTF8.self).contains(/\nesep_territory_copies\{.*kz-75-2.*\} 1\n/))
             try untilTrue("the seat can be closed") { try second.nodeStatus()["partner"]["backlog"].integer == 0 }
         }
 

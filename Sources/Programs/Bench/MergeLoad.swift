@@ -95,7 +95,7 @@ struct MergeLoad {
 
     /// Returns documents that opened records, taken from the whole log in a mixed order.
     ///
-    /// The optimiser of Swift 6.2 crashes on this loop inside an async function.
+    /// The optimiser of Swift 6.3 crashes on this loop inside an async function.
     @inline(never)
     private func openings(_ count: Int, upTo last: EntryIndex) throws -> [MergeOpening] {
         var found: [MergeOpening] = []
