@@ -89,14 +89,23 @@ extension ProcessTests {
             let away = try raise(5)
             #expect(away.status == 1 && "\(away)".contains("centre-2 is not connected"), "\(away)")
             try second.start()
+            // A learner that catches up can lose its line again. Such a refusal changes nothing.
+            func raiseWhenConnected(_ level: Int) throws -> Program.Result {
+                var result = try raise(level)
+                try untilTrue("the learner is connected") {
+                    if result.errors.contains("is not connected") { result = try raise(level) }
+                    return !result.errors.contains("is not connected")
+                }
+                return result
+            }
             try untilTrue("the learner is back") {
                 try centre.run(["cluster", "config", "--level", "5", "--dry-run"]).status == 0
             }
-            let unknown = try raise(6)
+            let unknown = try raiseWhenConnected(6)
             #expect(unknown.status == 1 && "\(unknown)".contains("lacks level 6"), "\(unknown)")
             #expect(try level(centre) == 4)
 
-            #expect(try raise(5).json["changed"].flag == true)
+            #expect(try raiseWhenConnected(5).json["changed"].flag == true)
             #expect(try raise(5).json["changed"].flag == false)
             #expect(try "\(raise(4))".contains("never falls"))
             try untilTrue("the centre knows that the territory works at level 5") {

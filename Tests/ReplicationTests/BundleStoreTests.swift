@@ -28,7 +28,7 @@ struct BundleStoreTests {
         let desk = desk()
         #expect(try await desk.reply(to: 4) == nil)
         try await desk.keepReply(of: frame(replyKey: 2, written: 20))
-        try await desk.keepReply(of: frame(replyKey: 1, written: 30))
+        try await desk.keepReply(of: frame(replyKey: 1, written: 10))
         #expect(try await desk.reply(to: 4)?.content.number == 2)
         try await desk.keepReply(of: frame(replyKey: 2, written: 21, downlink: 1 << 40))
         let kept = try #require(try await self.desk().reply(to: 4))
@@ -38,6 +38,11 @@ struct BundleStoreTests {
         next.reply.takesCredentials = true
         try await desk.keepReply(of: next)
         #expect(try await self.desk().reply(to: 4)?.content == next.reply)
+        // A corrected clock gives an earlier time, and a restored node has an earlier key.
+        for (number, time) in [(UInt32(4), UInt64(5)), (1, 30)] {
+            try await desk.keepReply(of: frame(replyKey: number, written: time))
+            #expect(try await desk.reply(to: 4)?.content.number == number)
+        }
     }
 
     @Test func stagedFramesSurviveARestartUntilTheyAreDropped() async throws {
