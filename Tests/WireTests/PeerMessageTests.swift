@@ -104,8 +104,8 @@ struct PeerMessageTests {
     }
 
     @Test func aReportOfALaterReleaseIsReadWithoutItsNewFields() throws {
-        // Field 32 with 3 free bytes, and the unknown fields 9 (a number), 10 (a text) and 11 (eight bytes).
-        let fields: [UInt8] = [1 << 3, 3, 9 << 3, 7, 10 << 3 | 2, 2, 1, 2, 11 << 3 | 1, 0, 0, 0, 0, 0, 0, 0, 0]
+        // Field 32 with 3 free bytes, and the unknown fields 13 (a number), 14 (a text) and 15 (eight bytes).
+        let fields: [UInt8] = [1 << 3, 3, 13 << 3, 7, 14 << 3 | 2, 2, 1, 2, 15 << 3 | 1, 0, 0, 0, 0, 0, 0, 0, 0]
         let read = try Message(decoding: [0x82, 2, UInt8(fields.count)] + fields)
         #expect(read == .nodeReport(NodeReport(freeBytes: 3, certificateEnd: 0)))
     }
