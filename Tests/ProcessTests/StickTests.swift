@@ -42,8 +42,12 @@ extension ProcessTests {
             try stick.trip(restored, centre)
             try house.everyNumberIsThereOnce(at: restored, centre)
             #expect(try restored.confirmed().filter { $0.provisional.hasSuffix("-P2") }.count == 10)
-            try stick.trip(copy, centre)
-            #expect(try copy.json(["node", "status"])["seating"]["state"].text == "fenced")
+            // The copy can be restarting when it gets a receipt, or when its status is read.
+            try untilTrue("the copy is fenced", tries: 3) {
+                if try copy.nodeStatus()["seating"]["state"].text == "fenced" { return true }
+                try stick.trip(copy, centre)
+                return try copy.nodeStatus()["seating"]["state"].text == "fenced"
+            }
         }
 
         @Test func aRestoredNodeDeliversItsCardsBeforeItsLogEnds() throws {
