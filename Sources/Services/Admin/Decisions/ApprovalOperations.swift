@@ -248,7 +248,7 @@ package struct ApprovalOperations {
             do throws(NodeError) {
                 shown = .object(members + (try concerned(change)))
             } catch {
-                // One request must not hide the others. The second officer sees why its extent is unknown.
+                // A fault must not hide other requests. The second officer sees why its extent is unknown.
                 shown = .object(members + [.init("extent_unknown", .string(error.description))])
             }
         }
