@@ -199,6 +199,9 @@ static const unsigned char f_2024_01_01_blocks[] = {
 static const unsigned char f_2024_01_01_calendar[] = {
 #embed "Editions/2024-01-01/calendar.json"
 };
+static const unsigned char f_2024_01_01_clear_texts[] = {
+#embed "Editions/2024-01-01/clear_texts.json"
+};
 static const unsigned char f_2024_01_01_code_lists[] = {
 #embed "Editions/2024-01-01/code_lists.json"
 };
@@ -293,6 +296,7 @@ static const struct esep_law_file files[] = {
     {"2024-01-01", "account_types.json", f_2024_01_01_account_types, sizeof f_2024_01_01_account_types},
     {"2024-01-01", "blocks.json", f_2024_01_01_blocks, sizeof f_2024_01_01_blocks},
     {"2024-01-01", "calendar.json", f_2024_01_01_calendar, sizeof f_2024_01_01_calendar},
+    {"2024-01-01", "clear_texts.json", f_2024_01_01_clear_texts, sizeof f_2024_01_01_clear_texts},
     {"2024-01-01", "code_lists.json", f_2024_01_01_code_lists, sizeof f_2024_01_01_code_lists},
     {"2024-01-01", "collections.json", f_2024_01_01_collections, sizeof f_2024_01_01_collections},
     {"2024-01-01", "dictionary.json", f_2024_01_01_dictionary, sizeof f_2024_01_01_dictionary},
@@ -442,6 +446,7 @@ static const unsigned char o_4_rules[] = {
 static const struct esep_law_file released[] = {
     {"4", "account_types.json", o_4_account_types, sizeof o_4_account_types},
     {"4", "blocks.json", o_4_blocks, sizeof o_4_blocks},
+    {"4", "clear_texts.json", o_account_types, 0},
     {"4", "code_lists.json", o_4_code_lists, sizeof o_4_code_lists},
     {"4", "CR-1.json", o_4_cr_1, sizeof o_4_cr_1},
     {"4", "CR-2.json", o_4_cr_2, sizeof o_4_cr_2},

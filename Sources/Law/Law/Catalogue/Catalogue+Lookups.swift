@@ -46,12 +46,23 @@ extension Catalogue {
         let kinds = Set(written).sorted().compactMap { edition(on: $0).kind(code) }
         guard let last = kinds.last else { return nil }
         var dropped: [Field] = []
-        for field in kinds.dropLast().flatMap(\.fields) where last.field(field.number) == nil {
-            if !dropped.contains(where: { $0.number == field.number }) { dropped.append(field) }
+        // A text stays sealed in the record if one of its editions sealed it.
+        var sealed: Set<FieldNumber> = []
+        for field in kinds.dropLast().flatMap(\.fields) {
+            if last.field(field.number) == nil {
+                if !dropped.contains(where: { $0.number == field.number }) { dropped.append(field) }
+            } else if field.placement == .text, last.placement(of: field.number) == .clear {
+                sealed.insert(field.number)
+            }
         }
-        guard !dropped.isEmpty else { return last }
+        guard !dropped.isEmpty || !sealed.isEmpty else { return last }
+        let fields = last.fields.map { field in
+            var field = field
+            if sealed.contains(field.number) { (field.placement, field.isSealedByDefault) = (.text, true) }
+            return field
+        }
         return CardKind(
-            code: code, labels: last.labels, fields: last.fields + dropped, termWorkingDays: last.termWorkingDays,
+            code: code, labels: last.labels, fields: fields + dropped, termWorkingDays: last.termWorkingDays,
             dictionary: last.dictionary, rules: last.rules, example: last.example)
     }
 

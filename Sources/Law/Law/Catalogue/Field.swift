@@ -125,6 +125,9 @@ package struct Field: Hashable, Sendable {
     /// its own value.
     package var isOfAct: Bool
     package var placement: Placement
+    /// True for free text that is sealed although it has no `place` (`ClearTexts`). Cards that were registered below
+    /// level 5, or under another edition, can have its value in clear.
+    package var isSealedByDefault = false
     package var role: FieldRole?
     package var computed: Computation?
     /// The formula for a field that a new card leaves out.

@@ -77,14 +77,16 @@ struct EditionLoader {
                 try root("likeness.json")), laterDefect: laterDefect, proceedings: proceedings,
             storage: StorageTermLoader(kinds: kinds, resolvers: resolvers).terms(files[StorageTermLoader.file]),
             collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]),
-            level: try root("envelope.json").member("level").map { cell throws(CatalogueDefect) in
-                Int(try cell.integer())
-            },
+            level: try statedLevel(),
             endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }))
         try prove(edition)
         try ProceedingProof(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)
         return edition
+    }
+
+    private func statedLevel() throws(CatalogueDefect) -> Int? {
+        try root("envelope.json").member("level").map { cell throws(CatalogueDefect) in Int(try cell.integer()) }
     }
 
     /// Returns the rules of a card with which a proceeding begins. A rule that is a ground for a refusal only warns,
@@ -294,9 +296,10 @@ extension EditionLoader {
         var kinds: [LoadedKind] = []
         var homes: [String: String] = [:]
         var sizes = BlockSizes(blocks: blocks)
+        let texts = try ClearTexts(files[ClearTexts.file], level: try statedLevel())
         for (card, envelope) in try cards(with: envelope) {
             _ = try sizes.count(envelope + card.elements("fields"))
-            let kind = try kind(card, envelope: envelope, loader, codes)
+            let kind = try kind(card, envelope: envelope, loader, texts, codes)
             let name = card.file.name
             if let other = homes.updateValue(name, forKey: kind.code) {
                 throw CatalogueDefect(
@@ -329,7 +332,7 @@ extension EditionLoader {
     }
 
     private func kind(
-        _ card: Cell, envelope: [Cell], _ loader: FieldLoader, _ codes: [String: [String]]
+        _ card: Cell, envelope: [Cell], _ loader: FieldLoader, _ texts: ClearTexts, _ codes: [String: [String]]
     ) throws(CatalogueDefect) -> LoadedKind {
         var drafts: [FieldLoader.Draft] = []
         for cell in try envelope + card.elements("fields") { drafts += try loader.drafts(cell, in: FieldScope()) }
@@ -343,6 +346,9 @@ extension EditionLoader {
         }
         drafts.sort { $0.field.number < $1.field.number }
         let code = try card.text("code")
+        for place in drafts.indices where !drafts[place].isPlaced && drafts[place].compute == nil {
+            try texts.seal(&drafts[place].field, of: code, in: card)
+        }
         try refuseDuplicates(drafts.map(\.field), card)
         let resolver = PathResolver(kind: code, fields: drafts.map(\.field), codes: codes)
         var fields: [Field] = []

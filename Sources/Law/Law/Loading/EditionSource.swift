@@ -72,23 +72,35 @@ package struct EditionSource: Sendable {
         guard let present = own.last(where: { $0.from <= from }) ?? own.first else { return nil }
         let formers = ReleasedLaw.sources(at: level, of: ReleasedLaw.beginning(of: files))
         guard let released = formers.first(where: { $0.from == present.from }) else { return nil }
-        do throws(CatalogueDefect) {
-            let (files, kept) = try DataFiles(files: files).reading { own throws(CatalogueDefect) in
-                try DataFiles(files: released.files).reading { released throws(CatalogueDefect) in
-                    try DataFiles(files: present.files).reading { present throws(CatalogueDefect) in
-                        var renewal = EditionRenewal(released: released, present: present)
-                        return (try renewal.files(own), renewal.kept)
-                    }
+        let result = try? DataFiles(files: files).reading { own throws(CatalogueDefect) in
+            try DataFiles(files: released.files).reading { released throws(CatalogueDefect) in
+                try DataFiles(files: present.files).reading { present throws(CatalogueDefect) in
+                    var renewal = EditionRenewal(released: released, present: present)
+                    return (try renewal.files(own), renewal.kept)
                 }
             }
-            let renewed = EditionSource(from: from, files: files)
-            let defects = try renewed.reading { loader throws(CatalogueDefect) in
-                _ = try loader.load()
-                return try DuplicatesProof(loader: loader).defects()
-            }
-            return defects.isEmpty ? (renewed, kept) : nil
-        } catch {
-            return nil
+        }
+        guard let (renewedFiles, kept) = result else { return nil }
+        var renewed = EditionSource(from: from, files: renewedFiles)
+        guard level == 4, let marks = renewedFiles[ClearTexts.file], let former = try? load() else {
+            return renewed.soundEdition() == nil ? nil : (renewed, kept)
+        }
+        // Texts that the nation added stay clear: only the nation knows who must read them. If its steps, terms or
+        // lists read a text of the release, all texts stay as they were.
+        for sealing in [try? ReleasedLaw.catalogue(at: 4).edition(on: from), nil] {
+            renewed.files[ClearTexts.file] = try? ClearTexts.file(marks, keeping: former, beyond: sealing)
+            guard let edition = renewed.soundEdition(),
+                sealing == nil || edition.storage.defect == nil || former.storage.defect != nil
+            else { continue }
+            return (renewed, kept + (sealing == nil ? [ClearTexts.file] : []))
+        }
+        return nil
+    }
+
+    /// Returns the edition if it loads and has no name twice.
+    private func soundEdition() -> Edition? {
+        try? reading { loader throws(CatalogueDefect) -> Edition? in
+            try DuplicatesProof(loader: loader).defects().isEmpty ? try loader.load() : nil
         }
     }
 }

@@ -3,7 +3,8 @@ struct FieldScope {
     /// The beginning of the paths, such as `person.`; empty outside of blocks.
     var prefix = ""
     var base: FieldNumber = 0
-    var placement: Placement = .clear
+    /// Nil if the block has no `place`.
+    var placement: Placement?
     /// Code lists that replace the lists of the block's fields, by relative path.
     var lists: [String: String] = [:]
     /// True inside the elements of a set, where paths stay relative.
@@ -26,6 +27,8 @@ struct FieldLoader {
         var optionalBlock: String?
         var fill: Cell?
         var textOfPlace: Cell?
+        /// True if the field or its block has a `place`.
+        var isPlaced: Bool
     }
 
     func drafts(_ cell: Cell, in scope: FieldScope) throws(CatalogueDefect) -> [Draft] {
@@ -43,8 +46,8 @@ struct FieldLoader {
         field.isFact = cell.flag("fact")
         field.isKey = cell.flag("key")
         field.isOfAct = cell.flag("act")
-        field.placement =
-            try cell.member("place").map { cell throws(CatalogueDefect) in try placement(cell) } ?? scope.placement
+        let place = try cell.member("place").map(placement) ?? scope.placement
+        field.placement = place ?? .clear
         // Reports count facts, so facts are stored unsealed even inside a person's block.
         if field.isFact, field.type != .group { field.placement = .clear }
         if let role = cell.member("role") {
@@ -61,7 +64,8 @@ struct FieldLoader {
         drafts.append(
             Draft(
                 field: field, when: cell.member("when"), compute: cell.member("compute"), prefix: scope.prefix,
-                optionalBlock: nil, fill: cell.member("fill"), textOfPlace: cell.member("else")))
+                optionalBlock: nil, fill: cell.member("fill"), textOfPlace: cell.member("else"), isPlaced: place != nil)
+        )
         return drafts
     }
 
@@ -71,7 +75,7 @@ struct FieldLoader {
         let at = try cell.text("at")
         var inner = FieldScope()
         inner.base = try number(cell, "n")
-        inner.placement = try cell.member("place").map { cell throws(CatalogueDefect) in try placement(cell) } ?? .clear
+        inner.placement = try cell.member("place").map(placement)
         if let lists = cell.member("lists") {
             for (path, list) in try lists.members() { inner.lists[path] = try list.text() }
         }
@@ -80,9 +84,9 @@ struct FieldLoader {
             var set = Field(
                 number: inner.base, path: at, labels: try cell.labels("labels"), type: .group,
                 requirement: cell.flag("req") ? .required : .optional, isSet: true, isFact: cell.flag("fact"),
-                placement: inner.placement)
+                placement: inner.placement ?? .clear)
             for field in try block.elements("fields") { set.members += try self.drafts(field, in: inner).map(\.field) }
-            return [Draft(field: set, when: nil, compute: nil, prefix: "", optionalBlock: nil)]
+            return [Draft(field: set, prefix: "", isPlaced: inner.placement != nil)]
         }
         inner.prefix = at + "."
         // If a card has the same block twice, labels say which person each describes.

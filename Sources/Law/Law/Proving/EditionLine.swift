@@ -221,7 +221,9 @@ private struct FieldMeanings {
         if !held.type.reads(as: field.type) || held.isSet != field.isSet {
             return "\(field.path) has another type than before"
         }
-        return held.placement == field.placement
+        // Free text without a `place` is read from either part.
+        let places = [held, field].map { $0.isSealedByDefault ? Placement.clear : $0.placement }
+        return held.placement == field.placement || places[0] == places[1]
             ? nil : "\(field.path) is stored in another part of the entry than before"
     }
 }
