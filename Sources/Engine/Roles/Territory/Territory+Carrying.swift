@@ -155,8 +155,8 @@ extension Territory {
 
 /// Order of the entries of a territory's logs on their way to the centre.
 ///
-/// An amendment must not pass the opening of its record. If another territory has a card with the same id, the centre
-/// could not tell which record is meant. An opening is older than its amendments, so no wait is mutual.
+/// An amendment does not pass the opening of its record, because the centre would report V011 to its sender until the
+/// opening arrives. An opening is older than its amendments, so no wait is mutual.
 package enum OpeningOrder {
     /// Returns the place of the first entry whose record was opened in another log by an entry that the centre lacks,
     /// and that opening.

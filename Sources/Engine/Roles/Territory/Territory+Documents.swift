@@ -61,9 +61,15 @@ extension Territory {
         guard let number = serials.next(kind: draft.kind, year: year, in: &state.counters) else {
             return .unavailable(.exhausted("no provisional number is left for \(draft.kind) this year"))
         }
-        let document = DocumentEntry(
+        var document = DocumentEntry(
             act: draft.act, record: record, kind: draft.kind, edition: draft.edition, number: number,
             sender: draft.sender, document: draft.document, writes: draft.writes, blocks: draft.blocks)
+        if !draft.act.opens, copy(of: opening.author.number) != nil {
+            // The amendment can reach the centre before the other log, and its record id can be another territory's,
+            // too. This write names the opening. It replaces a value that no opening has, so it changes nothing.
+            let unwritten = Dot(at: opening, place: .max)
+            document.writes.append(Write(field: RecordField.cancelled, place: .max, value: nil, replaces: [unwritten]))
+        }
         let known = KnownDocument(
             at: at, content: draft.content, record: record, opening: opening, number: number, kind: draft.kind)
         let indexed = AppendedEntry.Indexed(identity: draft.identity, document: known, tokens: draft.tokens)
