@@ -64,6 +64,8 @@ package enum FieldRole: String, Hashable, Sendable, CaseIterable {
     case mergedCases
     /// Fields of a proceeding's steps: the step that the author saw as the last one, and a flag for a step in its term.
     case seenStep, inTerm
+    /// Field of a step with the digest of the cards on which it rests.
+    case stepBasis
 }
 
 /// The formula of a computed field.

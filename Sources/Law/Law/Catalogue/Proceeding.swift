@@ -199,6 +199,8 @@ package struct Proceeding: Hashable, Sendable {
     package var box: String?
     /// Nil if nobody gets lists of the opening cards.
     package var overseers: Overseers?
+    /// States that no correction undoes, because a permission would return, or a paper file would be lost from sight.
+    package var neverReopened: [String] = []
 
     package func state(_ code: String) -> State? { states.first { $0.code == code } }
 
@@ -215,6 +217,14 @@ package struct Proceeding: Hashable, Sendable {
         steps.filter { $0.reference != nil }.map(\.kind).reduce(into: []) { kinds, kind in
             if !kinds.contains(kind) { kinds.append(kind) }
         }
+    }
+
+    /// Returns the fields of the opening card that name other cards on which a step rests. Only needs read such cards.
+    package func namingFields(for step: Step, in edition: Edition) -> [Field] {
+        guard !step.needs.isEmpty, edition.kind(step.kind)?.field(role: .stepBasis) != nil else { return [] }
+        return edition.kind(opening)?.fields.filter { field in
+            if case .reference = field.type { field.isKey && !field.isSet } else { false }
+        } ?? []
     }
 
     /// Name of the role of an agency that submits cards itself.

@@ -67,7 +67,7 @@ struct EditionLoader {
         let rules = try ruleLoader.rules()
         let severities = Dictionary(rules.map { ($0.code, $0.severity) }) { first, _ in first }
         var proceedings: [Proceeding] = []
-        let proceedingLoader = ProceedingLoader(resolvers: resolvers)
+        let proceedingLoader = ProceedingLoader(resolvers: resolvers, envelope: try root("envelope.json"))
         for file in proceedingFiles { proceedings.append(try proceedingLoader.proceeding(file)) }
         let edition = Edition(
             from: from, kinds: kinds, codeLists: lists, accountTypes: types, forms: forms,

@@ -2,6 +2,8 @@
 /// its own.
 struct ProceedingLoader {
     let resolvers: [String: PathResolver]
+    /// Root of `envelope.json`.
+    let envelope: Cell
 
     func proceeding(_ file: Cell) throws(CatalogueDefect) -> Proceeding {
         let opening = try file.text("opens")
@@ -31,7 +33,16 @@ struct ProceedingLoader {
                 _ = try own.field(cell)
                 return try cell.text()
             },
-            overseers: try file.member("weekly_to").map { cell throws(CatalogueDefect) in try overseers(cell) })
+            overseers: try file.member("weekly_to").map { cell throws(CatalogueDefect) in try overseers(cell) },
+            neverReopened: try neverReopened(in: file))
+    }
+
+    private func neverReopened(in file: Cell) throws(CatalogueDefect) -> [String] {
+        let code = try file.text("proceeding")
+        let listed = try envelope.member("never_reopened")?.members().first { $0.name == code }
+        var codes: [String] = []
+        for cell in try listed?.value.elements() ?? [] { codes.append(try cell.text()) }
+        return codes
     }
 
     /// Reads `{"register": KIND, "by": FIELD, "to": LABELS}`.

@@ -29,6 +29,10 @@ package struct ProceedingCard: Hashable, Sendable {
     /// Day on which a node accepted a card of an earlier register; nil for other cards.
     package var imported: Day?
     package var order: Order
+    /// Digest of the cards that the author saw. Nil for a step that no correction reopens.
+    package var basis: String?
+    /// True if a card on which the step rests differs from `basis`.
+    package var isOutdated = false
 
     /// - Parameter earlierDay: own day of a card from an earlier register; nil for other cards.
     package init(
@@ -38,6 +42,7 @@ package struct ProceedingCard: Hashable, Sendable {
         self.kind = kind.code
         self.values = values
         seen = kind.field(role: .seenStep).flatMap { values.text($0.number) }
+        basis = kind.field(role: .stepBasis).flatMap { values.text($0.number) }
         self.accepted = earlierDay ?? accepted
         imported = earlierDay == nil ? nil : accepted
         self.order = order
@@ -53,6 +58,8 @@ package struct ProceedingState: Hashable, Sendable {
             case forked
             /// The step cannot follow the state that its author saw, or its author saw a step that does not count.
             case outOfOrder
+            /// A card on which the step rests was corrected, and its author did not see the correction.
+            case outdated
         }
 
         package var card: ProceedingCard
@@ -117,6 +124,9 @@ extension Proceeding {
         var current = ProceedingState(proceeding: self, state: state, opening: opening, reminder: step.reminder)
         current.until = step.until?.day(over: opening.values, in: context(opening, edition))
         var left = cards.sorted { $0.order < $1.order }
+        let outdated = outdated(among: left, in: edition)
+        current.idle = left.filter { outdated.contains($0.name) }.map { .init(card: $0, reason: .outdated) }
+        left.removeAll { outdated.contains($0.name) }
         while true {
             let place = current.last.name
             let next = left.filter { ($0.seen ?? opening.name) == place }
@@ -136,6 +146,22 @@ extension Proceeding {
         }
         current.idle += left.map { .init(card: $0, reason: .outOfOrder) }
         return current
+    }
+
+    /// Returns the names of the steps that corrections have reopened. A step before one that still holds stays part of
+    /// the history. Otherwise a correction would undo a withdrawal together with the permission before it.
+    private func outdated(among cards: [ProceedingCard], in edition: Edition) -> Set<String> {
+        var outdated = Dictionary(cards.filter(\.isOutdated).map { ($0.name, $0) }) { first, _ in first }
+        var holding = outdated.isEmpty ? [] : cards.filter { !$0.isOutdated }
+        while let later = holding.popLast() {
+            guard let earlier = later.seen.flatMap({ outdated[$0] }),
+                let state = step(for: earlier, in: edition)?.state(of: earlier).flatMap(state),
+                follows(later, state, edition)
+            else { continue }
+            outdated[earlier.name] = nil
+            holding.append(earlier)
+        }
+        return Set(outdated.keys)
     }
 
     /// Returns the rule for a card: the first whose condition holds.

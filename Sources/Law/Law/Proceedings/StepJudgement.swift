@@ -89,6 +89,15 @@ package struct StepJudgement {
         state.proceeding.step(for: card(values, kind), in: edition)?.needs ?? []
     }
 
+    /// Returns the rule of a step that a correction can reopen; nil for any other step.
+    package func reopenableStep(of values: Values, kind: CardKind) -> Proceeding.Step? {
+        let card = card(values, kind)
+        guard kind.field(role: .stepBasis) != nil, let step = state.proceeding.step(for: card, in: edition),
+            let code = step.state(of: card)
+        else { return nil }
+        return state.proceeding.neverReopened.contains(code) ? nil : step
+    }
+
     /// Returns the problem of a need that does not hold.
     ///
     /// - Parameter card: card that the need is about; nil if the centre does not have it.
