@@ -58,6 +58,8 @@ package struct NodeReport: Hashable, Sendable {
     package var copies: UInt32 = 0
     /// Time since which `copies` is 1, in Unix milliseconds. Otherwise 0.
     package var oneCopySince: UInt64 = 0
+    /// Time of the oldest backup of the node's keys that still exists, in Unix milliseconds; 0 if there is none.
+    package var oldestKeysMilliseconds: UInt64 = 0
 
     package init(
         freeBytes: UInt64, certificateEnd: UInt64, backup: Outcome = Outcome(), rehearsal: Outcome = Outcome(),
@@ -97,7 +99,8 @@ extension NodeReport: WireMessage {
         try coder.list(7, &refused, "refused cards", most: Refused.most)
         try coder.value(8, &copies, "copies")
         try coder.value(9, &oneCopySince, "time")
-        try coder.check(oneCopySince <= Self.latest, .outOfRange("time"))
+        try coder.value(10, &oldestKeysMilliseconds, "time")
+        try coder.check(max(oneCopySince, oldestKeysMilliseconds) <= Self.latest, .outOfRange("time"))
     }
 
     /// Latest time that a report can name, in Unix milliseconds: the year 9999. Later ones cannot be written as a date.

@@ -79,6 +79,8 @@ package struct PeerState: Hashable, Sendable {
     package var hasWrongClock = false
     /// Time of the last backup of the node's keys; 0 if there is none. Sent only to programs of level 5 or higher.
     package var keysSavedMilliseconds: UInt64 = 0
+    /// Time of the oldest such backup that still exists. Sent only to programs of level 5 or higher.
+    package var oldestKeysMilliseconds: UInt64 = 0
     /// True while the node's turns stand still. Sent only to programs of level 5 or higher.
     package var isStalled = false
     /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
@@ -105,7 +107,7 @@ package struct PeerState: Hashable, Sendable {
         var state = self
         if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
         if level < .fifth { state.isStalled = false }
-        if level < .fifth { state.keysSavedMilliseconds = 0 }
+        if level < .fifth { (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (0, 0) }
         guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
         (state.sums, state.wantsCopy) = ([], false)
@@ -245,6 +247,7 @@ extension PeerState: StrictMessage {
         try coder.value(16, &decidedLevel, "level")
         try coder.value(17, &isStalled, "standstill")
         try coder.milliseconds(18, &keysSavedMilliseconds)
+        try coder.milliseconds(19, &oldestKeysMilliseconds)
     }
 }
 

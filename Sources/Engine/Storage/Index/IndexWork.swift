@@ -39,7 +39,8 @@ struct RowCursor: Sendable {
         words = read
         start = 0
         block += 1
-        return start < words.count
+        // A deletion can have emptied the block.
+        return try ready(connection)
     }
 
     var key: IndexKey { IndexKey(high: words[start], low: words[start + 1]) }
@@ -85,6 +86,9 @@ struct RunBuilder: Sendable {
         last = [UInt64](repeating: 0, count: table.distinctWords)
         filter = IndexFilter(rows: expectedRows)
     }
+
+    /// Blocks that are written so far.
+    var clearance: IndexJob.Clearance { IndexJob.Clearance(run: number, next: 0, blockCount: fences.count / 2) }
 
     /// Writes up to `limit` blocks. Returns the finished run after the last row, and nil before.
     mutating func write(_ limit: Int, _ connection: Connection) throws -> IndexRun? {

@@ -120,7 +120,7 @@ package final class NodeIndex: Sendable {
     }
 
     /// Writes the rows in memory as runs.
-    private func writeStaged() throws(StorageError) {
+    func writeStaged() throws(StorageError) {
         state.withLock { state in
             guard !state.lot.isEmpty || !state.lot.covered.isEmpty else { return }
             state.waiting.append(state.lot)
