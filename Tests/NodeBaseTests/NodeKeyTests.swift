@@ -1,4 +1,5 @@
 import Storage
+import Synchronization
 import TestSupport
 import Testing
 import Vault
@@ -38,6 +39,22 @@ struct NodeKeyTests {
         let copies = try (0..<4).map { _ in try LeafCounter(keyring: keyring) }
         let numbers = try copies.map { copy in try Set((0..<20).map { _ in try copy.draw() }) }
         #expect(numbers.reduce(into: Set()) { $0.formUnion($1) }.count > 40, "at most one pair can be equal by chance")
+    }
+
+    @Test func machinesThatResumeOneSnapshotSkipDifferentKeyNumbersAtOnce() throws {
+        let clock = ClockJumpsTests.Clock()
+        let counter = try LeafCounter(keyring: keyring, jumps: clock.jumps)
+        var last = try counter.draw()
+        var skips: Set<UInt64> = []
+        for hour in 1...4 {
+            clock.seconds.withLock { $0 = Int64(hour) * 3_600 }
+            let next = try counter.draw()
+            skips.insert(next - last)
+            last = try counter.draw()
+            #expect(last == next + 1)
+        }
+        #expect(skips.count > 2, "at most one pair can be equal by chance")
+        #expect(try LeafCounter(keyring: keyring).draw() > last)
     }
 
     @Test func aNewLeaderContinuesAfterTheKeyNumbersOfEarlierLeaders() throws {

@@ -90,6 +90,7 @@ extension ProcessTests {
             }
             #expect(isHeard, "the stolen key opens the centre")
 
+            _ = try leader.done(["journal", "proof", early[0]])
             let before = try Self.authority(of: leader)
             try untilTrue("the command names the node that cannot get a certificate") {
                 let listed = try leader.run(["centre", "member", "rekey", "--dry-run"])
@@ -115,7 +116,16 @@ extension ProcessTests {
                 late = try seat.confirmed().map(\.number).first { !early.contains($0) }
                 return late != nil
             }
+            try untilTrue("the new authority has signed a head") {
+                try group.leader().json(["journal", "heads"]).list.count == 2
+            }
             let next = try group.leader()
+            let proof = group.cluster.folder.path("proof.txt")
+            _ = try next.done(["journal", "proof", early[0], "--to", proof])
+            let checked = try Program.run([
+                "journal", "check-proof", proof, "--authority", next.directory + "/tls/authority.pem",
+            ])
+            #expect(checked.status == 0, "\(checked)")
             #expect(try await !thief.isHeard(as: away, by: next), "the stolen key opens nothing")
             #expect(try taken.status()["centre"]["connected"].flag == false)
             #expect(try Self.authority(of: taken) == before)

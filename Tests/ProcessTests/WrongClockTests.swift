@@ -78,12 +78,37 @@ extension ProcessTests {
             _ = try group.leader()
             for (seat, mark) in zip(group.nodes, marks) {
                 try FileManager.default.removeItem(atPath: mark)
-                try untilTrue("\(seat.name) greets again") { seat.log.contains("this machine's clock was set") }
+                try untilTrue("\(seat.name) restarts") { seat.log.contains("this machine's clock was set") }
             }
             try untilTrue("all nodes trust their clocks") {
                 try group.nodes.allSatisfy { try $0.json(["node", "status"])["state"].text != "read-only" }
             }
-            _ = try group.leader().done(["cluster", "token", "--role", "centre"])
+            try untilTrue("the centre decides") {
+                try group.leader().run(["cluster", "token", "--role", "centre"]).status == 0
+            }
+        }
+
+        /// A machine that resumes a snapshot continues at the time of the snapshot, until its clock is set.
+        @Test func aTerritoryWhoseClockJumpsStartsAgainWithANewSalt() throws {
+            let clock = try ShimLibrary("clock")
+            let cluster = try TestCluster()
+            let seat = try cluster.join("KZ-75")
+            let mark = cluster.folder.path("resumed")
+            try TestFile.write([UInt8](), to: mark)
+            seat.stop()
+            seat.environment = ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "-120", "ESEP_CLOCK_WRONG_WHILE": mark]
+            try seat.start()
+            func starts() throws -> Int { try seat.json(["journal", "show", "--action", "node.started"]).list.count }
+            #expect(try seat.register(try cluster.generate("KZ-75", count: 2, seed: 1))["accepted"].integer == 2)
+            let before = try starts()
+
+            try FileManager.default.removeItem(atPath: mark)
+            try untilTrue("the log has a start entry with the new salt") { try starts() == before + 1 }
+            #expect(try seat.register(try cluster.generate("KZ-75", count: 2, seed: 2))["accepted"].integer == 2)
+            try seat.waitForEmptyBacklog()
+            seat.stop()
+            let verified = try seat.run(["node", "verify"])
+            #expect(verified.status == 0, "the blocks of both salts open: \(verified)")
         }
     }
 }

@@ -9,7 +9,8 @@ package import Vault
 /// Each start continues behind the mark, so a crash loses at most one reservation of the 2^40 numbers.
 ///
 /// Two copies of a directory begin with the same mark. A destruction at one copy would delete the key of another
-/// person's block at the other copy, if both used one number. So each start skips a random count of numbers.
+/// person's block at the other copy, if both used one number. So each start skips a random count of numbers. So
+/// does the first draw after a jump of the clock, which cannot wait for the restart (`ClockJumps`).
 package final class LeafCounter: Sendable {
     /// Count of numbers that are reserved at once.
     package static let reservation: UInt64 = 1 << 22
@@ -23,26 +24,28 @@ package final class LeafCounter: Sendable {
     private struct State {
         var next: UInt64
         var end: UInt64
+        var jumps: ClockJumps
         var hasSkipped = false
     }
 
     private let keyring: Keyring
     private let state: Mutex<State>
 
-    package init(keyring: Keyring) throws(StorageError) {
+    package init(keyring: Keyring, jumps: ClockJumps = ClockJumps()) throws(StorageError) {
         self.keyring = keyring
         let last = try keyring.secret(Self.markName).map(Self.number) ?? 0
         let mark = max(last, try keyring.secret(Self.leastName).map(Self.number) ?? 0)
-        state = Mutex(State(next: mark, end: mark))
+        state = Mutex(State(next: mark, end: mark, jumps: jumps))
     }
 
     /// Returns the next number.
     func draw() throws(StorageError) -> UInt64 {
         try state.withLock { state throws(StorageError) in
+            if state.jumps.hasJumped() { (state.end, state.hasSkipped) = (state.next, false) }
             if state.next == state.end {
-                let next = state.next + (state.hasSkipped ? 0 : UInt64.random(in: 0..<Self.skipLimit))
+                let next = state.next + (state.hasSkipped ? 0 : SystemRandom.number() % Self.skipLimit)
                 try keyring.store(Self.bytes(next + Self.reservation), name: Self.markName)
-                state = State(next: next, end: next + Self.reservation, hasSkipped: true)
+                (state.next, state.end, state.hasSkipped) = (next, next + Self.reservation, true)
             }
             defer { state.next += 1 }
             return state.next

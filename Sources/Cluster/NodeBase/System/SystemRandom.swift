@@ -14,8 +14,10 @@ package enum SystemRandom {
         return secret
     }
 
+    /// Returns a random number that also depends on the time. A snapshot contains the state of the system's generator,
+    /// so two machines that resume it can draw the same bytes.
     package static func number() -> UInt64 {
-        var generator = SystemRandomNumberGenerator()
-        return generator.next()
+        let time = withUnsafeBytes(of: SystemClock.wallMilliseconds) { Array($0) }
+        return Digest.of(bytes(16) + time).bytes.prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 }

@@ -57,7 +57,7 @@ package final class AuthorityAdoption: Sendable {
             return
         }
         logger.notice("the authority was replaced: restarting with a certificate of the new one")
-        restart.reopenWithKeys()
+        restart.reopen()
     }
 }
 

@@ -13,7 +13,7 @@ package final class CentreRestart: Sendable {
     /// Set when a copy of the leader's store must replace this node's store. The copy is installed after the store is
     /// closed.
     private let install = Mutex<LogWrite?>(nil)
-    private let hasNewKeys = Mutex(false)
+    private let mustReopen = Mutex(false)
     /// Set when a copy must replace the store, but not the Raft log, because the store differs from most others.
     private let renewedStore = Mutex<SnapshotHead?>(nil)
 
@@ -36,14 +36,14 @@ package final class CentreRestart: Sendable {
         }
     }
 
-    /// True if all files must be opened again, after a copy replaced the store or after the group's keys arrived.
+    /// True if all files must be opened again, after a copy of the store, new keys or a jump of the clock.
     package var wantsRestart: Bool {
-        (install.withLock { $0 != nil } || hasNewKeys.withLock { $0 } || renewedStore.withLock { $0 != nil })
+        (install.withLock { $0 != nil } || mustReopen.withLock { $0 } || renewedStore.withLock { $0 != nil })
             && stopping.allowsRestart
     }
 
-    func reopenWithKeys() {
-        hasNewKeys.withLock { $0 = true }
+    package func reopen() {
+        mustReopen.withLock { $0 = true }
         stopping.stopToRestart()
     }
 

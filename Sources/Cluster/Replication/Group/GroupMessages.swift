@@ -176,7 +176,7 @@ package final class GroupMessages: Sendable {
             logger.warning("node.json cannot be written: \(error)")
         }
         logger.notice("this node is now a member of the group: restarting with the group's keys")
-        restart.reopenWithKeys()
+        restart.reopen()
     }
 
     /// State that this node reports to the other nodes of the centre.

@@ -199,10 +199,8 @@ package final class Peers: Sendable {
     /// Dials, reports the state of this node, and closes silent connections, until the task is cancelled.
     func run(state ownState: @escaping @Sendable () -> PeerState) async {
         state.withLock { $0.ownState = ownState }
-        let clock = SystemClock()
         await withDiscardingTaskGroup { group in
             var sinceReport = Duration.zero
-            var jumps = ClockJumps()
             while !Task.isCancelled {
                 for address in state.withLock({ $0.startDialling(from: own) }) {
                     group.addTask { await self.dial(address) }
@@ -213,7 +211,6 @@ package final class Peers: Sendable {
                     for connection in state.withLock(\.connections) { connection.report(own) }
                 }
                 closeSilent()
-                if jumps.hasJumped(at: clock.moment) { greetAgain() }
                 do {
                     try await Task.sleep(for: Self.round)
                 } catch {
@@ -406,13 +403,6 @@ package final class Peers: Sendable {
     private func closeSilent() {
         let silent = state.withLock { $0.silentConnections(at: .now) }
         for connection in silent { connection.close("no data came on this connection") }
-    }
-
-    /// Closes all lines. The greetings of the next lines contain the new time of this machine's clock.
-    private func greetAgain() {
-        let reason = "this machine's clock was set: reconnecting to the other nodes of the centre"
-        logger.notice("\(reason)")
-        for connection in state.withLock(\.connections) { connection.close(reason) }
     }
 
     /// Closes the lines to a node, for instance one that has been removed.

@@ -19,7 +19,7 @@ package final class TerritoryReseating: Sendable {
     private let stopping: StopSignal
     /// State of a restart: whether it is due, and the number of callers for which it waits.
     private let restart = Mutex((isDue: false, holds: 0))
-    /// True if a receipt has brought keys that only a restart puts in use.
+    /// True if the node must restart after the present receipt: for new keys, or after a jump of the clock.
     package let awaitsRestart = Mutex(false)
 
     package init(files: OpenedFiles, stopping: StopSignal, logger: Logger) {

@@ -67,13 +67,25 @@ package struct HeadOperations {
         return head
     }
 
-    /// Returns the time of the newest signed head, in Unix milliseconds. Nil if there is none in this tree.
+    /// Returns the time of the newest signed head, in Unix milliseconds. Nil if the present authority has signed none
+    /// in this tree.
     func lastSigned() throws(NodeError) -> UInt64? {
-        let name = try name()
+        let isPresent = try presence()
         return try NodeError.translating { () throws(StorageError) in
             guard let newest = try store.tree.heads(limit: 1).first else { return nil }
             let row = try store.journal.row(at: newest.at)
-            return SignedHeads.head(in: row)?.tree == name ? row.stamp.milliseconds : nil
+            return SignedHeads.head(in: row).map(isPresent) == true ? row.stamp.milliseconds : nil
+        }
+    }
+
+    /// Returns the test whether a head is of this tree and of the present authority.
+    private func presence() throws(NodeError) -> (TreeHead) -> Bool {
+        let name = try name()
+        do {
+            let signer = try X509File(der: authority.certificate).signer
+            return { $0.tree == name && $0.isSigned(by: [signer]) }
+        } catch {
+            throw NodeError(.inner, "The authority's certificate cannot be read: \(error)")
         }
     }
 
@@ -125,15 +137,15 @@ package struct HeadOperations {
         return (row, head, witnesses)
     }
 
-    /// Returns the newest head of this tree with at least `size` entries. A head that a territory has countersigned
-    /// goes before newer ones.
+    /// Returns the newest head of this tree and authority with at least `size` entries. A head that a territory has
+    /// countersigned goes before newer ones.
     private func head(from size: UInt64) throws(NodeError) -> TreeHead? {
-        let name = try name()
+        let isPresent = try presence()
         let heads = try NodeError.translated(store.tree.heads(limit: Self.headsLookedThrough)).filter {
             $0.size >= size
         }
         for stored in heads.filter({ !$0.answers.isEmpty }) + heads {
-            if let head = try read(stored)?.head, head.tree == name { return head }
+            if let head = try read(stored)?.head, isPresent(head) { return head }
         }
         return nil
     }

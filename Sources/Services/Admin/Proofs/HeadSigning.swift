@@ -20,11 +20,16 @@ package struct HeadSigning {
     private static let headPause = Duration.seconds(300)
 
     /// Signs a head every hour while this node leads, until the task is cancelled.
-    package func tendHeads() async {
+    ///
+    /// - Parameter isAuthorityReplaced: true to look as soon as the node leads. Auditors cannot check a head of the
+    ///   former authority with the present certificate.
+    package func tendHeads(isAuthorityReplaced: Bool) async {
+        var pause = isAuthorityReplaced ? .milliseconds(250) : Self.headPause
         while !Task.isCancelled {
             do {
-                try await Task.sleep(for: Self.headPause)
+                try await Task.sleep(for: pause)
                 guard node.published.openTerm != nil, lead.isOpen else { continue }
+                pause = Self.headPause
                 let last = try heads.lastSigned() ?? 0
                 if SystemClock.wallMilliseconds >= last + HeadOperations.periodMilliseconds {
                     _ = try await heads.sign()

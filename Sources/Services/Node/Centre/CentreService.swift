@@ -33,6 +33,8 @@ final class CentreService: SignalledNode {
     let api: APICertificate?
     let logger: Logger
     let started = ContinuousClock.now
+    /// Made before the salt is drawn, so that no jump between the two is missed.
+    private let jumps = ClockJumps()
     let stopping = StopSignal()
     private let answerer = Mutex<(@Sendable ([UInt8], Asker) async -> [UInt8])?>(nil)
     let peers: Peers
@@ -157,6 +159,7 @@ final class CentreService: SignalledNode {
                 startAdministration(in: &group)
                 startLegalDuties(in: &group)
                 group.addTask { await questions.answerQuestions() }
+                group.addTask { await self.jumps.watch(self.logger) { self.restart.reopen() } }
                 group.addTask { try await self.stopping.wait() }
                 // Every end must close the listener, because the task that watches the listener waits for that.
                 let end = await group.nextResult()
@@ -180,7 +183,7 @@ final class CentreService: SignalledNode {
         let copying = ReportCopying(files: files, overview: overview, peers: peers, logger: logger)
         group.addTask { await officers.tendOfficers() }
         group.addTask { await officers.spreadWrongCodes() }
-        group.addTask { await signing.tendHeads() }
+        group.addTask { await signing.tendHeads(isAuthorityReplaced: self.own.identity.replacements > 0) }
         group.addTask { await copying.tendReports() }
     }
 
