@@ -87,6 +87,29 @@ struct CardAddressTests {
         #expect(desk.node.questions.count { $0.operation == .listRecords } == 1, "the same number is searched again")
     }
 
+    @Test func aFailedSearchForTheNumberIsNamedAndAsksOnce() async throws {
+        let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3))
+        let node = PreparedNode(refusing: [.listRecords: .invalid("The index is damaged.")], now: desk.node.now)
+        func press(_ button: String, _ form: [FormField]) async throws -> PageReply {
+            var visit = desk.newCard("CR-1", form: form.pressing(button))
+            visit.node = node
+            return try await NewCard().act(visit)
+        }
+        let form = BrowserForm.fields(of: try desk.page("CR-1", typed: try desk.example("CR-1")))
+        guard case .file(_, _, let bytes) = try await press("live", form) else {
+            Issue.record("The check has no answer.")
+            return
+        }
+        #expect(try JSONReader.read(bytes)["remarks"]?["f-registration_no"]?.line.contains("сәтсіз") == true)
+        let page = try CardDesk.content(try await press("register", form))
+        #expect(page.text.contains(CardPage.isUnsearched.kk))
+        guard case .redirect(let address) = try await press("register", BrowserForm.fields(of: page)) else {
+            Issue.record("The officer has answered the question.")
+            return
+        }
+        #expect(address.hasPrefix("/kk/cards/CR-1/registered/"))
+    }
+
     @Test func aSecondCardWithTheSameRegistrationNumberAsksFirst() async throws {
         let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3), answers: [.listRecords: Self.registered.json])
         func register(_ form: [FormField]) async throws -> PageReply {

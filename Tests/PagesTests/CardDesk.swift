@@ -20,7 +20,8 @@ struct CardDesk {
     init(on day: Day = Day(year: 2026, month: 12, day: 17), answers: [Contract.Operation: JSONValue] = [:]) throws {
         catalogue = try Self.catalogue.get()
         let now = day.firstMillisecond + 10 * 3_600_000
-        node = PreparedNode(answers, now: now)
+        let none = RecordListAnswer(records: [], next: nil).json
+        node = PreparedNode(answers.merging([.listRecords: none]) { given, _ in given }, now: now)
     }
 
     func visit(

@@ -336,6 +336,12 @@ extension ProcessTests {
             let old = text.replacing(/"moment" : [0-9]+/, with: #""moment" : 1700000000000"#)
             try TestFile.write(Array(old.utf8), to: note)
             #expect(try house.seat.run(["node", "status"]).output.contains("days old. Make one: `esep backup create`"))
+            // Damaged notes do not read as "no backup" and "no rehearsal".
+            for path in [note, house.seat.directory + "/rehearsal.json"] {
+                try TestFile.write(Array("{".utf8), to: path)
+            }
+            let status = try house.seat.done(["node", "status"])
+            #expect("\(status)".contains("backup.json cannot be") && "\(status)".contains("rehearsal.json cannot be"))
             let other = try house.cluster.centre.run(["backup", "create"] + to + key)
             #expect(other.status == 1 && other.errors.contains("another node, kz-75-1"), "\(other)")
         }

@@ -89,7 +89,7 @@ package struct BackupRun: Sendable {
             folder: order.folder, sealing: order.sealing, publicKey: order.publicKey, goesOn: goesOn)
         let (head, path) = try writer.write(held.file, index: held.index, facts)
         // A rehearsal on another machine leaves its result beside the backups.
-        RehearsalNote.take(from: order.folder, to: directory)
+        let rehearsalWarning = RehearsalNote.take(from: order.folder, to: directory)
         last.data = LastBackup.Data(
             moment: held.moment, position: head.position, place: path, verified: SystemClock.wallMilliseconds,
             behindSince: held.behindSince)
@@ -101,7 +101,7 @@ package struct BackupRun: Sendable {
         answer.keys = last.keys?.place
         answer.keysMadeAt = last.keys.map { Moments.text(milliseconds: $0.moment) }
         let present = try files.keyMark()
-        answer.warnings = [last.keyWarning(present), last.behindWarning].compactMap(\.self)
+        answer.warnings = [last.keyWarning(present), last.behindWarning, rehearsalWarning].compactMap(\.self)
         // Old data must not displace the backups that were made while the node was current.
         guard let keep = order.keep, held.behindSince == nil else { return }
         if let folder = order.keysFolder { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }

@@ -47,12 +47,19 @@ package struct LastBackup: Codable, Hashable, Sendable {
     /// Damage that the last check found; nil after a check without findings.
     var damage: Damage?
 
-    private static let limit = 1 << 20
+    /// True if the file exists, but cannot be read. The next backup writes it again.
+    private var isUnread = false
+
+    private enum CodingKeys: CodingKey { case data, keys, damage }
 
     package static func load(_ directory: NodeDirectory) -> LastBackup {
-        // Without the file, the node only warns too early.
-        let bytes = (try? SmallFile.read(directory.lastBackup, limit: limit)) ?? nil
-        return bytes.flatMap { BackupJSON.value($0) } ?? LastBackup()
+        do {
+            return try UnreadNote.value(at: directory.lastBackup) ?? LastBackup()
+        } catch {
+            var last = LastBackup()
+            last.isUnread = true
+            return last
+        }
     }
 
     func save(_ directory: NodeDirectory) throws(NodeError) {
@@ -72,10 +79,13 @@ package struct LastBackup: Codable, Hashable, Sendable {
     private static let patienceDays: UInt64 = 7
     private static let millisecondsOfDay: UInt64 = 86_400_000
 
-    /// Returns a warning if the last backup is old.
+    /// Returns a warning if the last backup is old or unknown.
     ///
     /// - Parameter began: time at which the node got its keys. A new node is not warned at once.
     func warning(now: UInt64, began: UInt64) -> String? {
+        if isUnread {
+            return "The last backup is unknown, because backup.json cannot be read. Make one: `esep backup create`."
+        }
         let days = (now - min(now, data?.moment ?? began)) / Self.millisecondsOfDay
         guard days >= Self.patienceDays else { return behindWarning }
         let what =
@@ -123,9 +133,12 @@ extension NodeStatusAnswer {
         backup = last.answer
         damage = last.damage?.answer
         if let warning = last.damage?.warning { warnings.append(warning) }
-        if let rehearsed = RehearsalNote.load(files.directory) {
-            rehearsal = rehearsed.answer
-            if let warning = rehearsed.warning(now: SystemClock.wallMilliseconds) { warnings.append(warning) }
+        do {
+            let rehearsed = try RehearsalNote.load(files.directory)
+            rehearsal = rehearsed?.answer
+            if let warning = rehearsed?.warning(now: SystemClock.wallMilliseconds) { warnings.append(warning) }
+        } catch {
+            warnings.append(RehearsalNote.warning(error))
         }
         let slot = try? FileManager.default.attributesOfItem(atPath: files.directory.epochSlot)
         let began =

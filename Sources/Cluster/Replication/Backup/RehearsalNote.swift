@@ -3,7 +3,6 @@ import Foundation
 import Glibc
 import Law
 package import NodeBase
-import Storage
 
 /// Result of the last rehearsal of a node's backups (`BackupRehearsal`), in the file `rehearsal.json` beside the
 /// backups. The node keeps its own copy, because the folder of the backups can be out of reach.
@@ -27,14 +26,16 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
         self.fault = fault
     }
 
-    private static let limit = 1 << 16
     private static let name = "/rehearsal.json"
 
-    static func load(_ directory: NodeDirectory) -> RehearsalNote? { load(directory.root.path) }
+    /// Returns nil if there was no rehearsal.
+    static func load(_ directory: NodeDirectory) throws(UnreadNote) -> RehearsalNote? {
+        try UnreadNote.value(at: directory.root.path + name)
+    }
 
-    private static func load(_ folder: String) -> RehearsalNote? {
-        // Without the file, the node only does not show the rehearsal.
-        ((try? SmallFile.read(folder + name, limit: limit)) ?? nil).flatMap { BackupJSON.value($0) }
+    /// Returns the warning about a result that cannot be read.
+    static func warning(_ unread: UnreadNote) -> String {
+        "The result of the last rehearsal is unknown, because \(unread.path) cannot be read. \(again)"
     }
 
     /// Writes the file as the owner of the folder, because the node must read it.
@@ -45,12 +46,20 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
         if geteuid() == 0, stat(folder, &status) == 0 { _ = lchown(path, status.st_uid, status.st_gid) }
     }
 
-    /// Copies a later result from the folder of the backups to the node's directory.
-    static func take(from folder: BackupFolder, to directory: NodeDirectory) {
-        guard let found = load(folder.path), found.mark == (try? folder.owner().mark),
-            found.moment > load(directory)?.moment ?? 0
-        else { return }
-        try? found.save(in: directory.root.path)
+    /// Copies a later result from the folder of the backups to the node's directory. Returns a warning if this fails.
+    static func take(from folder: BackupFolder, to directory: NodeDirectory) -> String? {
+        do {
+            // A sound result replaces one that cannot be read.
+            guard let found: RehearsalNote = try UnreadNote.value(at: folder.path + name),
+                found.mark == (try folder.owner().mark), found.moment > (try? load(directory))?.moment ?? 0
+            else { return nil }
+            try found.save(in: directory.root.path)
+            return nil
+        } catch let unread as UnreadNote {
+            return warning(unread)
+        } catch {
+            return "The result of the last rehearsal was not copied from \(folder.path): \(error)"
+        }
     }
 
     var answer: RehearsalAnswer {
@@ -61,14 +70,14 @@ package struct RehearsalNote: Codable, Hashable, Sendable {
 
     /// Days after which operators are reminded of the next rehearsal.
     private static let patienceDays: UInt64 = 100
+    private static let again = "Repeat it: `esep backup rehearse`."
 
     func warning(now: UInt64) -> String? {
         let days = (now - min(now, moment)) / 86_400_000
-        let again = "Repeat it: `esep backup rehearse`."
         if let fault {
             let what = fault.hasSuffix(".") ? String(fault.dropLast()) : fault
-            return "The last rehearsal of a restore found a fault: \(what). \(again)"
+            return "The last rehearsal of a restore found a fault: \(what). \(Self.again)"
         }
-        return days < Self.patienceDays ? nil : "The last rehearsal of a restore was \(days) days ago. \(again)"
+        return days < Self.patienceDays ? nil : "The last rehearsal of a restore was \(days) days ago. \(Self.again)"
     }
 }

@@ -58,16 +58,23 @@ package struct NodeReporting: Sendable {
         }
     }
 
+    /// Outcome of the last rehearsal. A result that cannot be read counts as a failure.
+    private var rehearsal: NodeReport.Outcome {
+        do {
+            guard let note = try RehearsalNote.load(files.directory) else { return .init() }
+            return note.fault == nil ? .init(milliseconds: note.moment) : .init(hasFailedSince: true)
+        } catch {
+            return .init(hasFailedSince: true)
+        }
+    }
+
     package var report: NodeReport {
         let backup = LastBackup.load(files.directory).data
-        let rehearsal = RehearsalNote.load(files.directory)
         var report = NodeReport(
             freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateEnd: certificate.identity.life.end,
             backup: .init(milliseconds: backup?.moment ?? 0, hasFailedSince: backups.answer.state == .failed),
-            rehearsal: .init(
-                milliseconds: rehearsal.flatMap { $0.fault == nil ? $0.moment : nil } ?? 0,
-                hasFailedSince: rehearsal?.fault != nil),
+            rehearsal: rehearsal,
             error: RecentMessages.shared.lastError.flatMap { message in
                 NodeReportAnswer.milliseconds(message.at).map {
                     .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))

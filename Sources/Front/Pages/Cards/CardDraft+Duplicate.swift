@@ -1,29 +1,47 @@
 import Contract
 import Law
 
+/// Reason to ask the officer before a card is registered.
+enum Duplicate: Hashable, Sendable {
+    /// Number of another record with a number that only one card may have.
+    case record(String)
+    /// The search has failed, so such a record may exist.
+    case unknown
+
+    /// Value of the hidden field after the officer was asked.
+    var mark: String { if case .record(let number) = self { number } else { "unknown" } }
+}
+
 /// Search for a registered card with the same number, before a second one is registered.
 extension CardDraft {
-    /// Name of the hidden field with the number of the record that the officer was asked about.
+    /// Name of the hidden field with the mark of what the officer was asked about.
     static let askedDuplicate = "asked~duplicate"
 
-    /// Returns the number of a record that the officer must compare first; nil if there is none.
-    func findDuplicate() async -> String? {
+    /// Returns what the officer must be asked about first; nil if there is nothing.
+    func findDuplicate() async -> Duplicate? {
+        var duplicate: Duplicate?
         for field in ownNumbers where typed.hasValue(field) {
             let query = ["number": typed[field.path], "kind": kind.code, "newest": "true", "limit": "5"]
-            let found: RecordListAnswer? = try? await visit.node.ask(.listRecords, query: query)
-            // A double click sends the same document again.
-            let other = found?.records.first { $0.state != "cancelled" && $0.document != documentID }
-            if let number = other?.provisional { return number == typed[Self.askedDuplicate] ? nil : number }
+            do {
+                let found: RecordListAnswer = try await visit.node.ask(.listRecords, query: query)
+                // A double click sends the same document again.
+                let other = found.records.first { $0.state != "cancelled" && $0.document != documentID }
+                guard let number = other?.provisional else { continue }
+                duplicate = .record(number)
+                break
+            } catch {
+                duplicate = .unknown
+            }
         }
-        return nil
+        return duplicate?.mark == typed[Self.askedDuplicate] ? nil : duplicate
     }
 
     /// Returns the same while the officer is typing. A search reads thousands of records, so only another number than
-    /// before leads to one.
-    func duplicateWhileTyping() async -> String? {
+    /// before, or a failure, leads to one.
+    func duplicateWhileTyping() async -> Duplicate? {
         let former = visit.unsent.form(of: self)
         let isSame = ownNumbers.allSatisfy { typed[$0.path] == former?.typed[$0.path] ?? "" }
-        return isSame ? former?.duplicate : await findDuplicate()
+        return isSame && former?.duplicate != .unknown ? former?.duplicate : await findDuplicate()
     }
 
     /// Numbers that the law allows on one card only, such as the registration number.

@@ -10,8 +10,7 @@ struct CardPage {
     var trouble: ProblemAnswer?
     /// Number of the card that was registered from this form before; nil if there is none.
     var known: String?
-    /// Number of another record with a number that only one card may have; nil if there is none.
-    var duplicate: String?
+    var duplicate: Duplicate?
 
     private var visit: Visit { draft.visit }
 
@@ -39,17 +38,18 @@ struct CardPage {
     /// Returns the errors with links to their fields. The focus goes there, so that screen readers say them first.
     private func notice(_ form: CardForm) -> HTML {
         if let known { return notice(Self.isKnown, known, Self.correctOrRepeat) }
-        if let duplicate { return notice(Self.isDuplicate, duplicate, Self.openOrRepeat) }
+        if case .record(let number)? = duplicate { return notice(Self.isDuplicate, number, Self.openOrRepeat) }
+        if duplicate == .unknown { return notice(Self.isUnsearched, nil, Self.checkOrRepeat) }
         if let trouble { return Refusal(trouble, visit).notice() }
         guard !form.remarks.errors.isEmpty else { return .empty }
         let open: HTML = "<div class=\"wide\"><div class=\"notice bad\" role=\"alert\" tabindex=\"-1\" autofocus>"
         return "\(open)<h2>\(visit(Self.refused))</h2>\(form.remarks.summary())</div></div>"
     }
 
-    /// Returns the number of a registered card, and what to do if this is another case.
-    private func notice(_ title: Labels, _ number: String, _ remedy: Labels) -> HTML {
+    /// Returns a title with the number of a registered card, and what to do if this is another case.
+    private func notice(_ title: Labels, _ number: String?, _ remedy: Labels) -> HTML {
         let open: HTML = "<div class=\"wide\"><div class=\"notice bad\" role=\"alert\" tabindex=\"-1\" autofocus>"
-        let record = ClerkWords(visit).link(toRecord: number)
+        let record = number.map { ClerkWords(visit).link(toRecord: $0) } ?? .empty
         return "\(open)<h2>\(visit(title)) \(record)</h2><p>\(visit(remedy))</p></div></div>"
     }
 
@@ -130,6 +130,14 @@ struct CardPage {
         en: "Nothing is registered yet. Open that card. If this is another case, register.",
         kk: "Әзірге ештеңе тіркелген жоқ. Ол карточканы ашып қараңыз. Бұл басқа іс болса, тіркеңіз.",
         ru: "Пока ничего не зарегистрировано. Откройте ту карточку. Если дело другое, зарегистрируйте.")
+    static let isUnsearched = Labels(
+        en: "The search for another card with this number has failed.",
+        kk: "Осы нөмірі бар басқа карточканы іздеу сәтсіз аяқталды.",
+        ru: "Не удалось проверить, нет ли другой карточки с таким номером.")
+    private static let checkOrRepeat = Labels(
+        en: "Nothing is registered yet. If you are sure that the case is new, register.",
+        kk: "Әзірге ештеңе тіркелген жоқ. Істің жаңа екеніне сенімді болсаңыз, тіркеңіз.",
+        ru: "Пока ничего не зарегистрировано. Если уверены, что дело новое, зарегистрируйте.")
     private static let toCorrect = Labels(en: "Errors to correct", kk: "Түзетілетін қателер", ru: "Исправьте ошибки")
     private static let ready = Labels(en: "Ready to register", kk: "Тіркеуге дайын", ru: "Готово к регистрации")
     private static let change = Labels(en: "Change", kk: "Өзгерту", ru: "Изменить")

@@ -4,8 +4,7 @@ import Law
 /// Check of a card while it is being filled in. A script asks for it and puts the remarks into the margin.
 struct LiveCheck {
     let draft: CardDraft
-    /// Number of another record with a number that only one card may have; nil if there is none.
-    var duplicate: String?
+    var duplicate: Duplicate?
 
     /// Name of a hidden field. The form has it after a full check, which also reports missing fields.
     static let showsMissing = "shows~missing"
@@ -37,13 +36,18 @@ struct LiveCheck {
         return .file(name: "check.json", type: "application/json", answer.bytes())
     }
 
-    /// Returns a remark beside the number that another record has, too.
+    /// Returns a remark beside the number that another record has or may have, too.
     private func double(_ field: Field) -> HTML {
         guard let duplicate, field.path == draft.ownNumbers.first(where: draft.typed.hasValue)?.path else {
             return .empty
         }
-        let record = ClerkWords(draft.visit).link(toRecord: duplicate)
-        let remark: HTML = "<p class=\"remark warn\">\(draft.visit(CardPage.isDuplicate)) \(record)</p>"
+        let visit = draft.visit
+        let text: HTML =
+            switch duplicate {
+            case .record(let number): "\(visit(CardPage.isDuplicate)) \(ClerkWords(visit).link(toRecord: number))"
+            case .unknown: "\(visit(CardPage.isUnsearched))"
+            }
+        let remark: HTML = "<p class=\"remark warn\">\(text)</p>"
         return "<div id=\"\(CardForm.id(field.path))-double-r\">\(remark)</div>"
     }
 

@@ -92,7 +92,7 @@ struct NewCard: Page {
     private func register(_ draft: CardDraft) async throws(ProblemAnswer) -> PageReply {
         if let duplicate = await draft.findDuplicate() {
             var page = CardPage(draft: draft, duplicate: duplicate)
-            page.draft.typed[CardDraft.askedDuplicate] = duplicate
+            page.draft.typed[CardDraft.askedDuplicate] = duplicate.mark
             return leave(page)
         }
         do throws(ProblemAnswer) {

@@ -27,7 +27,7 @@ package final class UnsentForms: Sendable {
         private(set) var problems: [DocumentProblemAnswer]?
         private(set) var trouble: ProblemAnswer?
         private(set) var known: String?
-        private(set) var duplicate: String?
+        private(set) var duplicate: Duplicate?
         /// Language of the problems.
         private(set) var language = Language.en
         let kind: String

@@ -202,7 +202,13 @@ package struct ApprovalOperations {
         let rules = rules
         return rules.waiting.compactMap { approval in
             let asker = Caller(officer: approval.officer)
-            guard let request = (try? secrets.request(approval.request)).flatMap({ StoredRequest(bytes: $0) }),
+            let bytes: [UInt8]?
+            do throws(NodeError) {
+                bytes = try secrets.request(approval.request)
+            } catch {
+                return "request \(approval.number) cannot be read, and may change an operator: see `esep approve list`"
+            }
+            guard let request = bytes.flatMap({ StoredRequest(bytes: $0) }),
                 let login = rules.operatorOpenToObjection(in: request, of: asker)
             else { return nil }
             let end = rules.objectionEnd(of: approval).text
