@@ -2,6 +2,7 @@ import ArgumentParser
 @testable import ClientCommands
 import Contract
 import Foundation
+import Law
 import TestSupport
 import Testing
 import esep
@@ -65,6 +66,23 @@ import esep
         #expect(result.state == .warning && result.line.hasSuffix("live=2 quorum=2 tolerated=0"), "\(result)")
         let stopped = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 1, live: 1, verdicts: [])
         #expect(PluginResult(stopped).state == .critical)
+    }
+
+    @Test func aLenientSettingIsNamedAndChangesNoExitStatus() {
+        var check = ClusterCheckAnswer(leader: "centre-1", quorum: 2, tolerated: 1, live: 3, verdicts: [])
+        check.lenientSettings = Setting.lenient { $0 == .takesUnregisteredSenders || $0 == .answersLooksWithoutBasis }
+        for option in ["--unregistered-senders refuse", "--looks-without-basis refuse", "--officers required"] {
+            #expect(check.lenientSettings.count { $0.contains(option) } == 1)
+        }
+        #expect(PluginResult(check).state == .ok)
+        let strict = Setting.lenient { $0 == .requiresOfficers }
+        #expect(!strict.contains { $0.contains(/--(officers|looks-without-basis|unregistered-senders)/) })
+    }
+
+    @Test func aSuspensionNamesTheNodesThatItDoesNotReach() {
+        let answer = SuspensionAnswer(login: "a", isSuspended: true, isDisabled: false, otherNodes: ["kz-75-2"])
+        let text = OfficerText.text(answer)
+        #expect(text.contains("does not reach kz-75-2") && text.contains("`esep officer disable a`"))
     }
 
     /// `qrencode` is replaced by a program that prints its arguments and its input.

@@ -72,7 +72,7 @@ extension ProcessTests {
             "centre member replace",
             "centre member transfer", "centre recover go-on", "cluster token", "desk answer", "desk take",
             "discrepancy resolve", "generate", "node stop", "node trust-clock", "officer add", "officer disable",
-            "officer add-list", "officer reset-list",
+            "officer add-list", "officer reset-list", "officer suspend", "officer resume",
             "officer password", "officer reset", "officer token", "outbox confirm", "outbox release", "outbox take",
             "person link", "person part", "person review", "person unlink",
             "personal block", "personal certify", "personal destroy", "personal disclose", "personal hold",

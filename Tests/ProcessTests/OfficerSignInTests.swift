@@ -75,6 +75,42 @@ extension ProcessTests {
             }
         }
 
+        @Test func aSuspensionEndsSessionsAndLastsUntilTheNodeResumesTheLogin() throws {
+            let office = try Office()
+            let (cluster, seat) = (office.cluster, office.seat)
+            let first = try office.addRegistrar()
+            let act = ["--act", "30-k", "--basis", "dismissal"]
+            #expect(try cluster.centre.run(["officer", "suspend", "a.serikova"] + act).errors.contains("disable"))
+            let session = try #require(try office.signIn("a.serikova", first).json["session"].text)
+            #expect(cluster.centre.stop() == 0)
+            #expect(try seat.run(["officer", "suspend", "b.unknown"] + act).errors.contains("knows no officer"))
+            _ = try seat.done(["officer", "suspend", "a.serikova"] + act)
+            _ = try seat.done(["officer", "resume", "a.serikova"] + act)
+            #expect(try office.ask("GET", "/v1/records", session: session).status == 401, "no session comes back")
+            _ = try seat.done(["officer", "suspend", "a.serikova"] + act)
+            #expect(try office.signIn("a.serikova", first).status == 401)
+
+            // Neither a restart nor a new password from the centre ends the suspension.
+            seat.stop()
+            try cluster.centre.start()
+            var second = ""
+            try untilTrue("the centre gives a new password") {
+                second = try office.change("reset", "a.serikova", ["act": "18-o"])["password"].text ?? ""
+                return true
+            }
+            try seat.start()
+            try untilTrue("the decision has arrived") { try seat.done(["officer", "list"]).output.contains("18-o") }
+            #expect(try seat.done(["officer", "list"]).output.contains("suspended here"))
+            #expect(try seat.done(["node", "status"]).output.contains("not disabled at the centre"))
+            #expect(try office.signIn("a.serikova", second).status == 401)
+            _ = try seat.done(["officer", "resume", "a.serikova"] + act)
+            try untilTrue("the officer signs in") { try office.signIn("a.serikova", second).status == 201 }
+            try untilTrue("the centre's journal has the lines") {
+                let lines = try cluster.centre.json(["journal", "show", "--action", "officer.suspended"]).list
+                return lines.count == 2 && lines[0]["purpose"].text?.hasPrefix("a.serikova, act 30-k") == true
+            }
+        }
+
         @Test func aRegistrarSignsInWithoutTheCentreAndADisabledOneNoMore() throws {
             let office = try Office()
             let (cluster, seat) = (office.cluster, office.seat)

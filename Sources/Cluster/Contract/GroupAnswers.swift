@@ -193,9 +193,12 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var warnings: [String] = []
     /// Sentence with the number of territories whose cards do not arrive; absent if all arrive.
     @OptionalMember package var arrivals: String?
+    /// Sentences about settings that still allow what they could refuse.
+    @OptionalMember package var lenientSettings: [String] = []
 
     private enum CodingKeys: String, CodingKey {
         case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
+        case lenientSettings
     }
 
     package init(

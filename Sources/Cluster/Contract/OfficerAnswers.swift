@@ -30,6 +30,8 @@ package struct OfficerAnswer: PlainAnswer, DescribedValue {
     /// Last day on which the officer may sign in; empty if there is none.
     package var to: String
     package var isDisabled: Bool
+    /// True if the node that answers has suspended the login.
+    @OptionalMember package var isSuspended = false
     package var hasPassword: Bool
     package var hasCertificate: Bool
     /// True if the officer was not reset since the authority was replaced, so a thief may have hash and secret.

@@ -82,7 +82,7 @@ struct ClusterCheckCommand: Command {
             Exit 0: every checked node can be restarted; 1: at least one cannot. With --nagios, exit 0: good; 1: the \
             centre tolerates no further failure, or there is a warning, such as a certificate that expires within 60 \
             days; 2: no quorum or no leader; 3: unknown, because the node refuses your request, for example after the \
-            end of your session.
+            end of your session. Settings that still allow what they could refuse are listed, and change no exit status.
 
               esep cluster check --node centre-2 --data centre-1
 
@@ -163,6 +163,7 @@ struct ClusterCheckCommand: Command {
                     + "can still fail: \(check.spare)")
             if let arrivals = check.arrivals { Console.say(arrivals) }
             for warning in check.warnings { Console.say("warning: \(warning)") }
+            for setting in check.lenientSettings { Console.say("setting: \(setting)") }
         }
         if check.verdicts.contains(where: { !$0.isSafe }) { throw ExitCode(1) }
     }

@@ -102,6 +102,7 @@ package enum AccessTable {
         listOfficers        -         -          -       -         N   N       N        -
         changeOfficer       -         -          -       -         -   -       Sa?      -
         changeOfficers      -         -          -       -         -   -       Sa?      -
+        suspendOfficer      -         -          -       -         -   -       Sa       -
         resetOwnPassword    O         O          O       O         O   O       O        -
         signIn              O         O          O       O         O   O       O        O
         signOut             O         O          O       O         O   O       O        O

@@ -40,6 +40,12 @@ extension Operation {
             "Add a list of officers, or issue new passwords to them. At the centre only.",
             example: OfficerListRequest(verb: "reset", officers: [.init(login: "a.serikova")], act: exampleAct),
             answer: .one(OfficerListAnswer.self), requestBytes: Limits.officerListBytes))
+    package static let suspendOfficer = Operation(
+        "suspendOfficer",
+        .post(
+            "/v1/node/suspensions", .operatorHere, "Suspend a login at this node of a territory, or resume it.",
+            traits: [.needsNoLeader], example: SuspensionRequest(verb: .suspend, login: "a.serikova", act: exampleAct),
+            answer: .one(SuspensionAnswer.self)))
     package static let listApprovals = Operation(
         "listApprovals",
         .get(
@@ -65,8 +71,7 @@ extension Operation {
             traits: [.needsNoLeader], answer: .one(DeskAnswer.self)))
 
     static let officers = [
-        signIn, signOut, resetOwnPassword, listOfficers, changeOfficer, changeOfficers, listApprovals, decideApproval,
-        showTerritory,
-        showDesk,
+        signIn, signOut, resetOwnPassword, listOfficers, changeOfficer, changeOfficers, suspendOfficer, listApprovals,
+        decideApproval, showTerritory, showDesk,
     ]
 }

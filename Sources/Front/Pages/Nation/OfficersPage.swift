@@ -55,7 +55,8 @@ struct OfficersPage: Page {
             let place = officer.territory.isEmpty ? "" : ", " + FormTexts.territory(officer.territory, visit)
             let post = [officer.post, officer.body].filter { !$0.isEmpty }.joined(separator: ", ")
             let last = officer.to.isEmpty ? "" : visit.day(officer.to)
-            let days = officer.isDisabled ? visit(Self.disabled) : visit.day(officer.from) + " – " + last
+            let ended = officer.isDisabled ? Self.disabled : officer.isSuspended ? Self.suspended : nil
+            let days = ended.map { visit($0) } ?? visit.day(officer.from) + " – " + last
             return """
                 <tr><th scope="row">\(officer.name)<br><span class="hint">\(officer.login)</span></th>\
                 <td>\(post)</td><td>\(role)\(place)</td><td>\(days)</td></tr>
@@ -79,4 +80,6 @@ struct OfficersPage: Page {
     static let role = Labels(en: "Role", kk: "Рөлі", ru: "Роль")
     private static let days = Labels(en: "Active", kk: "Жарамды", ru: "Доступ")
     private static let disabled = Labels(en: "disabled", kk: "рұқсаты тоқтатылған", ru: "отключён")
+    private static let suspended = Labels(
+        en: "suspended at this node", kk: "осы торапта тоқтатыла тұрған", ru: "приостановлен на этом узле")
 }

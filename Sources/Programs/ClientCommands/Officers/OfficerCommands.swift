@@ -14,7 +14,7 @@ package struct OfficerCommands: AsyncParsableCommand {
             """,
         subcommands: [
             OfficerAdd.self, OfficerList.self, OfficerDisable.self, OfficerReset.self, OfficerToken.self,
-            OfficerPassword.self, OfficerAddList.self, OfficerResetList.self,
+            OfficerPassword.self, OfficerAddList.self, OfficerResetList.self, OfficerSuspend.self, OfficerResume.self,
         ])
 
     package init() {}
@@ -121,7 +121,8 @@ struct OfficerDisable: Command {
         discussion: """
             The officer's sessions, password, certificate and tokens end at every node that has received the decision. \
             `esep officer reset` enables the officer again. An operator, a supervisor or a dpo is disabled when \
-            another operator agrees. For an operator, three days without an objection are enough.
+            another operator agrees. For an operator, three days without an objection are enough. At a territory's \
+            node without a line, use `esep officer suspend`.
 
               esep officer disable a.serikova --act 30-k --basis "dismissal" \\
                 --data centre

@@ -19,6 +19,7 @@ enum OfficerText {
     }
 
     private static func state(_ officer: OfficerAnswer, on day: Day) -> String {
+        if officer.isSuspended { return officer.isDisabled ? "disabled, suspended here" : "suspended here" }
         if officer.isDisabled { return "disabled" }
         // Days in ISO 8601 have the order of their texts.
         if day.text < officer.from { return "from \(officer.from)" }

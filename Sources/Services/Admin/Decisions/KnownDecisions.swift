@@ -15,10 +15,12 @@ extension LawInForce {
 
     var configAnswer: ConfigAnswer { ConfigAnswer(isOn: current.isOn) }
 
-    var officerAnswers: [OfficerAnswer] {
+    func officerAnswers(suspended: Set<String>) -> [OfficerAnswer] {
         let register = current.officers
         return register.list.compactMap { officer in
-            register.acts[officer.login].map { OfficerAnswer(officer, $0, in: register) }
+            var answer = register.acts[officer.login].map { OfficerAnswer(officer, $0, in: register) }
+            answer?.isSuspended = suspended.contains(officer.login)
+            return answer
         }
     }
 
@@ -67,9 +69,10 @@ package struct KnownDecisions {
         self.stored = stored
     }
 
-    package func add(to handlers: inout Handlers) {
+    /// - Parameter suspended: returns the logins that are suspended at this node.
+    package func add(to handlers: inout Handlers, suspended: @escaping @Sendable () -> Set<String> = { [] }) {
         handlers[.listSenders] = { _ throws(NodeError) in .list(law.senderAnswers) }
-        handlers[.listOfficers] = { _ throws(NodeError) in .list(law.officerAnswers) }
+        handlers[.listOfficers] = { _ throws(NodeError) in .list(law.officerAnswers(suspended: suspended())) }
         handlers[.showConfig] = { _ throws(NodeError) in .value(law.configAnswer) }
         handlers[.listEditions] = { _ throws(NodeError) in .list(law.editionAnswers) }
         handlers[.showEdition] = { call throws(NodeError) in

@@ -42,6 +42,11 @@ package struct OfficerOperations {
     package func add(to handlers: inout Handlers) {
         handlers[.changeOfficer] = { call throws(NodeError) in try await change(call) }
         handlers[.changeOfficers] = { call throws(NodeError) in try await change(call) }
+        handlers[.suspendOfficer] = { _ throws(NodeError) in
+            throw NodeError(
+                .wrongRole, "Only a territory's node suspends officers. Nothing was changed.",
+                remedy: "At the centre, run `esep officer disable`.")
+        }
         handlers[.resetOwnPassword] = { call throws(NodeError) in
             // Programs of earlier releases send no body.
             guard !call.body.isEmpty else { throw NodeError.lacksPresentPassword }

@@ -2,11 +2,13 @@ import Accounts
 package import CentreState
 package import Consensus
 package import Contract
+import Law
 package import NodeBase
 import Records
 package import Replication
 import Roles
 import Storage
+import TerritoryShard
 import Wire
 
 /// Operations about the centre's group: status, and changes of the members.
@@ -309,6 +311,7 @@ package struct MemberOperations {
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
         check.warnings = arrivals.concerns + warnings()
+        check.lenientSettings = Setting.lenient(isOn: decisions.law.current.isOn)
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")
         if !awaited.isEmpty {
             check.warnings.append(

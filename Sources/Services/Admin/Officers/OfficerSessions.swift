@@ -50,6 +50,8 @@ struct OfficerSessions {
 
     mutating func close(_ value: String) { sessions[Self.hash(of: value)] = nil }
 
+    mutating func close(of login: String) { drop(beyond: 0) { $0.login == login } }
+
     private mutating func drop(beyond most: Int, _ isCounted: (Session) -> Bool) {
         let counted = sessions.filter { isCounted($0.value) }
         guard counted.count > most else { return }

@@ -5,6 +5,7 @@ package import NodeBase
 package import Replication
 import Roles
 package import Storage
+import Synchronization
 package import TerritoryShard
 package import Transport
 import Vault
@@ -46,8 +47,9 @@ extension SignIns {
     /// Desk of a territory's node.
     package convenience init(
         territory node: TerritoryNode, drafters: DrafterPool, level: LevelInForce, _ logger: Logger
-    ) {
+    ) throws(NodeError) {
         let keyring = node.keyring
+        let suspended = try NodeError.translated(OfficerSuspension.logins(in: keyring))
         let clock = SystemClock()
         self.init(
             Parts(
@@ -61,5 +63,6 @@ extension SignIns {
                     return try await node.askCentre(question.bytes, patience: .seconds(10))
                 },
                 claimCode: nil, logger: logger, moment: { clock.moment }))
+        state.withLock { $0.suspended = suspended }
     }
 }

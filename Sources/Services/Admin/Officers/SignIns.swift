@@ -34,6 +34,8 @@ package final class SignIns: OfficerService {
 
     struct State {
         var sessions = OfficerSessions()
+        /// Logins that this node refuses by its own decision (`OfficerSuspension`).
+        var suspended: Set<String> = []
         var pauses = SignInPauses()
         var budget = RefusalBudget()
         var codes = UsedCodes()
@@ -81,16 +83,17 @@ package final class SignIns: OfficerService {
         return answer
     }
 
-    /// Warnings for operators about officers whose password somebody else may have.
+    /// Warnings for operators about suspended officers, and about those whose password somebody else may have.
     package var warnings: [String] {
         let (officers, now) = (register.officers.values, parts.moment().steadyMilliseconds)
         let logins = state.withLock { state in
             officers.filter { state.codePauses.wrong(with: $0.credential, at: now) > 0 }.map(\.login)
         }
-        return logins.sorted().map { login in
+        let guessed = logins.sorted().map { login in
             "Too many wrong one-time codes were given with the password of \(login). "
                 + "If the officer did not do it, run `esep officer reset \(login)`."
         }
+        return guessed + suspensionWarnings
     }
 
     /// Returns the officer with this login, who wants a new password and proves the present one.
@@ -278,10 +281,10 @@ package final class SignIns: OfficerService {
 
     private func isHere(_ officer: Officer) -> Bool { parts.territory.map { $0 == officer.territory } ?? true }
 
-    /// Returns nil if the officer may not sign in today, or has a role that this program does not know.
+    /// Returns nil if the officer may not sign in here today, or has a role that this program does not know.
     private func identified(_ officer: Officer) -> KnownOfficer? {
         guard officer.isActive(on: Day(milliseconds: parts.moment().wallMilliseconds)),
-            let role = OfficerRole(rawValue: officer.role)
+            !suspended.contains(officer.login), let role = OfficerRole(rawValue: officer.role)
         else { return nil }
         return KnownOfficer(
             login: officer.login, role: role, territory: officer.territory,

@@ -87,7 +87,8 @@ extension TerritoryService {
         var handlers = localHandlers
         KnownDecisions(law: law, configuration: files.configuration) { [store = node.store] () throws(StorageError) in
             try store.decisions().filter { $0.refused == nil }.map(\.decision)
-        }.add(to: &handlers)
+        }.add(to: &handlers) { [signIns] in signIns.suspended }
+        OfficerSuspension(node: node, desk: signIns).add(to: &handlers)
         backups.add(to: &handlers)
         addBundles(to: &handlers)
         handlers[.showTerritory] = { _ throws(NodeError) in .value(try await self.ownTerritory()) }

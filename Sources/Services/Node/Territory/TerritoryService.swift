@@ -39,6 +39,8 @@ final class TerritoryService: SignalledNode, DocumentService {
     let lastContact: LastContact
     let refusedCards: RefusedCards
     private let salt: UInt64
+    /// Made before the salt is drawn, so that no jump between the two is missed.
+    private let jumps = ClockJumps()
     let stopping = StopSignal()
     private let reseating: TerritoryReseating
     private let indexing: TerritoryIndexing
@@ -82,7 +84,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         indexing = parts.indexing
         forms = UnsentFormRows(files, logger)
         backups = Backups(files, of: node, level: levelInForce, logger: logger)
-        signIns = SignIns(territory: node, drafters: drafters, level: levelInForce, logger)
+        signIns = try SignIns(territory: node, drafters: drafters, level: levelInForce, logger)
         partnerLink = partner.map { _ in
             PartnerLink(node: node, configuration, certificate: own, level: levelInForce, logger: logger)
         }
@@ -110,6 +112,9 @@ final class TerritoryService: SignalledNode, DocumentService {
                     await self.link.run()
                 }
                 group.addTask { await self.tick() }
+                group.addTask {
+                    await self.jumps.watch(self.logger) { self.reseating.awaitsRestart.withLock { $0 = true } }
+                }
                 if let partnerLink { group.addTask { await partnerLink.run() } }
                 group.addTask { await self.reportWrongCodes() }
                 group.addTask(executorPreference: BlockingThread.erasures) { await self.tendErasures() }

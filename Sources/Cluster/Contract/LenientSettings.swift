@@ -1,0 +1,27 @@
+package import Law
+
+extension Setting {
+    /// Returns a sentence for each setting that still allows what it could refuse.
+    ///
+    /// These sentences are no warnings, so they change no exit status: released programs need the lenient values.
+    package static func lenient(isOn: (Setting) -> Bool) -> [String] {
+        allCases.compactMap { setting in
+            let (strict, effect, option) = setting.leniency
+            return isOn(setting) == strict ? nil : "\(effect). To end this: `esep cluster config \(option)`."
+        }
+    }
+
+    private var leniency: (strict: Bool, effect: String, option: String) {
+        switch self {
+        case .takesUnregisteredSenders:
+            (false, "Documents of unregistered senders are accepted", "--unregistered-senders refuse")
+        case .answersLooksWithoutBasis:
+            (false, "Personal data can be read without a basis", "--looks-without-basis refuse")
+        case .requiresOfficers:
+            (
+                true, "Officers are optional, so the system account of a node can do everything alone",
+                "--officers required"
+            )
+        }
+    }
+}
