@@ -12,13 +12,16 @@ package struct PersonalPlanRequest: PlainRequest, DescribedValue {
     @OptionalMember package var records: [String]
     /// True to search the texts of all other records, too. One answer has a part of them.
     @OptionalMember package var searchesAll: Bool
+    /// True to list the records that hold free text in clear, instead of the data of a person. One answer has a part.
+    @OptionalMember package var listsClearTexts: Bool = false
     /// Place from which such a search continues: `next` of the answer before.
     @OptionalMember package var after: String?
     package var basis: String
     package var purpose: String
 
     private enum CodingKeys: String, CodingKey {
-        case iin, bin, subject, matter, records, searchesAll = "search_all", after, basis, purpose
+        case iin, bin, subject, matter, records, searchesAll = "search_all", listsClearTexts = "clear_texts"
+        case after, basis, purpose
     }
 
     package init(
@@ -74,6 +77,9 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
         package var restrictions: [RestrictionAnswer]
         /// Free texts in which names or numbers of persons were found.
         package var texts: [PersonalTextAnswer]
+        /// Fields whose free text was stored in clear, below level 5. An act hides it in answers, but it stays in the
+        /// files of the nodes.
+        @OptionalMember package var clearTexts: [String] = []
 
         package init(
             number: String, kind: String, territory: String, namesOthers: Bool, isTextOnly: Bool = false,

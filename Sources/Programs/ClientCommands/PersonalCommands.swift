@@ -57,17 +57,22 @@ struct PersonalPlan: NodeCommand {
 
             Other records can name the person in a text, too. --search-all opens the texts of all records, which \
             takes minutes for a million. It finds the person's numbers, and two names side by side: Akhmetov Y.
+
+            Cards from before level 5 can have free text in clear. An act hides it in answers, but it stays in the \
+            files of the nodes. --clear-texts lists all such records.
             """)
 
     @OptionGroup var data: PersonalData
     @Option(help: "The number of a matter, to see whose data it blocks.") var matter: UInt64?
     @Flag(help: "Also search the texts of all other records. Needs --iin or --bin alone.") var searchAll = false
+    @Flag(help: "List the records that hold free text in clear, instead of the data of a person.")
+    var clearTexts = false
     @Option(help: "The legal basis of this query, for the journal.") var basis: String
     @Option(help: "The purpose of this query, for the journal.") var purpose: String
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
-        if matter == nil { try data.requireAny() }
+        if matter == nil, !clearTexts { try data.requireAny() }
         guard !searchAll || data.records.isEmpty else {
             throw ValidationError("--search-all reads all records: leave --record out.")
         }
@@ -75,11 +80,15 @@ struct PersonalPlan: NodeCommand {
 
     func execute() async throws {
         let (iin, bin) = try data.numbers()
-        let request = PersonalPlanRequest(
+        var request = PersonalPlanRequest(
             iin: iin, bin: bin, subject: data.subject, matter: matter, records: data.records, searchesAll: searchAll,
             basis: basis, purpose: purpose)
-        let answer = try await connection.withClient { try await read(request, $0) }
+        request.listsClearTexts = clearTexts
+        let answer = try await connection.withClient { [request] in try await read(request, $0) }
         guard !json else { return Console.say(answer.json) }
+        guard !clearTexts else {
+            return Console.say(PlanText.clearTexts(answer) ?? "No record holds free text in clear.")
+        }
         if let unread = answer.unreadRecords {
             Console.say(
                 """
@@ -117,6 +126,7 @@ struct PersonalPlan: NodeCommand {
         }
         let texts = PlanText.text(answer)
         if !texts.isEmpty { Console.say("\n" + texts) }
+        if let clear = PlanText.clearTexts(answer) { Console.say("\n" + clear) }
         if searchAll, answer.records.contains(where: \.isTextOnly) {
             let records = answer.records.filter { !$0.isClaim }.map { one in
                 "--record \(one.number)" + (one.texts.contains(where: \.isOfOthers) ? " --keep-text \(one.number)" : "")
@@ -135,7 +145,7 @@ struct PersonalPlan: NodeCommand {
             let part: PersonalPlanAnswer = try await client.ask(.planPersonal, request)
             whole.add(part)
             request.after = part.next
-            if searchAll { bar.update(done: whole.searched, count: whole.searched) }
+            if searchAll || clearTexts { bar.update(done: whole.searched, count: whole.searched) }
         } while request.after != nil
         return whole
     }
@@ -380,6 +390,16 @@ enum PlanText {
             lines.append("Only the texts of the first records are shown. Name others with --record to see theirs.")
         }
         return lines.joined(separator: "\n")
+    }
+
+    /// Returns the records with free text in clear; nil if there are none.
+    static func clearTexts(_ plan: PersonalPlanAnswer) -> String? {
+        let records = plan.records.filter { !$0.clearTexts.isEmpty }
+        guard !records.isEmpty else { return nil }
+        var table = Table(.text("record"), .text("kind"), .text("territory"), .text("text in clear"))
+        for one in records { table.add(one.number, one.kind, one.territory, one.clearTexts.joined(separator: ", ")) }
+        return table.text
+            + "\nThese texts are from before level 5. An act hides them in answers, but they stay in files and backups."
     }
 
     private static func marked(_ text: PersonalTextAnswer) -> String {

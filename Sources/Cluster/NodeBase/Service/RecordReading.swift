@@ -28,6 +28,16 @@ package struct ReadDocument: OpenedDocument {
     }
 
     package var openedWrites: [Write] { opened.flatMap(\.writes) }
+
+    /// Returns the values of sealed fields. Below level 5, some free texts were stored in clear.
+    package func sealedWrites(of kind: CardKind) -> [Write] {
+        entry.writes.filter { $0.value != nil && kind.placement(of: $0.field) == .text } + openedWrites
+    }
+
+    /// Removes those free texts, so that answers hide them together with the sealed ones.
+    mutating func hideClearTexts(of kind: CardKind) {
+        entry.writes.removeAll { $0.value != nil && kind.placement(of: $0.field) == .text }
+    }
 }
 
 /// Values of one field. A set field has several. Any other field has one, even during a discrepancy.
@@ -121,6 +131,7 @@ package struct ReadRecord {
         var record = self
         for place in record.documents.indices {
             record.documents[place].opened.removeAll { $0.slot != SealedBlock.numbersSlot }
+            record.documents[place].hideClearTexts(of: kind)
         }
         record.whole = nil
         return record

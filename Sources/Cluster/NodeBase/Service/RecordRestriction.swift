@@ -14,6 +14,9 @@ extension ReadRecord {
         return documents.map { document in
             var document = document
             let (record, opens) = (document.entry.record, document.entry.act.opens)
+            if closures.contains(where: { $0.includes(0, of: record, in: document.at, opens: opens) }) {
+                document.hideClearTexts(of: kind)
+            }
             document.opened.removeAll { block in
                 closures.contains { $0.includes(block.slot, of: record, in: document.at, opens: opens) }
                     || rewritten.contains { $0.at == document.at && $0.slot == block.slot }

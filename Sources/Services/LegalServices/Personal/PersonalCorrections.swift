@@ -134,7 +134,7 @@ extension ReadRecord {
     ///
     /// - Parameter merged: the record with the data that this one hides. They stay as they are.
     func changesRestoringTexts(in merged: Records.RecordView) -> (changes: [FieldChange], disputed: [String]) {
-        let texts = TextsBeforeCleaning(documents)
+        let texts = TextsBeforeCleaning(documents, kind)
         var changes: [FieldChange] = []
         var disputed: [String] = []
         for state in merged.fields {
@@ -166,10 +166,11 @@ private struct TextsBeforeCleaning {
     private var written: [LogAddress: Set<FieldValue>] = [:]
     private var replaced: [LogAddress: [Dot]] = [:]
 
-    init(_ documents: [ReadDocument]) {
+    init(_ documents: [ReadDocument], _ kind: CardKind) {
         for document in documents {
-            for write in document.openedWrites { writes[Dot(at: document.at, place: write.place)] = write }
-            written[document.at] = Set(document.openedWrites.values.all)
+            let sealed = document.sealedWrites(of: kind)
+            for write in sealed { writes[Dot(at: document.at, place: write.place)] = write }
+            written[document.at] = Set(sealed.values.all)
             replaced[document.at] = (document.entry.writes + document.openedWrites).flatMap(\.replaces)
         }
     }

@@ -21,6 +21,7 @@ struct PersonalPlans {
         var caller = caller
         (caller.basis, caller.purpose) = (request.basis, request.purpose)
         let position = try await acts.vouched()
+        if request.listsClearTexts { return try await clearTexts(request, at: position, caller) }
         let person = try scope.person(iin: request.iin, bin: request.bin, subject: request.subject, in: request.records)
         let texts = try PersonalTexts(store, queries, about: person)
         let own = request.after == nil ? try lines(about: person, request) : []
@@ -52,6 +53,9 @@ struct PersonalPlans {
                     texts: found.byRecord[line.anchor] ?? [])
             }, areTextsCut: found.isCut, searched: UInt64(search.count),
             next: search.next.map { ConfirmedNumber($0).text })
+        for (place, line) in (own + search.lines).enumerated() where hidden.isDisjoint(with: line.subjects) {
+            answer.records[place].clearTexts = try NodeError.translated(store.texts.clearFields(of: line.anchor))
+        }
         let unread = try NodeError.translated(store.unread.count())
         if unread > 0 { answer.unreadRecords = UInt64(unread) }
         // The later parts of a search of all texts name no persons.
@@ -68,6 +72,45 @@ struct PersonalPlans {
             answer.persons.append(shown)
         }
         return answer
+    }
+
+    /// Lists the records that hold free text in clear, with the fields. The answer has no text and names no person.
+    private func clearTexts(
+        _ request: PersonalPlanRequest, at position: UInt64, _ caller: Caller
+    ) async throws(NodeError) -> PersonalPlanAnswer {
+        var alone = PersonalPlanRequest(after: request.after, basis: request.basis, purpose: request.purpose)
+        alone.listsClearTexts = true
+        guard request == alone else {
+            throw NodeError(
+                .invalid, "The list of texts in clear is about all records. Nothing was shown.",
+                remedy: "Give `clear_texts` alone.", field: "clear_texts")
+        }
+        guard law.catalogue.level >= 5 else {
+            throw NodeError(
+                .refused, "Below level 5, new cards still have free text in clear. Nothing was shown.",
+                remedy: "Upgrade all nodes of the centre first.", field: "clear_texts")
+        }
+        let part = try await PersonalTextSearch(store: store).findClear(after: try Self.place(of: request))
+        try await acts.journal("personal.plan", [], at: position, terms: "clear texts", caller)
+        var answer = PersonalPlanAnswer(
+            records: [], searched: UInt64(part.count), next: part.next.map { ConfirmedNumber($0).text })
+        for line in part.lines {
+            var record = PersonalPlanAnswer.Record(
+                number: ConfirmedNumber(line.confirmed).text, kind: line.kind, territory: line.territory,
+                namesOthers: line.namesOthers,
+                restrictions: law.current.personal.closures(of: line.record).map(RestrictionAnswer.init))
+            record.clearTexts = try NodeError.translated(store.texts.clearFields(of: line.anchor))
+            answer.records.append(record)
+        }
+        return answer
+    }
+
+    /// Returns the record after which a search continues.
+    private static func place(of request: PersonalPlanRequest) throws(NodeError) -> Serial? {
+        try request.after.map { text throws(NodeError) in
+            guard let number = ConfirmedNumber(text) else { throw .wrongCursor(text) }
+            return number.number
+        }
     }
 
     /// Returns the IINs and the numbers of identity documents.
@@ -119,12 +162,8 @@ struct PersonalPlans {
         }
         guard let person, request.records.isEmpty else { throw .strangeSearch }
         try person.requireOne()
-        let after = try request.after.map { text throws(NodeError) in
-            guard let number = ConfirmedNumber(text) else { throw .wrongCursor(text) }
-            return number.number
-        }
-        let own = Set(person.lines.map(\.anchor))
-        return try await PersonalTextSearch(store: store, person: texts.person ?? [], own: own).find(after: after)
+        return try await PersonalTextSearch(store: store)
+            .find(texts.person ?? [], besides: Set(person.lines.map(\.anchor)), after: try Self.place(of: request))
     }
 }
 

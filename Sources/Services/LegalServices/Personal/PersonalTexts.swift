@@ -105,7 +105,8 @@ struct PersonalTexts {
         }
         // The name can be in a text from before a correction, which the history still shows. An act about the person
         // closes all texts of the person's records, but not the data of others there.
-        values += record.documents.flatMap(\.openedWrites).compactMap { one -> (FieldNumber, Value)? in
+        let written = record.documents.flatMap { $0.sealedWrites(of: record.kind) }
+        values += written.compactMap { one -> (FieldNumber, Value)? in
             guard let value = one.value, let field = record.kind.field(one.field),
                 source.line.isTextOnly && field.placement == .text || PartRewriting.slot(of: field) ?? 0 > 0,
                 !values.contains(where: { $0 == (one.field, value) })
@@ -135,10 +136,10 @@ struct PersonalTexts {
         sealed(values, of: kind).flatMap { field, value in texts(in: value, of: field).map { $0.text } }
     }
 
-    /// Returns the sealed values that describe the record and not one document, with their fields.
+    /// Returns the sealed values with their fields.
     private static func sealed(_ values: [(FieldNumber, Value)], of kind: CardKind) -> [(Field, Value)] {
         values.compactMap { number, value in
-            kind.field(number).flatMap { $0.placement == .clear || $0.isOfAct ? nil : ($0, value) }
+            kind.field(number).flatMap { $0.placement == .clear ? nil : ($0, value) }
         }
     }
 

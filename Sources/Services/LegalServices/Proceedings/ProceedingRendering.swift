@@ -74,25 +74,39 @@ package struct ProceedingRendering {
     /// - Parameters:
     ///   - record: the last step, with the values that the journal allows to show.
     ///   - officer: the officer who signs; nil if the paper leaves room for the name.
-    ///   - caller: an analyst sees no person, so the paper then leaves room for the addressee.
+    ///   - caller: an analyst sees no person, so the paper then leaves room for the addressee and for free texts.
     ///   - answer: text that the release gate has released; nil for a letter without it.
     package func letter(
         _ found: FoundProceeding, step record: ReadRecord, opening: ReadRecord, from officer: Officer?,
         for caller: Caller, answer: String? = nil
     ) throws(NodeError) -> String {
+        let seesPersons = caller.reach != .decided
+        func card(_ record: ReadRecord) -> (CardKind, Values) {
+            (record.kind, seesPersons ? record.values : record.valuesWithGaps)
+        }
         let letter = LetterText(
-            proceeding: found.state.proceeding, edition: found.edition, step: (record.kind, record.values),
-            opening: (opening.kind, opening.values), number: found.number(of: found.state.last),
+            proceeding: found.state.proceeding, edition: found.edition, step: card(record),
+            opening: card(opening), number: found.number(of: found.state.last),
             until: found.state.until, answer: answer)
         let paper = letter.paper(
             in: language, on: found.state.last.accepted, from: officer?.body ?? "",
-            signedBy: officer?.nameWithPost ?? "", namesAddressee: caller.reach != .decided)
+            signedBy: officer?.nameWithPost ?? "", namesAddressee: seesPersons)
         guard let paper else {
             throw NodeError(
                 .notFound, "This proceeding has no letter about its last step.",
                 remedy: "`esep desk show` shows the state and the possible steps.", field: "number", words: .noLetter)
         }
         return paper
+    }
+}
+
+extension ReadRecord {
+    /// Present values with a gap in place of each sealed one. The letter keeps its sentences, and shows what it lacks.
+    fileprivate var valuesWithGaps: Values {
+        Values(
+            values.all.map {
+                kind.placement(of: $0.field) == .clear ? $0 : FieldValue(field: $0.field, value: .text("________"))
+            })
     }
 }
 

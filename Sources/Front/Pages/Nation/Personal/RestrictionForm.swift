@@ -101,8 +101,10 @@ struct RestrictionForm {
             <span>\(visit(Self.keep))</span></label>
             """
         let note = visit(record.hasOthersInText ? Self.othersRemain : Self.onlyPerson)
+        let clear: HTML = "<p class=\"remark warn\">\(visit(Self.inClear))</p>"
         return """
             <section class="panel"><h3>\(visit(Self.textOf)) \(record.number)</h3><p class="note">\(note)</p>\
+            \(clear, if: !record.clearTexts.isEmpty)\
             <dl class="given">\(lines)</dl>\(keep, if: record.hasOthersInText && mayBlock)</section>
             """
     }
@@ -148,6 +150,10 @@ struct RestrictionForm {
         en: "No others were found in the text. It goes with the data of the person.",
         kk: "Мәтінде басқа адамдар табылмады. Ол адамның деректерімен бірге кетеді.",
         ru: "Других лиц в тексте не найдено. Он уйдёт вместе с данными лица.")
+    private static let inClear = Labels(
+        en: "This card has older text that is not sealed. An act hides it, but it stays in the files.",
+        kk: "Бұл карточкада шифрланбаған ескі мәтін бар. Акт оны жасырады, бірақ ол файлдарда қалады.",
+        ru: "В этой карточке есть старый незашифрованный текст. Акт скроет его, но в файлах он останется.")
     private static let textsCut = Labels(
         en: "Texts are shown for the first records only. Search for the numbers of the others to see theirs.",
         kk: "Мәтіндер тек алғашқы жазбалар бойынша көрсетілген. Қалғандарын нөмірлері бойынша іздеңіз.",
