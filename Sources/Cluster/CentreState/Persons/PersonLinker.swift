@@ -190,7 +190,13 @@ struct PersonLinker: CentreDuty {
         }
         // A person whose data are destroyed keeps the subject.
         if let held { return held }
-        let core = store.blind.token("nameless subject", "\(anchor)|\(party.slot)")
+        // Level 3 gave a destroyed person one number for all cards. Nothing else tells that they are about one person.
+        let name = former.map { "level 3|\($0.number)" } ?? "\(anchor)|\(party.slot)"
+        let core = store.blind.token("nameless subject", name)
+        if former != nil {
+            let known = try apply.values(of: core).map { SubjectNumber($0) }.first { try rows.place(of: $0) != nil }
+            if let known { return known }
+        }
         return try insert(StatedSubject(core: core, said: nil, store.blind), matter: 0, former: former)
     }
 

@@ -92,7 +92,7 @@ extension CentreAccounts {
         package var present: StoredAccount?
     }
 
-    /// Returns the account entries whose state the last derivation has changed, by type and scope; at most `limit`.
+    /// Returns the account entries whose state the last derivation has changed, by type and number; at most `limit`.
     /// Returns none while a derivation runs, because it may still reach the other cards of an entry.
     ///
     /// - Parameter blocked: subjects whose entries are left out.
@@ -106,26 +106,34 @@ extension CentreAccounts {
                 """
                 SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict,
                     is_former
-                FROM changed_account WHERE ?1 IS NULL OR type = ?1 ORDER BY type, scope, subject, is_former DESC
+                FROM changed_account WHERE ?1 IS NULL OR type = ?1
+                ORDER BY type, year, serial, part, is_former DESC
                 """)
             rows.bind(type)
             defer { rows.reset() }
             var changes: [Change] = []
-            while let account = try Self.next(rows) {
-                if let subject = account.subject, blocked.contains(subject) { continue }
-                if rows.integer(12) != 0 {
-                    if changes.count == limit { break }
-                    changes.append(Change(former: account))
-                } else if let last = changes.last, last.present == nil, last.former?.scope == account.scope,
-                    last.former?.subject == account.subject
-                {
-                    changes[changes.count - 1].present = account
-                } else {
-                    if changes.count == limit { break }
-                    changes.append(Change(present: account))
+            var next = try Self.next(rows)
+            // New rules can move an entry to another scope or subject. Only its number stays.
+            while changes.count < limit, let first = next {
+                var change = rows.integer(12) != 0 ? Change(former: first) : Change(present: first)
+                next = try Self.next(rows)
+                if change.present == nil, next?.number == first.number, rows.integer(12) == 0 {
+                    change.present = next
+                    next = try Self.next(rows)
                 }
+                let subjects = [change.former?.subject, change.present?.subject].compactMap(\.self)
+                if blocked.isDisjoint(with: subjects), try isListed(change, connection) { changes.append(change) }
             }
             return changes
         }
+    }
+
+    private func isListed(_ change: Change, _ connection: Connection) throws -> Bool {
+        guard let former = change.former else { return true }
+        if let present = change.present { return !present.hasState(of: former) }
+        // A destruction deletes the rows of the card's present scopes. The former row can be in another scope.
+        return try !connection.holds(
+            "SELECT 1 FROM confirmed JOIN closed ON closed.record = confirmed.record WHERE confirmed.number = ?",
+            former.number.serial.packed)
     }
 }
