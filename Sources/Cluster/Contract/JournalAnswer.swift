@@ -1,6 +1,8 @@
 /// Element of `GET /v1/journal`.
 package struct JournalAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("JournalLine", Self.self)
+    /// Text in place of a basis or purpose that can name a person, for a role that sees no persons.
+    package static let hidden = "(hidden)"
 
     package var author: String
     package var index: UInt64

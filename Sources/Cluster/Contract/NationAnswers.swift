@@ -58,12 +58,11 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Subject", Self.self)
 
     package struct Record: PlainAnswer {
-        /// The confirmed number if it is known, otherwise the provisional one. Empty in the only element of a blocked
-        /// person, which stands for all records.
+        /// The confirmed number if it is known, otherwise the provisional one.
         package var number: String
         package var kind: String
         package var territory: String
-        /// Acts that hide personal data of the record, or that block the person.
+        /// Acts that hide personal data of the record.
         @OptionalMember package var restrictions: [RestrictionAnswer]
 
         package init(number: String, kind: String, territory: String, restrictions: [RestrictionAnswer] = []) {
@@ -157,11 +156,13 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var isApproximate: Bool = false
     /// True if too many others are like this person to compare all of them.
     @OptionalMember package var isPartlyCompared: Bool = false
+    /// Acts that block the person. The answer then leaves out names, records, and all entries but open searches.
+    @OptionalMember package var blockedBy: [RestrictionAnswer] = []
 
     private enum CodingKeys: String, CodingKey {
         case subject, linked, iin, bin, names, isOtherSpelling = "is_other_spelling", birth, records, accounts, bonds
         case foundBy = "found_by", perhaps, hasTooManyNamesakes = "has_too_many_namesakes", searchesLeftOut
-        case isCertain, isSomebodyElse, isApproximate, isPartlyCompared
+        case isCertain, isSomebodyElse, isApproximate, isPartlyCompared, blockedBy = "blocks"
     }
 
     package init(
@@ -186,13 +187,13 @@ package struct SubjectAnswer: PlainAnswer, DescribedValue {
 
     /// Creates an answer that tells only which acts block the person.
     package init(subject: String, blockedBy acts: [RestrictionAnswer]) {
-        self.init(
-            subject: subject, iin: nil, bin: nil, names: [], birth: nil,
-            records: [.init(number: "", kind: "", territory: "", restrictions: acts)], accounts: [])
+        self.init(subject: subject, iin: nil, bin: nil, names: [], birth: nil, records: [], accounts: [])
+        blockedBy = acts
     }
 
-    /// Acts that block the person; empty if the person is not blocked.
-    package var blocks: [RestrictionAnswer] { records.first { $0.number.isEmpty }?.restrictions ?? [] }
+    /// Acts that block the person; empty if the person is not blocked. A centre of release 4 names them in a record
+    /// without a number.
+    package var blocks: [RestrictionAnswer] { records.first { $0.number.isEmpty }?.restrictions ?? blockedBy }
 }
 
 /// Facts about persons that were compared: `number`, `paper`, `surname`, `name`, `patronymic`, `birth`, `sex`,
@@ -257,8 +258,7 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var grounds: [RemarkAnswer] = []
     /// Substance of the entry.
     @OptionalMember package var substance: SubstanceAnswer? = nil
-    /// Acts that block the person of the entry. The answer then has nothing else but an open search. The last element
-    /// of a list names all blocks in force, because the list leaves out the other entries of these persons.
+    /// Acts that block the person of the entry. The answer then has nothing else but an open search.
     @OptionalMember package var blocks: [RestrictionAnswer]
     /// The card of a search.
     @OptionalMember package var search: SearchAnswer? = nil

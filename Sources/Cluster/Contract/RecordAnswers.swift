@@ -27,6 +27,8 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     /// Number of the record's documents with sealed data that this node cannot read, although no act has closed them.
     /// `fields` lacks these data. Absent if the answer is complete.
     @OptionalMember package var unreadDocuments: UInt64? = nil
+    /// Number of the card's persons whom a requester has not searched for. `fields` lacks them and the free text.
+    @OptionalMember package var personsLeftOut: UInt64 = 0
 
     package init(
         number: String?, provisional: String, kind: String, territory: String, state: String, fields: JSONValue,

@@ -94,6 +94,10 @@ package struct AccessGate: Hashable, Sendable {
 }
 
 extension ProblemAnswer {
+    /// True if the gate has refused a request that the officer's role does not include. False if the role includes the
+    /// request, and only a reason, a sign-in at the centre or a readable body is missing.
+    var isBeyondRole: Bool { code == NodeError.Code.forbidden.rawValue && field.isEmpty }
+
     /// Returns the problem for a caller who has not signed in, or whose system account does not have the right.
     static func needsOfficer(_ operation: Contract.Operation) -> ProblemAnswer {
         NodeError(

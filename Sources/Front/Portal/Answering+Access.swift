@@ -10,12 +10,15 @@ extension Answering {
         var grant: Grant
     }
 
-    /// Judges a request, and writes a refusal of a signed-in officer to the journal.
+    /// Judges a request, and journals the attempt of a signed-in officer to go beyond the role.
     func judge(_ question: Question) async throws(ProblemAnswer) -> Admitted {
         do throws(ProblemAnswer) {
             return try judged(question)
         } catch {
-            if question.officer != nil { await node.noteRefusal(of: question.call.operation, question.call.caller) }
+            // Commands list the territories for a note under their answers, and do not always know the caller's role.
+            if question.officer != nil, error.isBeyondRole, question.call.operation != .listTerritories {
+                await node.noteRefusal(of: question.call.operation, question.call.caller)
+            }
             throw error
         }
     }

@@ -104,6 +104,7 @@ package enum Forwarding {
             .init("status", .integer(Int64(reply.status))), .init("type", .string(reply.contentType)),
         ]
         if reply.isIncomplete { head.append(.init("incomplete", .bool(true))) }
+        if reply.blockCount > 0 { head.append(.init("blocks", .count(reply.blockCount))) }
         return JSONValue.object(head).bytes() + [UInt8(ascii: "\n")] + reply.body
     }
 
@@ -114,6 +115,7 @@ package enum Forwarding {
         else { return nil }
         var reply = Reply(status: Int(status), contentType: type, body: body)
         reply.isIncomplete = fields.value("incomplete") == .bool(true)
+        reply.blockCount = (try? fields.count("blocks")) ?? 0
         return reply
     }
 

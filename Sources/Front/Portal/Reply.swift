@@ -13,6 +13,8 @@ package struct Reply: Hashable, Sendable {
     package var contentType: String
     /// True if the answer rests on records, and the centre cannot read some of them.
     package var isIncomplete = false
+    /// Number of acts that block persons, if the answer is a list that leaves out their entries.
+    package var blockCount: UInt64 = 0
     private let content: Content
 
     package init(status: Int, contentType: String, body: [UInt8]) {
@@ -57,7 +59,9 @@ extension Reply {
     ///   - copies: disks that have an acknowledged document, as in `NodeCondition`.
     init(_ answer: Answer, status: Int, copies: @autoclosure () -> Int?) {
         switch answer {
-        case .value(let value): self = .json(value, status: status)
+        case .value(let value):
+            self = .json(value, status: status)
+            blockCount = UInt64((value as? AccountListAnswer)?.blocks.count ?? 0)
         case .json(let json): self = .json(json, status: status)
         case .text(let bytes, let type): self.init(status: status, contentType: type, body: bytes)
         case .document(let outcome, let language): self = .acknowledgement(outcome, copies(), in: language)

@@ -196,6 +196,9 @@ extension Response {
         if reply.isIncomplete, let field = HTTPField.Name(Contract.Operation.incompleteField) {
             headers[field] = "unread-records"
         }
+        if reply.blockCount > 0, let field = HTTPField.Name(Contract.Operation.blocksField) {
+            headers[field] = String(reply.blockCount)
+        }
         if reply.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
         // Every cause of status 503 ends by itself, so the client can repeat the request.
         if reply.status == 503 { headers[.retryAfter] = "1" }

@@ -29,22 +29,22 @@ struct AccountList: NodeCommand {
     func execute() async throws {
         let query =
             [("type", type), ("state", state), ("changed", changed ? "true" : nil), ("limit", String(limit))]
-            + basis.given
+            + [("blocks", "true")] + basis.given
         try await connection.withClient { client in
-            guard !json else {
-                let accounts: [AccountAnswer] = try await client.list(.listAccounts, query: query)
-                basis.warnIfMissing()
-                return Console.say(.values(accounts))
-            }
-            let names = try await Names(words, connection)
-            try Self.prove(type, state, names)
-            let accounts: [AccountAnswer] = try await client.list(.listAccounts, query: query)
+            let names = json ? nil : try await Names(words, connection)
+            if let names { try Self.prove(type, state, names) }
+            let list: AccountListAnswer = try await client.ask(.listAccounts, query: query)
             basis.warnIfMissing()
-            guard !changed || !accounts.isEmpty else {
-                return Console.say(names.language.word(Self.nothingChanged))
+            let leftOut = "Entries of blocked persons are left out: \(RestrictionText.text(list.blocks))"
+            guard let names else {
+                if !list.blocks.isEmpty { Console.complain(leftOut) }
+                return Console.say(.values(list.entries))
             }
-            Console.say(Self.text(accounts, names) + Cut.text(accounts.count, limit))
-            Console.say(await client.freshness() + DerivationText.note(accounts.first?.derivedPercent))
+            let isUnchanged = changed && list.entries.isEmpty
+            let text = isUnchanged ? names.language.word(Self.nothingChanged) : Self.text(list.entries, names)
+            Console.say(text + Cut.text(list.entries.count, limit) + (list.blocks.isEmpty ? "" : "\n\n" + leftOut))
+            guard !isUnchanged else { return }
+            Console.say(await client.freshness() + DerivationText.note(list.entries.first?.derivedPercent))
         }
     }
 
@@ -76,8 +76,7 @@ struct AccountList: NodeCommand {
     static func text(_ accounts: [AccountAnswer], _ names: Names) -> String {
         guard !accounts.isEmpty else { return "No entries." }
         var parts: [String] = []
-        let blocks = accounts.flatMap(\.blocks)
-        var rest = accounts.filter(\.blocks.isEmpty)[...]
+        var rest = accounts[...]
         while let type = rest.first?.type {
             let isChanged = rest.first?.formerState != nil
             var table =
@@ -102,7 +101,6 @@ struct AccountList: NodeCommand {
             rest = rest.drop { $0.type == type }
             parts.append("Account \(type): \(names.account(type))\n\(table.text)")
         }
-        if !blocks.isEmpty { parts.append("Entries of blocked persons are left out: \(RestrictionText.text(blocks))") }
         return parts.joined(separator: "\n\n")
     }
 }
@@ -134,8 +132,8 @@ struct AccountShow: NodeCommand {
             basis.warnIfMissing()
             guard !json else { return Console.say(account.json) }
             Console.say(Self.text(account, try await Names(words, connection)))
-            guard try connection.mayUse(.listTerritories) else { return }
-            Console.say(await client.freshness())
+            let freshness = await client.freshness()
+            if !freshness.isEmpty { Console.say(freshness) }
         }
     }
 

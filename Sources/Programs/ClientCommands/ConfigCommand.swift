@@ -127,11 +127,12 @@ struct ClusterConfig: NodeCommand {
             guard !json else { return Console.say(config.json) }
             Console.say(ConfigText.text(config))
             // A territory's node without a line cannot list territories, but knows the settings above.
-            let territories: [TerritoryAnswer]? =
-                try connection.mayUse(.listTerritories) ? try? await client.list(.listTerritories) : []
-            if territories == nil { Console.complain("The caps of lines are not shown: the centre does not answer.") }
-            for one in territories ?? [] {
-                if let cap = one.cap { Console.say("line of \(one.territory): \(FreshnessText.text(cap))") }
+            do {
+                for one in try await client.territoriesForNote() ?? [] {
+                    if let cap = one.cap { Console.say("line of \(one.territory): \(FreshnessText.text(cap))") }
+                }
+            } catch {
+                Console.complain("The caps of lines are not shown: the centre does not answer.")
             }
             if dryRun { Console.say("nothing was changed") }
         }

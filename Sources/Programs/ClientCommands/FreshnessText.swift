@@ -31,12 +31,20 @@ package enum FreshnessText {
 }
 
 extension Client {
+    /// Returns the territories for a note under an answer; nil if the caller's role may not list them.
+    func territoriesForNote() async throws -> [TerritoryAnswer]? {
+        do {
+            return try await list(.listTerritories)
+        } catch let problem as ProblemAnswer where problem.status == 403 {
+            return nil
+        }
+    }
+
     /// Returns a note about territories that have more to send. The answer is complete without the note, so a failed
     /// request only changes the note.
     func heldBackNote() async -> String {
         do {
-            let territories: [TerritoryAnswer] = try await list(.listTerritories)
-            return FreshnessText.heldBack(territories).map { "\n" + $0 }.joined()
+            return FreshnessText.heldBack(try await territoriesForNote() ?? []).map { "\n" + $0 }.joined()
         } catch {
             return "\nIt is not known whether territories have more to send: see `esep territory list`."
         }
@@ -45,7 +53,7 @@ extension Client {
     /// Returns the note with the last received entry of each territory, for answers that do not contain it.
     func freshness() async -> String {
         do {
-            let territories: [TerritoryAnswer] = try await list(.listTerritories)
+            guard let territories = try await territoriesForNote() else { return "" }
             return ([FreshnessText.heard(territories.freshness)] + FreshnessText.heldBack(territories)).joined(
                 separator: "\n")
         } catch {

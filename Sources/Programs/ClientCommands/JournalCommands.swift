@@ -83,7 +83,7 @@ package struct JournalEvidence: Command {
         commandName: "evidence",
         abstract: "Print settings, officers, policies and journal in one text, for an authority that checks them.",
         discussion: """
-            An auditor may see all four.
+            An auditor and a dpo may see all four. A dpo adds --basis and --purpose.
 
               esep journal evidence --policies PO-1 --from 2026-01-01 --data centre
             """)
@@ -91,6 +91,7 @@ package struct JournalEvidence: Command {
     @Option(help: "The card kind of the policies, such as PO-1.") var policies: String
     @Option(help: "Only entries of the journal from this day on (UTC+5), such as 2026-03-01.") var from: String?
     @Option(help: "Only entries up to this day (UTC+5).") var to: String?
+    @OptionGroup var basis: BasisOptions
     @OptionGroup var connection: Connection
 
     package init() {}
@@ -107,7 +108,7 @@ package struct JournalEvidence: Command {
             let settings: ConfigAnswer = try await client.ask(.showConfig)
             let officers: [OfficerAnswer] = try await client.list(.listOfficers)
             let cards: RecordListAnswer = try await client.ask(.listRecords, query: ofPolicies)
-            let lines: [JournalAnswer] = try await client.list(.showJournal, query: ofJournal)
+            let lines: [JournalAnswer] = try await client.list(.showJournal, query: ofJournal + basis.given)
             return [
                 "SETTINGS", ConfigText.text(settings), "OFFICERS", OfficerText.table(officers, on: today),
                 "POLICIES", RecordList.table(cards.records, .en),

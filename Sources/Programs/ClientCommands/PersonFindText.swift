@@ -8,7 +8,7 @@ extension PersonFind {
     func say(_ answer: PersonFindAnswer, _ client: Client) async throws {
         let names = try await Names(words, connection)
         let text = Self.text(answer, names, mayDecide: try connection.mayUse(.decidePersons))
-        Console.say(text + (try connection.mayUse(.listTerritories) ? await client.heldBackNote() : ""))
+        Console.say(text + (await client.heldBackNote()))
     }
 
     static func text(_ answer: PersonFindAnswer, _ names: Names, mayDecide: Bool = false) -> String {

@@ -52,6 +52,7 @@ struct RecordShow: NodeCommand {
         if !record.restrictions.isEmpty {
             head.add(language.word("hidden"), RestrictionText.text(record.restrictions))
         }
+        if record.personsLeftOut > 0 { head.add(language.word("other persons, not shown"), "\(record.personsLeftOut)") }
         if record.unreadDocuments != nil {
             head.add(language.word("INCOMPLETE"), language.word("sealed data cannot be read: see esep node status"))
         }

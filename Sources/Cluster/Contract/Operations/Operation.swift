@@ -24,6 +24,8 @@ package struct Operation: Sendable {
     package static let readingRecords = Set(records + proceedings + subjects + personal + rights + reports)
     /// Header field that marks such an answer. Lists and files have no place for a member.
     package static let incompleteField = "Esep-Incomplete"
+    /// Header field of a list of account entries, with the number of acts that keep entries off such lists.
+    package static let blocksField = "Esep-Blocks"
 
     // Values for the examples of requests.
     static let exampleAct = ActFields(number: "17-o", date: "2026-03-31", basis: "Order 25, item 4")

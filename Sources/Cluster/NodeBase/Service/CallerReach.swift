@@ -5,6 +5,9 @@ extension Caller {
     /// Number of days for which a search for a person lets the officer see the person's records.
     package static let searchDays: UInt64 = 30
 
+    /// False for a role that may open no record, such as an auditor. Answers to it leave out what can name a person.
+    package var seesPersons: Bool { role.map { AccessTable.grant(of: .showRecord, for: $0) != nil } ?? true }
+
     /// Throws unless the caller may see the whole nation.
     package func requireNation() throws(NodeError) {
         guard reach != .nation else { return }

@@ -53,7 +53,7 @@ struct RecordList: Page {
         let node = search.visit.node
         guard !search.text.isEmpty else { return try await node.ask(.listRecords, query: query) }
         // The text can be the number of a case, or the number that the sender gave to the document.
-        for name in ["case", "document"] {
+        for name in search.visit.may(.showRecord) ? ["case", "document"] : ["document"] {
             let found: RecordListAnswer = try await node.ask(
                 .listRecords, query: query.merging([name: search.text]) { $1 })
             if !found.records.isEmpty { return found }

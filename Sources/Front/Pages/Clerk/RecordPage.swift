@@ -96,6 +96,7 @@ struct RecordSheet {
         if !record.sameNumber.isEmpty {
             lines.append((Self.sameNumber, record.sameNumber.joined(separator: ", ")))
         }
+        if record.personsLeftOut > 0 { lines.append((Self.otherPersons, String(record.personsLeftOut))) }
         if let count = record.unreadDocuments { lines.append((Self.unread, String(count))) }
         for one in record.restrictions {
             let state = one.state == "destroyed" ? Self.destroyed : Self.blocked
@@ -206,6 +207,8 @@ extension RecordSheet {
         ru: "Отправитель, не зарегистрированный в центре")
     private static let formerNumbers = Labels(
         en: "Numbers on earlier papers", kk: "Бұрынғы қағаздардағы нөмірлер", ru: "Номера на прежних бумагах")
+    private static let otherPersons = Labels(
+        en: "Other persons, not shown", kk: "Көрсетілмеген басқа адамдар", ru: "Другие лица, не показаны")
     private static let unread = Labels(
         en: "INCOMPLETE. Documents whose personal data or texts cannot be read. Tell the operator.",
         kk: "ТОЛЫҚ ЕМЕС. Дербес деректері не мәтіндері оқылмайтын құжаттар. Операторға хабарлаңыз.",

@@ -34,18 +34,17 @@ struct AccountListPage: LookPage {
         let isChanged = isOfAll || visit.field("state") == Self.changedByRules
         let query = [
             "type": isOfAll ? "" : visit.name("type"), "state": isChanged ? "" : visit.field("state"),
-            "changed": isChanged ? "true" : "",
+            "changed": isChanged ? "true" : "", "blocks": "true",
         ]
         return try await visit.node.ask(look, names: [:], query: LookQuery.of(visit, query), body: nil)
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        let entries = try AccountAnswer.list(kept.answer)
-        let visit = form.visit
-        let blocks = entries.flatMap(\.blocks)
+        let list = try AccountListAnswer(json: kept.answer)
+        let (entries, blocks, visit) = (list.entries, list.blocks, form.visit)
         let leftOut: HTML = "<p class=\"remark\">\(visit(Self.leftOut)) \(LookWords(visit).blocked(by: blocks))</p>"
         let isOfAll = visit.name("type") == Self.allChanged
-        let rows: [HTML] = entries.filter(\.blocks.isEmpty).map { entry in
+        let rows: [HTML] = entries.map { entry in
             let history = AccountView.history(entry, visit)
             let account: HTML = "<br><span class=\"hint\">\(LookWords(visit).account(entry.type))</span>"
             let acts = entry.search?.disputedBy ?? []

@@ -30,12 +30,14 @@ enum JournalTexts {
     /// Purposes of pages that need no typed one, and those that forms suggest.
     private static let purposes =
         [
-            none, session, RecordPage.purpose, RecordPaperPage.purpose, DiscrepancyPage.purpose, DiscrepancyList.title,
+            none, hidden, session, RecordPage.purpose, RecordPaperPage.purpose, DiscrepancyPage.purpose,
+            DiscrepancyList.title,
             CorrectRecord.title, CancelRecord.title, JoinRecords.title, CardDraft.nextCard, OpeningCard.purpose,
             PersonalWords.check, notices, delivered, permitted, expired,
         ] + LookForm.purposes
 
     private static let none = Labels(en: "none given", kk: "көрсетілмеген", ru: "не указано")
+    private static let hidden = Labels(en: JournalAnswer.hidden, kk: "(жасырылған)", ru: "(скрыто)")
     /// Place of a wrong password that was given for a new one.
     private static let session = Labels(en: "a session", kk: "ашық сеанс", ru: "открытый сеанс")
 

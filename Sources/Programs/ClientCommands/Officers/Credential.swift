@@ -51,8 +51,8 @@ extension Connection {
         return try node.flatMap { try Credential.sessions.entry(for: $0) }.map { .session($0) }
     }
 
-    /// Returns false if the caller's role has no right to the operation. Commands then omit an additional request: the
-    /// node would refuse it, and the journal would show that the officer tried something beyond the role.
+    /// Returns false if the caller's role has no right to the operation. The role of a client certificate is not
+    /// known here, and counts as having every right.
     func mayUse(_ operation: Contract.Operation) throws -> Bool {
         switch try credential() {
         case .session(let entry): AccessTable.grant(of: operation, for: OfficerRole(rawValue: entry.role)) != nil

@@ -102,9 +102,10 @@ package struct CentreCards: DocumentService {
     // MARK: Records
 
     package func record(_ number: String, caller: Caller) async throws(NodeError) -> RecordAnswer {
-        let record = try await queries.shown(number, as: "record.show", caller)
-        return try await queries.numbered(
-            record.answer(Rendering(catalogue: catalogue), after: try lastStep(of: record)), asked: number, caller)
+        let look = try await queries.look(at: number, as: "record.show", caller)
+        var answer = look.shown.answer(Rendering(catalogue: catalogue), after: try lastStep(of: look.record))
+        answer.personsLeftOut = UInt64(look.personsLeftOut)
+        return try await queries.numbered(answer, asked: number, caller)
     }
 
     package func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)? {

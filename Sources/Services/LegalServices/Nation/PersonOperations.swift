@@ -50,10 +50,16 @@ package struct PersonOperations {
         }
         handlers[.listAccounts] = national { call throws(NodeError) in
             let filter = AccountFilter(type: call.query["type"], state: call.query["state"], limit: try call.limit())
-            return .list(
+            let entries =
                 call.query["changed"] == "true"
-                    ? try await changedAccounts(filter, caller: call.caller)
-                    : try await accounts(filter, caller: call.caller))
+                ? try await changedAccounts(filter, caller: call.caller)
+                : try await accounts(filter, caller: call.caller)
+            let blocks = law.current.personal.list.filter { block in
+                block.state == .blocked && block.parts.contains { $0.slot > 0 }
+            }
+            return .value(
+                AccountListAnswer(
+                    entries, blocks: blocks.map(RestrictionAnswer.init), namesBlocks: call.query["blocks"] == "true"))
         }
         handlers[.countAccounts] = national { call throws(NodeError) in
             let percent = call.query["derivation"] == "true" ? try derivedPercent() : nil
@@ -218,7 +224,7 @@ package struct PersonOperations {
             answer.unreadRecords = try unreadRecords()
             views.append(answer)
         }
-        return withBlocks(views, filter)
+        return views
     }
 
     /// Returns open searches, and the other entries of persons who are not blocked.
@@ -236,16 +242,6 @@ package struct PersonOperations {
             if found.count < limit || visible.count >= filter.limit { return Array(visible.prefix(filter.limit)) }
             limit = filter.limit + found.count - visible.count
         }
-    }
-
-    /// Returns a list whose last element names the blocks in force. It is the same whatever the filter: a list must not
-    /// tell in which account or state a blocked person is.
-    private func withBlocks(_ views: [AccountAnswer], _ filter: AccountFilter) -> [AccountAnswer] {
-        let blocks = law.current.personal.list.filter { block in
-            block.state == .blocked && block.parts.contains { $0.slot > 0 }
-        }
-        let last = blocks.isEmpty ? [] : [AccountAnswer(blockedBy: blocks.map(RestrictionAnswer.init))]
-        return views.prefix(filter.limit - last.count) + last
     }
 
     /// Returns the entries that new rules have changed, with their states before.
@@ -268,7 +264,7 @@ package struct PersonOperations {
             if let state = filter.state, ![answer.state, answer.formerState].contains(state) { continue }
             views.append(answer)
         }
-        return withBlocks(views, filter)
+        return views
     }
 
     func account(type: String, number: String, caller: Caller) async throws(NodeError) -> AccountAnswer {
@@ -317,7 +313,7 @@ package struct PersonOperations {
         case .territory, .decided: return false
         case .found:
             guard let subject = entry.subject else { return false }
-            return try await PersonSearches(store: store, acts: acts).include([subject], of: caller)
+            return try await !PersonSearches(store: store, acts: acts).found(among: [subject], by: caller).isEmpty
         }
     }
 

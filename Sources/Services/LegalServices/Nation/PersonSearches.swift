@@ -10,13 +10,16 @@ struct PersonSearches {
     let store: CentreStore
     let acts: CentreActs
 
-    /// Returns true if the caller has searched for one of these subjects in the last 30 days.
-    func include(_ subjects: [SubjectNumber], of caller: Caller) async throws(NodeError) -> Bool {
+    /// Returns those of the subjects that the caller has searched for in the last 30 days.
+    func found(among subjects: Set<SubjectNumber>, by caller: Caller) async throws(NodeError) -> Set<SubjectNumber> {
         // A search is answered at the commit of its access entry. Wait until the entry is applied, too.
         _ = try await acts.vouched()
         let since = SystemClock.wallMilliseconds - Caller.searchDays * 86_400_000
-        return try NodeError.translating { () throws(StorageError) in
-            try store.journal.hasFound(subjects, by: caller.officer, since: since)
+        var found: Set<SubjectNumber> = []
+        for subject in subjects
+        where try NodeError.translated(store.journal.hasFound([subject], by: caller.officer, since: since)) {
+            found.insert(subject)
         }
+        return found
     }
 }

@@ -25,9 +25,33 @@ package struct RecordQueries {
 
     /// Returns a record after its access entry is committed.
     func shown(_ number: String, as action: String, _ caller: Caller) async throws(NodeError) -> ReadRecord {
+        try await look(at: number, as: action, caller).shown
+    }
+
+    /// Record that a caller has looked at.
+    struct Look {
+        /// The record with all persons, for rules that read it.
+        var record: ReadRecord
+        /// The record with the persons whom the caller may see.
+        var shown: ReadRecord
+        var personsLeftOut = 0
+    }
+
+    /// Commits an access entry that names the persons whom the caller sees in a record.
+    func look(at number: String, as action: String, _ caller: Caller) async throws(NodeError) -> Look {
         let (record, stored) = try await found(number, caller)
-        try await journal(action, about: stored, caller)
-        return record
+        guard caller.reach == .found else {
+            try await journal(action, about: stored, try subjects(of: stored), caller)
+            return Look(record: record, shown: record)
+        }
+        let all = try NodeError.translated(store.subjects.slots(in: stored.anchor))
+        let whole = readWhole(stored)?.values ?? record.values
+        let searched = try await searched(among: Set(all.values), by: caller)
+        let own = Set(all.filter { searched.contains($0.value) }.keys)
+        try await journal(action, about: stored, searched.sorted(), caller)
+        return Look(
+            record: record, shown: record.keeping(own, of: whole, hasOthers: own.count < all.count),
+            personsLeftOut: all.count - own.count)
     }
 
     package func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer] {
@@ -35,9 +59,8 @@ package struct RecordQueries {
     }
 
     private func journal(
-        _ action: String, about stored: StoredRecord, _ caller: Caller
+        _ action: String, about stored: StoredRecord, _ subjects: [SubjectNumber], _ caller: Caller
     ) async throws(NodeError) {
-        let subjects = try subjects(of: stored)
         let position = try NodeError.translating { () throws(StorageError) in try store.applied() }
         try await acts.journal(
             action, subjects, at: position.number, terms: ConfirmedNumber(stored.confirmed).text, caller)
@@ -122,14 +145,17 @@ package struct RecordQueries {
                 try store.holders(of: record.anchor)
             }
             return holders.territories.contains(code)
-        case .found:
-            // No search leads to the records of a blocked person, such as a claim that stays readable.
-            var subjects: [SubjectNumber] = []
-            for subject in try self.subjects(of: record) where try blocks(of: [subject]).isEmpty {
-                subjects.append(subject)
-            }
-            return try await PersonSearches(store: store, acts: acts).include(subjects, of: caller)
+        case .found: return try await !searched(among: Set(subjects(of: record)), by: caller).isEmpty
         }
+    }
+
+    private func searched(
+        among subjects: Set<SubjectNumber>, by caller: Caller
+    ) async throws(NodeError) -> Set<SubjectNumber> {
+        // No search leads to the records of a blocked person, such as a claim that stays readable.
+        var open: Set<SubjectNumber> = []
+        for subject in subjects where try blocks(of: [subject]).isEmpty { open.insert(subject) }
+        return try await PersonSearches(store: store, acts: acts).found(among: open, by: caller)
     }
 
     private func subjects(of record: StoredRecord) throws(NodeError) -> [SubjectNumber] {
@@ -266,7 +292,7 @@ package struct RecordQueries {
     package func discrepancy(number: String, field: String, caller: Caller) async throws(NodeError) -> DiscrepancyAnswer
     {
         let (record, stored) = try await found(number, caller)
-        try await journal("discrepancy.show", about: stored, caller)
+        try await journal("discrepancy.show", about: stored, try subjects(of: stored), caller)
         if let block = try blocks(of: subjects(of: stored)).first { throw .blocked(by: block.act.number, number) }
         return try record.discrepancy(path: field, rendering)
     }

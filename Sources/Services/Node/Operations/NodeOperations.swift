@@ -39,6 +39,9 @@ struct NodeOperations {
                 try PersonQuery.number(text, isOfEntity: false, field: "iin")
             }, basis: call.query["basis_text"], from: try call.day("from"), to: try call.day("to"),
             limit: try call.limit())
-        return .list(try await node.journal(filter, caller: call.caller))
+        let lines = try await node.journal(filter, caller: call.caller)
+        guard !call.caller.seesPersons else { return .list(lines) }
+        // A search in hidden texts would tell what they contain.
+        return .list(lines.map(\.nameless).filter { filter.admits(basis: $0.basis) })
     }
 }

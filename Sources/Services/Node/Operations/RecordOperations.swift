@@ -79,7 +79,16 @@ struct RecordOperations {
             caseNumber: call.query["case"], numbers: call.query["number"].map { [$0] } ?? [])
         filter.isNewestFirst = call.query["newest"] == "true"
         filter.reach = call.caller.reach
-        return .value(try await node.records(filter))
+        guard !call.caller.seesPersons else { return .value(try await node.records(filter)) }
+        // Courts publish their acts under the numbers of cases, so such a number names a person.
+        if let field = ["case", "number"].first(where: { call.query[$0] != nil }) {
+            throw NodeError(
+                .forbidden, "Your role sees no persons, so it cannot search by this number. Nothing was shown.",
+                remedy: "Search by day, sender or document id.", field: field)
+        }
+        var list = try await node.records(filter)
+        for place in list.records.indices { list.records[place].caseNumber = nil }
+        return .value(list)
     }
 
     // MARK: Discrepancies
