@@ -21,13 +21,13 @@ extension ProcessTests {
             // The first line would build the program. The test uses the program that was built with the tests.
             let build = #"export PATH="$(ops/build):$PATH""#
             #expect(commands[0].hasPrefix(build + "\n"))
-            let program = URL(fileURLWithPath: Program.path).deletingLastPathComponent().path
+            let home = try TemporaryFolder()
+            let program = try Program.folderForPath(in: home)
             commands[0] = commands[0].replacing(build, with: "export PATH=\"\(program):$PATH\"")
             let address = "127.0.0.1:7510"
             #expect(commands[1].contains(address))
             commands[1] = commands[1].replacing(address, with: "127.0.0.1:\(try Ports.free())")
 
-            let home = try TemporaryFolder()
             defer {
                 for node in ["kz-75-1", "centre-1"] {
                     _ = try? Program.run(["node", "stop", "--data", home.path("esep/\(node)")])

@@ -116,7 +116,7 @@ final class ManualShell {
         try FileManager.default.createDirectory(
             atPath: sessions, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
         try TestFile.write(input.utf8, to: home.path("typed"))
-        let folder = URL(fileURLWithPath: Program.path).deletingLastPathComponent().path
+        let folder = try Program.folderForPath(in: home)
         let script = "cd '\(home.url.path)'; PATH='\(folder)':$PATH; { \(line)\n} <typed >output 2>errors"
         let variables = environment.merging(["XDG_RUNTIME_DIR": sessions]) { first, _ in first }
         let child = try Child("/bin/bash", ["-c", script], environment: variables)
