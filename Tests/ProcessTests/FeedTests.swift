@@ -31,7 +31,12 @@ extension ProcessTests {
             let whole = try Analysis(feed.output)
             let (content, cards) = (try whole.content(), try whole.cards())
             #expect(cards.count > 100 && whole.isComplete)
-            let others = try Analysis(follower.done(["feed", "research"]).output).cards()
+            let research = try follower.done(["feed", "research", "--basis", "order 12", "--purpose", "study"])
+            #expect(feed.errors.contains("--basis and --purpose") && !research.errors.contains("--basis"))
+            let looks = try leader.json(["journal", "show", "--action", "feed.read"]).list
+            #expect(looks.map(\.["basis"].text) == ["none given", "order 12"])
+            #expect(looks.map(\.["purpose"].text) == ["database statistics", "database research: study"])
+            let others = try Analysis(research.output).cards()
             #expect(others.count == cards.count && others.isDisjoint(with: cards))
 
             // The database has a page that the centre no longer has.

@@ -9,15 +9,18 @@ package struct FeedCommand: Command {
         commandName: "feed", abstract: "Print facts of all cards as SQL, so that a PostgreSQL database follows them.",
         discussion: """
             The database gets a table for each card kind, with comments, and the names of all codes. It gets no names \
-            of persons, no numbers of cases and no free texts. A person is a number that only this database has. Any \
-            node of the centre answers, also one that does not lead.
+            of persons, no numbers of cases and no free texts. A person is a number, but day, place and \
+            article of a row can single that person out. So the journal names you and the database. Any node of the \
+            centre answers, also one that does not lead.
 
-              esep feed statistics --data centre-2 | psql analysis
+              esep feed statistics --basis "order 12" --purpose research \\
+                --data centre-2 | psql analysis
 
             Later feeds need the list of pages that the database has. They print only pages that have changed:
 
               psql analysis -Atc "TABLE esep.page" > pages &&
-                esep feed statistics --known pages --data centre-2 | psql analysis
+                esep feed statistics --known pages --basis "order 12" \\
+                --purpose research --data centre-2 | psql analysis
 
             Each page is one transaction. After an interruption, run the same two commands again. A feed without a \
             list first empties the tables.
@@ -27,6 +30,7 @@ package struct FeedCommand: Command {
     var database: String
     @Option(help: ArgumentHelp("File with the pages that the database has. Default: none.", valueName: "file"))
     var known: String?
+    @OptionGroup var reasons: BasisOptions
     @OptionGroup var connection: Connection
 
     package init() {}
@@ -42,7 +46,7 @@ package struct FeedCommand: Command {
             while let asked = page, Console.hasReader {
                 let answer: FeedAnswer = try await client.ask(
                     .feedFacts,
-                    query: [("database", database), ("after", String(asked)), ("digest", known[asked])])
+                    query: [("database", database), ("after", String(asked)), ("digest", known[asked])] + reasons.given)
                 if asked == 0 {
                     Self.write(Self.check(answer.position))
                     ending = Self.ending(answer)
@@ -54,6 +58,7 @@ package struct FeedCommand: Command {
             }
             if page == nil { Self.write(ending) }
         }
+        reasons.warnIfMissing()
     }
 
     private static func write(_ sql: String) { Console.write(Array(sql.utf8), to: STDOUT_FILENO) }

@@ -271,7 +271,7 @@ extension Operation {
             query: [
                 .required("database", "A name for the database. It decides the numbers of persons there."),
                 .optional("after", "The value of next in the previous page."),
-                .optional("digest", "The digest with which the database stores this page."),
+                .optional("digest", "The digest with which the database stores this page."), .basis, .purpose,
             ], answer: .one(FeedAnswer.self)))
 
     static let reports = [

@@ -54,7 +54,7 @@ package enum AccessNote {
     /// Code of the look's ground. Looks from before the list of grounds have none.
     package static let ground: FieldNumber = 4
     /// Basis of a look for which the officer gave neither basis nor purpose. A registrar gives a purpose only.
-    static let noBasis = "none given"
+    package static let noBasis = "none given"
     /// Basis and purpose of a look whose reasons were destroyed with the data of a person.
     package static let destroyed = "***"
     package static let destroyedNotes = writes(basis: destroyed, purpose: destroyed, terms: "")

@@ -6,7 +6,7 @@ enum JournalActions {
     static let looks = [
         "person.find", "record.show", "record.history", "account.show", "account.list", "discrepancy.show",
         "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose", "journal.show",
-        "officer.signed-in", "officer.refused", "act.naming",
+        "feed.read", "officer.signed-in", "officer.refused", "act.naming",
     ]
 
     /// Returns the name of an action. An unknown action keeps its code.

@@ -59,6 +59,7 @@ package enum OfficerQuestion: Sendable {
             case .journal(let action, let caller):
                 .members([
                     "action": .string(action), "officer": .string(caller.officer), "what": .string(caller.purpose),
+                    "basis": .string(caller.basis),
                 ])
             case .code(let code):
                 .members([
@@ -83,7 +84,9 @@ package enum OfficerQuestion: Sendable {
         } else if let action = try? fields.text("action"), let officer = try? fields.text("officer"),
             let what = try? fields.text("what")
         {
-            self = .journal(action: action, Caller(officer: officer, purpose: what))
+            // Nodes of earlier releases neither send nor read the basis.
+            let basis = (try? fields.text("basis")) ?? ""
+            self = .journal(action: action, Caller(officer: officer, basis: basis, purpose: what))
         } else if let login = try? fields.text("login"), let step = try? fields.count("step"),
             let credential = (try? fields.text("credential")).flatMap(Hex.decode)
         {

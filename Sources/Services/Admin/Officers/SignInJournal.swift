@@ -3,7 +3,7 @@ package import NodeBase
 package import Replication
 import Roles
 
-/// Journal of a node, for lines about sign-ins. They concern no person of a record.
+/// Journal of a node, for lines that name no person of a record, such as those about sign-ins.
 package protocol SignInJournal: Sendable {
     /// Writes a line. `caller.purpose` says what happened.
     func write(_ action: String, _ caller: Caller) async throws(NodeError)

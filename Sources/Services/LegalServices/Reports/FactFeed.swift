@@ -1,3 +1,4 @@
+package import Admin
 package import CentreState
 import Contract
 import Law
@@ -14,17 +15,21 @@ import Vault
 package struct FactFeed {
     let store: CentreStore
     let law: LawInForce
+    let journal: FeedJournal
 
-    package init(store: CentreStore, law: LawInForce) {
+    package init(store: CentreStore, law: LawInForce, journal: any SignInJournal) {
         self.store = store
         self.law = law
+        self.journal = FeedJournal(journal)
     }
 
     package func add(to handlers: inout Handlers) {
         handlers[.feedFacts] = { call throws(NodeError) in
             try call.caller.requireNation()
             let database = try call.required("database", "a name for the database")
-            return .value(try answer(database, try call.after(), call.query["digest"]))
+            let page = try call.after()
+            try await journal.note(database, isFirstPage: page == 0, call.caller, at: SystemClock.wallMilliseconds)
+            return .value(try answer(database, page, call.query["digest"]))
         }
     }
 

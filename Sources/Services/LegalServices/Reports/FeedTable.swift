@@ -4,7 +4,7 @@ import Law
 import Storage
 import Vault
 
-/// Table of a card kind in a PostgreSQL database, without anything that names a person, a case or an act.
+/// Table of a card kind in a PostgreSQL database, without names and without numbers of cases or acts.
 struct FeedTable {
     private struct Column {
         var name: String
@@ -16,12 +16,16 @@ struct FeedTable {
     private struct Fact {
         var form: FeedForm
         var isSet: Bool
+        /// True if the column stays empty.
+        var isWithheld: Bool
     }
 
     let kind: String
     /// Name with its schema.
     let name: String
     private let comment: String
+    /// True if the cards leave without their persons. The columns stay, so that the queries of analysts still run.
+    private let isNameless: Bool
     private var columns = [
         Column(name: "card", type: "bigint", comment: "Number of the card. References of other cards have it, too."),
         Column(name: "counted_on", type: "date", comment: "Day from which the card counts in report forms."),
@@ -37,11 +41,13 @@ struct FeedTable {
         name = "esep." + table.feedName
         let kinds = Array(catalogue.editions.compactMap { $0.kind(table.kind) }.reversed())
         comment = ([table.kind] + (kinds.first.map { [$0.labels.all] } ?? [])).joined(separator: ": ")
+        let nameless = catalogue.kindsWithoutPersonsInFeed
+        isNameless = nameless.contains(table.kind)
         for slot in table.slots {
             let path = kinds.lazy.flatMap(\.fields).first { $0.placement == .person(slot: slot) }?.path ?? ""
             let group = path.split(separator: ".").dropLast().joined(separator: ".")
             let comment = "Number of the person or organisation (\(group)): the same in all cards."
-            columns.append(Column(name: "person_\(slot)", type: "bigint", comment: comment))
+            columns.append(Column(name: "person_\(slot)", type: "bigint", comment: isNameless ? Self.empty : comment))
         }
         for column in table.columns {
             let field = kinds.lazy.compactMap { $0.field(at: column.path) }.first
@@ -50,14 +56,22 @@ struct FeedTable {
                 continue
             }
             let isSet = column.storage == .textSet
-            facts.append(Fact(form: form, isSet: isSet))
+            // The other card would lead to the person.
+            var isWithheld = false
+            if case .reference(let named) = field.type {
+                isWithheld = named.isEmpty ? isNameless : named.contains { nameless.contains($0) != isNameless }
+            }
+            facts.append(Fact(form: form, isSet: isSet, isWithheld: isWithheld))
+            let meaning = field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")
             let isTaken = columns.contains { $0.name == column.name } || ["page", "line"].contains(column.name)
             columns.append(
                 Column(
                     name: column.name + (isTaken ? "_" : ""), type: form.type + (isSet ? "[]" : ""),
-                    comment: field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")))
+                    comment: isWithheld ? Self.empty : meaning))
         }
     }
+
+    private static let empty = "Always empty: claims, consents and questions leave the centre without persons."
 
     /// Statements that make the table, or add the columns that an earlier feed did not have.
     var definition: String {
@@ -89,9 +103,10 @@ struct FeedTable {
                 FeedForm.day.text(.integer(Int64(card.day.number)), numbering), card.territory, card.sender,
                 card.isLate ? "t" : "f",
             ]
-            for person in card.persons { cells.append(person.map { numbering.number(of: String($0.number)) }) }
+            cells += card.persons.map { isNameless ? nil : $0.map { numbering.number(of: String($0.number)) } }
             for (fact, value) in zip(facts, card.facts) {
                 guard let fact else { continue }
+                let value = fact.isWithheld ? .absent : value
                 cells.append(fact.isSet ? fact.form.array(value, numbering) : fact.form.text(value, numbering))
             }
             rows.append(cells)
@@ -111,6 +126,17 @@ enum CopyText {
         cells.map { cell in
             cell?.escaping(["\\": "\\\\", "\t": "\\t", "\n": "\\n", "\r": "\\r"]) ?? "\\N"
         }.joined(separator: "\t") + "\n"
+    }
+}
+
+extension Catalogue {
+    /// Card kinds of claims, consents and questions about persons, with their steps. They show who has used a right, or
+    /// in whom a body is interested, and no analysis needs that by person.
+    fileprivate var kindsWithoutPersonsInFeed: Set<String> {
+        let proceedings = editions.flatMap(\.proceedings).filter { proceeding in
+            proceeding.isAboutOwnData || proceeding.steps.contains { $0.answer?.content == .person }
+        }
+        return Set(proceedings.flatMap { [$0.opening] + $0.stepKinds })
     }
 }
 

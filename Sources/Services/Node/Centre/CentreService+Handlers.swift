@@ -23,7 +23,7 @@ extension CentreService {
         persons.add(to: &handlers)
         findings.add(to: &handlers)
         reports.add(to: &handlers)
-        FactFeed(store: store, law: law).add(to: &handlers)
+        FactFeed(store: store, law: law, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)
         members.add(to: &handlers)
