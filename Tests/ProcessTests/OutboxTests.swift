@@ -224,10 +224,8 @@ extension ProcessTests {
                 ])
             for purpose in ["check of the data", "check before a trial"] { try look(purpose) }
             let files = try office.take()
-            let later = files.filter { $0.key.hasPrefix("later-") && $0.value.contains("сверка данных") }
-            #expect(later.count == 1, "the permission ends the delay of the first notice: \(files)")
             let told = files.filter { $0.key.hasPrefix("look-") }
-            #expect(told.count == 1 && told.values.contains { $0.contains("сверка данных") }, "\(told)")
+            #expect(told.count == 1 && told.values.contains { $0.contains("сверка данных") }, "\(files)")
             #expect(told.values.allSatisfy { !$0.contains(": –") }, "the notice says which body looked: \(told)")
             let looks = try office.centre.json(["journal", "show", "--action", "person.find"]).list
             let other = try #require(looks.last?["index"].integer)

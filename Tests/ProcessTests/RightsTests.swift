@@ -48,7 +48,7 @@ extension ProcessTests {
             #expect(sheet.contains(Self.own) && sheet.contains("осуждён") && sheet.contains("Әбдірахманов"))
             for hidden in ["900101300017", "Смағұлов", "Ерлан"] { #expect(!sheet.contains(hidden)) }
             for hidden in ["в розыске", "Объявлен розыск"] { #expect(!sheet.contains(hidden), "\(sheet)") }
-            #expect(!sheet.contains("сверка данных"), "a look would warn the person of the search")
+            #expect(sheet.contains("сверка данных"), "a missing look would warn the person of the search")
             for hidden in ["letter 7", "Smagulov", "ответ на запрос органа"] { #expect(!sheet.contains(hidden)) }
             #expect(sheet.contains("Данные незавершённого дознания"), "the sheet says that there can be more")
 

@@ -1,6 +1,6 @@
 package import Accounts
 package import Law
-import Records
+package import Records
 package import Storage
 import TerritoryShard
 
@@ -146,6 +146,14 @@ package struct CentreAccounts {
     /// Returns the account entries of one scope with their histories.
     package func entries(in scope: AccountScope) throws(StorageError) -> [AccountEntry] {
         try file.readDerived { try entries(in: scope, $0) }
+    }
+
+    /// Returns the account entries that one scope would have without these records.
+    package func entries(in scope: AccountScope, without records: Set<Serial>) throws(StorageError) -> [AccountEntry] {
+        try file.readDerived { connection in
+            let matter = store.matters(connection)
+            return try matter.entries(of: matter.events(of: scope).filter { !records.contains($0.basis) })
+        }
     }
 
     func entries(in scope: AccountScope, _ connection: Connection) throws -> [AccountEntry] {

@@ -7,7 +7,7 @@ package import NodeBase
 import Records
 package import Replication
 import Roles
-package import Storage
+import Storage
 
 /// The journal as the centre shows it: lines of the centre and of all territories.
 package struct JournalQueries {
@@ -71,7 +71,8 @@ package struct JournalQueries {
 
     /// - Parameter subjects: subjects of whom the entries must name one; nil for all entries.
     private func rows(
-        _ filter: JournalFilter, _ part: CentreJournal.Part, about subjects: [SubjectNumber]? = nil
+        _ filter: JournalFilter, _ part: CentreJournal.Part, about subjects: [SubjectNumber]? = nil,
+        where isWanted: (CentreJournal.Row) -> Bool = { _ in true }
     ) throws(StorageError) -> [CentreJournal.Row] {
         let marks = filter.action == CentreJournal.namingActs ? PersonMarks(inActAbout: []) : nil
         return try store.journal.rows(
@@ -80,22 +81,25 @@ package struct JournalQueries {
             if let marks, ![row.act?.number, row.act?.basis].contains(where: { marks.isAnybodyNamed(in: $0 ?? "") }) {
                 return false
             }
-            return filter.basis == nil || filter.admits(basis: JournalLine(row).basis)
+            return (filter.basis == nil || filter.admits(basis: JournalLine(row).basis)) && isWanted(row)
         }
     }
 
     /// Returns the journal lines about persons. The centre's lines name subjects. A territory knows no subjects: its
     /// lines name records, in sealed blocks.
-    package func journal(
-        about found: [StoredSubject], _ filter: JournalFilter, _ part: CentreJournal.Part
+    ///
+    /// - Parameter isWanted: condition that applies before the filter's limit.
+    func journal(
+        about found: [StoredSubject], _ filter: JournalFilter, _ part: CentreJournal.Part,
+        where isWanted: (CentreJournal.Row) -> Bool = { _ in true }
     ) throws(StorageError) -> [JournalLine] {
-        let named = try rows(filter, part, about: found.flatMap(\.members))
+        let named = try rows(filter, part, about: found.flatMap(\.members), where: isWanted)
         let known = try store.journal.knownAtTerritories(found.flatMap(\.records).map(\.anchor))
         let looks = try store.journal.looks(
             at: known.territories, officer: filter.officer, action: filter.action, in: part, limit: filter.limit
         ) { row in
             AccessNote.records(of: row.action, in: row.opened).contains { known.numbers.contains($0) }
-                && filter.admits(basis: JournalLine(row).basis)
+                && filter.admits(basis: JournalLine(row).basis) && isWanted(row)
         }
         return (named + looks).sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }.suffix(filter.limit)
             .map(JournalLine.init)
@@ -115,7 +119,7 @@ extension CentreJournal.Part {
 }
 
 extension JournalLine {
-    fileprivate init(_ row: CentreJournal.Row) {
+    init(_ row: CentreJournal.Row) {
         let notes = row.isDestroyed ? AccessNote.destroyedNotes : row.isUnread ? AccessNote.unreadNotes : row.opened
         self.init(
             author: row.author?.territory ?? "author \(row.at.author.number)", index: row.at.index,

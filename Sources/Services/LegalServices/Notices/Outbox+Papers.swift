@@ -22,8 +22,6 @@ extension Outbox {
         /// True if the message would disclose an investigation.
         var isSecret = false
         var papers: [OutboxAnswer.Paper] = []
-        /// Persons who must not learn of a look yet, by their places among its subjects.
-        var waiting: [Int] = []
         /// Code of the state that a letter of a proceeding reports; empty for other messages.
         var state = ""
     }
@@ -40,14 +38,12 @@ extension Outbox {
         let lines = try NodeError.translated(store.personalData.lines(of: matter.parts))
         var draft = Draft(
             kind: matter.state.rawValue, day: matter.day, subjects: Set(lines.flatMap(\.subjects)).sorted())
-        let kept = matter.state == .destroyed ? destroyed.addressees(of: matter.number) : []
-        guard !draft.subjects.isEmpty || !kept.isEmpty else { return nil }
-        if !isReleased {
-            draft.isSecret =
-                try matter.state == .destroyed ? destroyed.areSecret(matter.number) : queries.areSecret(lines)
-        }
+        let persons =
+            try matter.state == .destroyed ? destroyed.addressees(of: matter.number) : Addressees(of: lines, queries)
+        guard !draft.subjects.isEmpty || !persons.all.isEmpty else { return nil }
+        draft.isSecret = !isReleased && persons.told.isEmpty
         guard let text = notices.code(draft.kind.uppercased())?.labels else { return draft }
-        let addressees = try matter.state == .destroyed ? kept : Self.addressees(of: draft.subjects, in: store)
+        let addressees = isReleased || draft.isSecret ? persons.all : persons.told
         write(text, to: addressees, in: &draft) { _ in ["act": matter.act.number, "matter": String(matter.number)] }
         return draft
     }
@@ -57,68 +53,45 @@ extension Outbox {
         guard let correction = try NodeError.translated(store.outbox.correction(number)) else { return nil }
         var draft = Draft(kind: "corrected", day: correction.day, subjects: [])
         guard let text = notices?.code(draft.kind.uppercased())?.labels else { return nil }
-        for subject in correction.subjects {
-            let person = try queries.ownRecords(of: subject)
-            if try !queries.isSecret(correction.anchor, to: person) { draft.subjects.append(subject) }
+        let persons = try Addressees(correction.subjects, queries) { _, own throws(NodeError) in
+            try queries.mayLearn(own, of: correction.anchor)
         }
-        let addressees = try Self.addressees(of: draft.subjects, in: store)
-        write(text, to: addressees, in: &draft) { _ in ["number": ConfirmedNumber(correction.number).text] }
+        draft.subjects = persons.subjects
+        write(text, to: persons.told, in: &draft) { _ in ["number": ConfirmedNumber(correction.number).text] }
         return draft.papers.isEmpty ? nil : draft
     }
 
-    /// Returns the notice of a look. The person learns of it if its ground permits that, and if no card of an open
-    /// investigation is among those that the officer has seen; or if a decision permits it.
-    ///
-    /// - Parameter person: place of the only person to tell among the subjects of the look; nil for all.
-    func notice(ofLook index: EntryIndex, _ person: Int?, isReleased: Bool) throws(NodeError) -> Draft? {
+    /// Returns the notice of a look whose ground, or a decision, permits it. It goes to the persons whom the officer
+    /// would have seen without the secret cards, too.
+    func notice(ofLook index: EntryIndex, isReleased: Bool) throws(NodeError) -> Draft? {
         let row = try NodeError.translated(store.journal.row(at: LogAddress(author: .centre, index: index)))
         let code = AccessNote.text(AccessNote.ground, in: row.opened)
         let ground = LookGround.all.first { $0.code == code }
         guard ground?.isTold == true || isReleased, let text = notices?.code("VIEWED")?.labels else { return nil }
         let body = queries.law.current.officers.officer(named: row.officer)?.body ?? ""
-        var seen = row.subjects.map { SubjectNumber($0) }
-        if let person { seen = seen.indices.contains(person) ? [seen[person]] : [] }
-        var draft = Draft(kind: row.action, day: Day(milliseconds: row.stamp.milliseconds), subjects: seen)
-        let (told, waiting, count) = try divided(seen)
-        // A decision is about one person. It warns no suspect whom the officer has seen beside that person.
-        if !isReleased || count > 1 {
-            draft.subjects = told
-            if person == nil { draft.waiting = waiting }
+        let seen = row.subjects.map { SubjectNumber($0) }
+        let persons = try Addressees(seen, queries) { _, own in
+            isReleased ? own.wasKnown(at: row) : own.wasSeen(by: row)
         }
-        let addressees = try Self.addressees(of: draft.subjects, in: store)
+        // A decision is about one person. It warns no suspect whom the officer has seen beside that person.
+        let isForAll = isReleased && persons.all.count == 1
+        let addressees = isForAll ? persons.all : persons.told
+        var draft = Draft(
+            kind: row.action, day: Day(milliseconds: row.stamp.milliseconds),
+            subjects: isForAll ? seen : persons.subjects)
         write(text, to: addressees, in: &draft) {
             [
                 "body": body.isEmpty ? OfficialPaper.anyOffice[$0] : body,
                 "ground": ground?.labels[$0] ?? Self.unlisted[$0],
             ]
         }
-        return draft.papers.isEmpty && draft.waiting.isEmpty ? nil : draft
+        return draft.papers.isEmpty ? nil : draft
     }
 
     /// Ground of a look whose purpose an officer typed freely. It can name others, so no notice has it.
     static let unlisted = Labels(
         en: "this body names it on request", kk: "осы орган сұрауыңыз бойынша хабарлайды",
         ru: "этот орган сообщит его по Вашему запросу")
-
-    /// Returns the subjects of persons who may learn of a look, the first place of each person whom a notice could warn
-    /// of an open investigation, and the number of all these persons.
-    private func divided(
-        _ subjects: [SubjectNumber]
-    ) throws(NodeError) -> (told: [SubjectNumber], waiting: [Int], count: Int) {
-        let day = try NodeError.translated(store.day())
-        var persons: [SubjectNumber: Bool] = [:]
-        var (told, waiting): ([SubjectNumber], [Int]) = ([], [])
-        for (place, subject) in subjects.enumerated() {
-            let person = try NodeError.translated(store.subjects.subject(subject))
-            if persons[person.number] == nil {
-                let mayLearn = try OwnRecords(of: person, queries, on: day).mayLearnOfLooks
-                persons[person.number] = mayLearn
-                if !mayLearn { waiting.append(place) }
-            }
-            if persons[person.number] == true { told.append(subject) }
-        }
-        return (told, waiting, persons.count)
-    }
 
     var questions: QuestionLists {
         QuestionLists(
@@ -165,31 +138,6 @@ extension Outbox {
         en: "Notice about personal data", kk: "Дербес деректер туралы хабарлама",
         ru: "Уведомление о персональных данных")
 
-    /// Returns name and number of each person, also if the data are blocked.
-    static func addressees(of subjects: [SubjectNumber], in store: CentreStore) throws(NodeError) -> [String] {
-        var persons: Set<SubjectNumber> = []
-        var addressees: [String] = []
-        for subject in subjects {
-            let person = try NodeError.translated(store.subjects.subject(subject, showsBlocked: true))
-            guard persons.insert(person.number).inserted, let addressee = Self.addressee(person.identities) else {
-                continue
-            }
-            addressees.append(addressee)
-        }
-        return addressees
-    }
-
-    /// Returns name and number of a person or an organisation.
-    static func addressee(_ identities: [PartyIdentity]) -> String? {
-        let person = identities.lazy.compactMap(\.name).first.map { [$0.surname, $0.name, $0.patronymic] }
-        let name = (person ?? identities.lazy.compactMap(\.entityNames.first).first.map { [$0] } ?? [])
-            .filter { !$0.isEmpty }.joined(separator: " ")
-        let numbers = identities.compactMap { $0.iin ?? $0.bin }
-        let number = numbers.first(where: identities.fit) ?? numbers.first
-        let parts = [name, number ?? ""].filter { !$0.isEmpty }
-        return parts.isEmpty ? nil : parts.joined(separator: ", ")
-    }
-
     /// Returns the letter about a card of a proceeding; nil if there is none.
     func letter(about anchor: Int64) throws(NodeError) -> Draft? {
         let stored = try NodeError.translated(store.records.record(at: anchor))
@@ -200,6 +148,7 @@ extension Outbox {
         let place = steps.firstIndex { found.record(of: $0).confirmed == record.confirmed }
         // A letter about the opening card asks for a step, and ends with it. A step that does not count has no letter.
         guard place != nil || (steps.isEmpty && record.kind.code == proceeding.opening),
+            place.map({ !steps[$0].isOutdated }) ?? true,
             let state = proceeding.state(
                 of: found.state.opening, after: Array(steps.prefix(place.map { $0 + 1 } ?? 0)), in: found.edition)
         else { return nil }

@@ -57,7 +57,7 @@ package struct Outbox {
         handlers[.listOutbox] = { call throws(NodeError) in
             _ = try await acts.vouched()
             let noted = try noted()
-            var messages = try messages(causes(noted), atMost: call.limit(), noted) { _ in true }.found.map(\.message)
+            var messages = try messages(causes(noted), atMost: call.limit(), noted) { _ in true }.map(\.message)
             // The list names nobody.
             for place in messages.indices { messages[place].papers = [] }
             return .value(OutboxAnswer(messages: messages))
@@ -87,7 +87,6 @@ package struct Outbox {
         let position = try await acts.vouched()
         let noted = try noted()
         let causes = try causes(noted)
-        let ids = verb == .release ? Self.released(ids, noted[.take] ?? []) : ids
         var known = Set(causes.map(\.id))
         for look in verb == .release ? Self.indexes(Self.look, in: ids) : [] where look > 0 {
             let found = try NodeError.translated(store.outbox.looks(after: look - 1, limit: 1))
@@ -99,7 +98,7 @@ package struct Outbox {
                 remedy: "Give up to \(Limits.outboxMessages) ids as `esep outbox list` prints them.", field: "messages")
         }
         guard verb == .take else {
-            let named = try messages(causes, atMost: ids.count, noted) { ids.contains($0) }.found
+            let named = try messages(causes, atMost: ids.count, noted) { ids.contains($0) }
             try requireNameless(caller.basis, named, causes.filter { ids.contains($0.id) }.map(\.cause))
             if verb == .confirm { try requireTaken(ids, named, noted) }
             try await acts.journal(verb.action, [], at: position, terms: ids.joined(separator: " "), caller)
@@ -108,7 +107,7 @@ package struct Outbox {
             }
             return OutboxAnswer(messages: [])
         }
-        let (found, waiting) = try messages(causes, atMost: Limits.outboxMessages, noted, withWithheld: false) { id in
+        let found = try messages(causes, atMost: Limits.outboxMessages, noted, withWithheld: false) { id in
             ids.isEmpty ? noted[.take]?.contains(id) != true : ids.contains(id)
         }
         // This entry names the persons, and the next one the messages. One entry with both would lead from a person to
@@ -116,11 +115,6 @@ package struct Outbox {
         if !found.isEmpty {
             try await acts.journal(
                 Self.action + "read", Set(found.flatMap(\.subjects)).sorted(), at: position, terms: "", caller)
-        }
-        // These notes come before the one up to which look this `take` has come.
-        for start in stride(from: 0, to: waiting.count, by: Limits.outboxMessages) {
-            let notes = waiting.dropFirst(start).prefix(Limits.outboxMessages)
-            try await acts.journal(verb.action, [], at: position, terms: notes.joined(separator: " "), caller)
         }
         var terms = found.map(\.message.id)
         if ids.isEmpty { terms += try marks(after: terms, of: causes.map(\.id), noted[.take] ?? []) }
@@ -135,7 +129,7 @@ package struct Outbox {
     private func requireNameless(_ basis: String, _ found: [Found], _ causes: [Cause]) throws(NodeError) {
         var persons = try NodeError.translated(store.subjects.identities(of: Set(found.flatMap(\.subjects))))
         for case .matter(let matter) in causes {
-            persons += destroyed.addressees(of: matter.number).map { addressee in
+            persons += destroyed.addressees(of: matter.number).all.map { addressee in
                 let surname = addressee.prefix { $0 != " " && $0 != "," }
                 var person = PartyIdentity(slot: 0, isEntity: false)
                 person.name = PartyIdentity.Name(surname: String(surname), name: "", patronymic: "")
@@ -176,9 +170,8 @@ package struct Outbox {
         case card(Int64)
         /// Number of a correction, as `CentreOutbox` counts them.
         case correction(UInt64)
-        /// Index of a look in the centre's log. A person who had to wait for the notice has a message alone, and is
-        /// named by the place among the subjects of the look.
-        case look(EntryIndex, person: Int? = nil)
+        /// Index of a look in the centre's log.
+        case look(EntryIndex)
         case questions(QuestionLists.List)
         /// Bodies that have asked about the persons of a matter.
         case askers(PersonalRegister.Matter)
@@ -188,8 +181,6 @@ package struct Outbox {
 
     /// Beginnings of the ids of looks, and of the note up to which look a `take` has come.
     private static let (look, looked) = ("look-", "looked-")
-    /// The same for persons who had to wait for the notice of a look, and for the notes about them.
-    private static let (later, waits) = ("later-", "waits-")
     /// The same for corrections.
     private static let (correction, corrected) = ("change-", "changed-")
 
@@ -233,31 +224,6 @@ package struct Outbox {
         return looks.sorted()
     }
 
-    /// Returns the notices of looks that an open investigation has delayed.
-    private static func delayed(_ taken: Set<String>) -> [(id: String, cause: Cause)] {
-        let places = taken.compactMap { note -> (look: EntryIndex, person: Int)? in
-            guard note.hasPrefix(waits) else { return nil }
-            let numbers = note.dropFirst(waits.count).split(separator: "-")
-            guard numbers.count == 2, let look = EntryIndex(numbers[0]), let person = Int(numbers[1]) else {
-                return nil
-            }
-            return (look, person)
-        }
-        return places.sorted { ($0.look, $0.person) < ($1.look, $1.person) }.map { place in
-            ("\(later)\(place.look)-\(place.person)", .look(place.look, person: place.person))
-        }
-    }
-
-    /// Returns the ids with the delayed notices of a look in place of the look. Everybody else has had the notice.
-    private static func released(_ ids: [String], _ taken: Set<String>) -> [String] {
-        let delayed = Self.delayed(taken).map(\.id)
-        return ids.flatMap { id in
-            guard id.hasPrefix(look) else { return [id] }
-            let own = delayed.filter { $0.hasPrefix("\(later)\(id.dropFirst(look.count))-") }
-            return own.isEmpty ? [id] : own
-        }
-    }
-
     private static func id(_ matter: PersonalRegister.Matter, _ state: PersonalRegister.State) -> String {
         "matter-\(matter.number)-\(state.rawValue)"
     }
@@ -270,7 +236,7 @@ package struct Outbox {
         let matters = law.personal.list.filter { matter in
             // Nobody knows the addressee any more, but the notice of the block has announced the destruction.
             let isAnnounced =
-                matter.state == .destroyed && destroyed.addressees(of: matter.number).isEmpty
+                matter.state == .destroyed && destroyed.addressees(of: matter.number).all.isEmpty
                 && taken.contains(Self.id(matter, .blocked)) && !taken.contains(Self.id(matter, .destroyed))
             return matter.day >= first && !isAnnounced
         }
@@ -285,41 +251,33 @@ package struct Outbox {
         causes += try endings().map {
             (Self.ending + ConfirmedNumber($0.number).text.replacing("/", with: "-"), .ending($0))
         }
-        causes += Self.delayed(taken)
         causes += try corrections(taken).map { (Self.correction + String($0), .correction($0)) }
         causes += try looks(noted).map { (Self.look + String($0), .look($0)) }
         return causes.filter { noted[.confirm]?.contains($0.id) != true }
     }
 
-    /// Returns the messages, and notes about persons who must wait for the notice of a look.
+    /// Returns the messages that these causes have now.
     private func messages(
         _ causes: [(id: String, cause: Cause)], atMost limit: Int, _ noted: Noted, withWithheld: Bool = true,
         where isWanted: (String) -> Bool
-    ) throws(NodeError) -> (found: [Found], waiting: [String]) {
-        var (messages, waiting): ([Found], [String]) = ([], [])
+    ) throws(NodeError) -> [Found] {
+        var messages: [Found] = []
         for (id, cause) in causes where messages.count < limit && isWanted(id) {
             let found: Draft?
             switch cause {
             case .matter(let matter):
-                // A person who had the notice of the block may learn what became of it.
-                let knowsBlock = noted[.take]?.contains(Self.id(matter, .blocked)) == true
-                found = try notice(of: matter, isReleased: knowsBlock || noted[.release]?.contains(id) == true)
+                // A decision to disclose the block also covers what became of it.
+                let ids = [id, Self.id(matter, .blocked)]
+                found = try notice(of: matter, isReleased: noted[.release]?.isDisjoint(with: ids) == false)
             case .card(let anchor): found = try letter(about: anchor)
             case .correction(let number): found = try notice(ofCorrection: number)
-            case .look(let index, let person):
-                found = try notice(ofLook: index, person, isReleased: noted[.release]?.contains(id) == true)
+            case .look(let index):
+                found = try notice(ofLook: index, isReleased: noted[.release]?.contains(id) == true)
             case .questions(let list): found = try notice(of: list)
             case .askers(let matter): found = try notice(toAskersOf: matter)
             case .ending(let card): found = try notice(ofEnding: card)
             }
-            guard let draft = found else { continue }
-            // The first `take` of a look has noted them.
-            if noted[.take]?.contains(id) != true {
-                let notes = draft.waiting.map { "\(Self.waits)\(id.dropFirst(Self.look.count))-\($0)" }
-                // A released look is examined again until somebody gets its notice.
-                waiting += notes.filter { noted[.take]?.contains($0) != true }
-            }
-            guard !draft.papers.isEmpty || (withWithheld && draft.waiting.isEmpty) else { continue }
+            guard let draft = found, !draft.papers.isEmpty || withWithheld else { continue }
             let until =
                 draft.until ?? queries.law.catalogue.edition(on: draft.day).terms.adding(workingDays: 1, to: draft.day)
             var message = OutboxAnswer.Message(
@@ -338,6 +296,6 @@ package struct Outbox {
             }
             messages.append(Found(message: message, subjects: draft.subjects))
         }
-        return (messages, waiting)
+        return messages
     }
 }

@@ -87,12 +87,11 @@ package struct MatterActs {
         let lines = try scope.lines(of: matter)
         var act = PersonalAct(
             verb, number: matter.number, ground: request.ground ?? matter.ground, day: SystemClock.today)
-        var (addressees, areSecret): ([String], Bool) = ([], false)
+        var addressees = Addressees()
         // The search in the journal can take minutes.
         if verb == .destroy, !request.isDryRun {
             let subjects = Set(lines.flatMap(\.subjects))
-            addressees = try Outbox.addressees(of: subjects.sorted(), in: store)
-            areSecret = try queries.areSecret(lines)
+            addressees = try Addressees(of: lines, queries)
             do throws(StorageError) {
                 let persons = try store.subjects.identities(of: subjects)
                 act.looks = try await UnfoundSearches(for: persons)
@@ -104,9 +103,7 @@ package struct MatterActs {
             }
         }
         let answer = try await commit(act, request, about: lines, caller)
-        if !addressees.isEmpty {
-            destroyed.keep(addressees, areSecret: areSecret, of: matter.number)
-        }
+        if !addressees.all.isEmpty { destroyed.keep(addressees, of: matter.number) }
         guard verb == .unblock, !request.isDryRun else { return answer }
         do throws(NodeError) { try await corrections.restoreTexts(of: matter, caller) } catch {
             throw .textsNotRestored(error)

@@ -23,6 +23,9 @@ struct OwnRecord {
     /// Identities of the others in the record.
     var others: [PartyIdentity] { kind.parties(in: card).filter { !slots.contains($0.slot) } }
 
+    /// Identities that the record states for the person.
+    var identities: [PartyIdentity] { kind.parties(in: card).filter { slots.contains($0.slot) } }
+
     // MARK: Open investigations
 
     /// True if the card says who has allowed to disclose data of the investigation (Law 510, Art. 9(2)).
@@ -38,6 +41,17 @@ struct OwnRecord {
         // Only the numbers of criminal cases have a fixed length.
         return branch.map { !$0.attribute("case_digits").isEmpty } ?? true
     }
+
+    /// True for a question about the person, and for the kinds of cards by which an inquiry can resume a case.
+    var isOfInquiry: Bool {
+        edition.opensProceeding(kind.code)
+            || edition.accountTypes.lazy.flatMap(\.rules).contains { rule in
+                if case .resume = rule.effect { rule.kind == kind.code && rule.act == nil } else { false }
+            }
+    }
+
+    /// Day on which the sender wrote the card.
+    var day: Day { kind.field(path: "doc_date").flatMap { card.day($0.number) } ?? accounted }
 
     /// Number of the case to which the card belongs.
     var caseNumber: String? { text("case_no") }

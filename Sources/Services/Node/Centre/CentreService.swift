@@ -428,11 +428,7 @@ extension CentreService {
     }
 
     var disclosure: Disclosure {
-        Disclosure(
-            persons: persons, queries: recordQueries, acts: acts, law: law
-        ) { person, limit throws(StorageError) in
-            try self.journalQueries.journal(about: [person], JournalFilter(limit: limit), CentreJournal.Part())
-        }
+        Disclosure(persons: persons, queries: recordQueries, acts: acts, law: law, journal: journalQueries)
     }
 
     var publishedList: PublishedList {

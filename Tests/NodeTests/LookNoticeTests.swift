@@ -10,9 +10,9 @@ import Testing
 @testable import Node
 @testable import NodeBase
 
-/// Notices of searches. A wanted person must not learn of them yet.
+/// Notices of searches. A wanted person must not learn of the search from them.
 @Suite(.serialized, .timeLimit(.minutes(5)))
-struct DelayedNoticeTests {
+struct LookNoticeTests {
     private static let officer = Caller(officer: "officer:a", basis: "letter 7", purpose: "check of the data")
 
     private static func change(
@@ -99,8 +99,6 @@ struct DelayedNoticeTests {
         let notice = try #require(papers.first).text
         #expect(notice.contains(Outbox.unlisted.kk) && notice.contains(Outbox.unlisted.ru), "\(notice)")
         #expect(!notice.contains("Omarov"))
-        _ = try await Self.change("release", [look], at: service)
-        #expect(try await Self.change("take", at: service).count == 1, "a second decision is about the suspect")
         try await nodes.close()
     }
 
@@ -112,7 +110,7 @@ struct DelayedNoticeTests {
             (identity.iin, identity.birthDay) = (iin, Day(year: 1985, month: 7, day: 7))
             return identity
         }
-        #expect(Outbox.addressee(identities) == "Ахметов Ержан, 850707100017")
+        #expect(Addressees.name(identities) == "Ахметов Ержан, 850707100017")
     }
 
     /// After a destruction, only the memory of the leader has the addressee.
@@ -140,23 +138,18 @@ struct DelayedNoticeTests {
         try await nodes.close()
     }
 
-    /// The search finds a convicted person and a wanted namesake. An officer can mark one message on the page, instead
-    /// of printing all new ones.
-    @Test func aNoticeThatIsTakenByItsNameLeavesTheOtherPersonsNoticeForLater() async throws {
+    /// Only a court takes a conviction back, and the person knows of it.
+    @Test func aSheetDoesNotKeepAConvictionThatACourtHasSetAside() async throws {
         let nodes = try await JoinedNodes()
-        let service = nodes.service
-        try await nodes.register(cards: Self.convictedAndWanted(nodes))
-        func change(_ verb: String, _ messages: [String] = []) async throws -> [String] {
-            try await Self.change(verb, messages, at: service)
-        }
-        try await Self.search("850707100027", in: nodes)
-        let listed = try OutboxAnswer(json: await service.ask(ServiceCall(.listOutbox, caller: Self.officer)))
-        let look = try #require(listed.messages.first).id
-        #expect(try await change("take", [look]) == [look])
-        #expect(try await change("take").isEmpty, "the wanted person would be warned")
-        _ = try await change("release", [look])
-        let later = try await change("take")
-        #expect(later.count == 1 && later.allSatisfy { $0.hasPrefix("later-") }, "\(later)")
+        let (iin, disclosure) = ("850707100017", nodes.service.disclosure)
+        let verdict = try #require(nodes.node.catalogue.newest.kind("CT-1")).example
+        let returned = verdict.replacing("ct1-000102", with: "ct1-000103").replacing("FIRST", with: "CASSATION")
+            .replacing(#""outcome":"CONV""#, with: #""outcome":"RETURN""#).replacing("2026-06-", with: "2026-07-")
+            .replacing(/"sentence_kind".*"confiscation":false,/, with: "")
+        try await nodes.register(cards: [verdict, returned])
+        try await nodes.untilAccountsAreDerived()
+        let sheet = try disclosure.sheet(for: disclosure.subject(iin), iin: iin, in: .en)
+        #expect(sheet.entries.map(\.state) == ["accused"] && sheet.records.count == 2)
         try await nodes.close()
     }
 }
