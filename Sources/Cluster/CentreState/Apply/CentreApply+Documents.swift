@@ -21,7 +21,9 @@ extension CentreApply {
         } else {
             anchor = entry.at.packed
             receipt = try open(try renamed(document, of: entry), of: entry, author: author, as: place.id)
-            try PersonalWork(apply: self).closeReturned(document.entry.record, anchor: anchor)
+            if place.waits != .forOpening {
+                try PersonalWork(apply: self).closeReturned(document.entry.record, anchor: anchor)
+            }
             if document.alone == nil || document.opened.count < document.entry.blocks.count { try unread.note(anchor) }
         }
         if let first = place.first {
@@ -32,6 +34,7 @@ extension CentreApply {
             .insertProvisional(document.entry, author: author.number, anchor: anchor)
         try numbers.keepFormer(of: entry, document.entry, in: author.territory, confirmed: receipt.confirmed, anchor)
         try placing.followNumbers(of: document.entry, by: author, confirmed: receipt.confirmed)
+        if place.waits == nil { try early.release(for: document.entry.record, in: author.territory, into: anchor) }
         return receipt
     }
 

@@ -3,6 +3,7 @@ import Roles
 import Storage
 import TerritoryShard
 import Vault
+import Wire
 
 /// Decides to which record an entry belongs (design, "Formats").
 ///
@@ -20,6 +21,15 @@ struct RecordAssignment: CentreDuty {
         /// Anchor of the record that has the same sender and document id, if this entry has just been kept apart from
         /// it.
         var first: Int64?
+        /// Nil if this is the record that the entry's territory means by the id.
+        var waits: Wait?
+    }
+
+    enum Wait {
+        /// The opening is in another log of the territory (`EarlyAmendments`).
+        case forOpening
+        /// The territory has never held the record.
+        case alone
     }
 
     private var names: RecordNames { apply.preparer.names }
@@ -30,16 +40,19 @@ struct RecordAssignment: CentreDuty {
     func place(_ document: PreparedDocument, of author: CentreAuthor) throws -> Place {
         let named = document.entry.record
         let id = names.id(named, in: author.number == .centre ? chosen(by: document) : author.territory)
-        guard let known = try apply.known(id) else { return Place(id: id, known: nil) }
+        guard let known = try apply.known(id) else {
+            return try apply.early.place(document, of: author) ?? Place(id: id, known: nil)
+        }
         let anchor = known.opening.packed
         guard id == named, try !isHeld(anchor, by: author.territory) else {
             return Place(id: id, known: known)
         }
         guard document.entry.act.opens else {
             if try replacesValues(document, of: anchor) { return Place(id: id, known: known) }
+            if let early = try apply.early.place(document, of: author) { return early }
             // The correction waits alone for an opening that never arrives, and reports V011.
             let alone = idAlone(of: document.entry, by: author)
-            return Place(id: alone, known: try apply.known(alone))
+            return Place(id: alone, known: try apply.known(alone), waits: .alone)
         }
         if try isSame(document, as: known) { return Place(id: id, known: known) }
         for opener in names.shared.openers(of: named) {
@@ -55,8 +68,7 @@ struct RecordAssignment: CentreDuty {
     /// Returns the territory whose record an officer of the centre amends. The entry replaces values of this record.
     private func chosen(by document: PreparedDocument) -> String {
         guard !names.shared.isEmpty else { return "" }
-        let writes = document.entry.writes + document.opened.flatMap(\.writes)
-        let author = writes.lazy.flatMap(\.replaces).map(\.at.author).first { $0 != .centre }
+        let author = document.replacedEntries.map(\.author).first { $0 != .centre }
         return author.flatMap { apply.authors[$0]?.territory } ?? ""
     }
 
@@ -67,6 +79,8 @@ struct RecordAssignment: CentreDuty {
         guard id == document.identity, let known = try apply.known(id),
             known.opening.packed != anchor
         else { return id }
+        // The document comes from a record that has just ended.
+        if apply.level >= .fifth, try apply.standing(known.opening.packed) == nil { return id }
         try share(document.identity, in: author.territory, openedBy: author.territory)
         return names.id(document.identity, in: author.territory)
     }
@@ -74,6 +88,7 @@ struct RecordAssignment: CentreDuty {
     /// Returns the record of an entry that was applied before.
     func known(_ document: DocumentEntry, of author: CentreAuthor) throws -> KnownDocument? {
         if !document.act.opens, let alone = try apply.known(idAlone(of: document, by: author)) { return alone }
+        if let early = try apply.early.waiting(for: document.record, in: author.territory) { return early }
         return try apply.known(names.id(document.record, in: author.territory))
     }
 
@@ -102,8 +117,7 @@ struct RecordAssignment: CentreDuty {
     /// Returns true if an entry replaces values of a record, so that its author has seen the record. A recovered centre
     /// can have lost the act that gave the record to the territory.
     private func replacesValues(_ document: PreparedDocument, of anchor: Int64) throws -> Bool {
-        let writes = document.entry.writes + document.opened.flatMap(\.writes)
-        let entries = Set(writes.flatMap(\.replaces).map(\.at))
+        let entries = Set(document.replacedEntries)
         guard !entries.isEmpty else { return false }
         let reading = CentreReading(store: store, connection: connection)
         return try CentreStore.addresses(of: anchor, reading).contains(where: entries.contains)

@@ -6,7 +6,8 @@ import Storage
 import Synchronization
 import Wire
 
-/// Joins two records that have one sender and document id, after an official has decided that they are one.
+/// Joins two records that have one sender and document id, after an official or a late opening has shown that they are
+/// one.
 ///
 /// The entries of one record become entries of the other, as if its territory had held it. All numbers stay valid.
 struct RecordJoining: CentreDuty {
@@ -45,6 +46,15 @@ struct RecordJoining: CentreDuty {
             for territory in territories { try apply.placing.follow(opening.entry, in: territory, before) }
         }
         return nil
+    }
+
+    /// Moves the entries of a record without an opening into another record (`EarlyAmendments`).
+    func join(early anchor: Int64, to other: Int64) throws {
+        guard let early = try reading.record(anchor), let kept = try reading.record(other) else {
+            throw StorageError.damaged(file: connection.file, what: "record \(anchor) or \(other) is missing")
+        }
+        try remove(early, into: other)
+        for document in early.documents { try move(document, to: kept) }
     }
 
     private func record(_ number: Serial) throws -> CentreReading.Record? {
@@ -129,6 +139,15 @@ struct RecordJoining: CentreDuty {
     private func moveNumbers(of record: CentreReading.Record, to kept: Int64) throws {
         let confirmed = try connection.statement("UPDATE confirmed SET record = ?3 WHERE number = ?1 AND record = ?2")
         for document in record.documents { try confirmed.run(document.confirmed.packed, record.anchor, kept) }
+        if apply.level >= .fifth, try !record.documents.contains(where: wasMoved) {
+            let own = try connection.statement(
+                "UPDATE provisional SET record = ? WHERE author = ? AND kind = ? AND year = ? AND serial = ?")
+            for document in record.documents {
+                let (author, number) = (document.at.author.number, document.entry.number)
+                try own.run(kept, Int64(author), document.entry.kind, Int64(number.year), Int64(number.serial))
+            }
+            return
+        }
         // A document that was moved to another log has a number from each. Only the latest one is in the record.
         let provisional = try connection.statement(
             """
@@ -138,6 +157,13 @@ struct RecordJoining: CentreDuty {
         for kind in Set(record.documents.map(\.entry.kind)).sorted() {
             try provisional.run(kind, record.anchor, kept)
         }
+    }
+
+    /// Returns true if a document can have numbers from other logs, too.
+    private func wasMoved(_ document: CentreDocument) throws -> Bool {
+        try connection.holds(
+            "SELECT 1 FROM origin WHERE at = ? OR author = ? AND idx = ?", document.at.packed,
+            Int64(document.at.author.number), Int64(document.at.index))
     }
 
     /// Statements that give the rows of a record (?1) to another one (?2).

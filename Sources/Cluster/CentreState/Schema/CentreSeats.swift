@@ -96,6 +96,8 @@ struct CentreCounters {
     static func own(_ kind: String, _ year: UInt16) -> String { "own/\(kind)/\(year)" }
     /// Name of the counter that is 1 if a card named a record by a number that no record had yet.
     static let awaitedNumbers = "awaited numbers"
+    /// Name of the counter of records whose amendments wait for an opening (`EarlyAmendments`).
+    static let earlyRecords = "early records"
 
     mutating func next(_ name: String) throws -> Int64 {
         let next = try value(name) + 1
