@@ -80,9 +80,9 @@ struct IntakeStreamTests {
             return reply
         }
 
-        func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)? {
+        func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord? {
             state.withLock { $0.durableAtRead = $0.durable }
-            return record.map { (RecordID(high: 1, low: 1), $0) }
+            return record.map { ShownRecord(record: RecordID(high: 1, low: 1), view: $0) }
         }
 
         func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID? { nil }

@@ -6,7 +6,7 @@ import TerritoryShard
 import Wire
 
 /// Document entry of a record, decoded, with the blocks that could be opened.
-struct ReadEntry {
+struct ReadEntry: OpenedDocument {
     var at: LogAddress
     var stamp: Stamp
     var document: DocumentEntry
@@ -19,6 +19,11 @@ struct ReadEntry {
 
     init(_ document: CentreDocument) {
         (at, stamp, self.document, opened) = (document.at, document.stamp, document.entry, document.opened)
+    }
+
+    var entry: DocumentEntry {
+        get { document }
+        set { document = newValue }
     }
 
     var opens: Bool { document.act.opens }
@@ -53,7 +58,7 @@ extension [ReadEntry] {
     /// Record as the product merges these entries.
     var merged: RecordView? {
         guard let first = first(where: \.opens), let kind = Papers.kind(first.document) else { return nil }
-        let state = reduce(into: RecordState()) { state, one in
+        let state = resolvingNames.reduce(into: RecordState()) { state, one in
             state.apply(one.document, at: one.at, stamp: one.stamp, opened: one.opened.flatMap(\.writes))
         }
         return state.view { kind.field($0)?.accumulates ?? false }

@@ -58,7 +58,7 @@ extension SystemWorld {
         _ author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, from host: TerritoryHost
     ) throws {
         guard let state = host.role?.state, let store = host.store else { return }
-        let last = try lastInOrder(of: author, after: frontier, through: last, at: host)
+        let last = try hasEarlyAmendments ? last : lastInOrder(of: author, after: frontier, through: last, at: host)
         var after = frontier
         repeat {
             let most = chance.pick([1, 3, 40])
@@ -84,8 +84,7 @@ extension SystemWorld {
         say("\(host.label) exports entries \(frontier + 1) to \(last) of \(author.number)")
     }
 
-    /// Returns the last entry that passes no opening in the partner's log. A real bundle has the opening in an earlier
-    /// frame, and the operator must import the files in their order. Here, frames arrive in any order.
+    /// Returns the last entry that passes no opening in the partner's log. Frames arrive in any order.
     private func lastInOrder(
         of author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, at host: TerritoryHost
     ) throws -> EntryIndex {

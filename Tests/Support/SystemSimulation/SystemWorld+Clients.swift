@@ -74,10 +74,16 @@ extension SystemWorld {
         guard let shown = try host.read(chance.pick(host.shard.openings)),
             let first = shown.entries.first(where: \.opens)
         else { return nil }
+        // Other seeds keep the bytes of their entries, on which their events depend.
         var act = amendment(
-            shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer)
-        for entry in shown.entries where host.role?.state.copy(of: entry.at.author)?.held ?? 0 >= entry.at.index {
-            act?.meant.copies[entry.at] = try host.store?.digest(of: entry.at)
+            shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer,
+            names: hasPartners ? LastingNames(shown.entries) : LastingNames())
+        guard hasPartners, let state = host.role?.state else { return act }
+        for at in shown.entries.map(\.at)
+        where at.author == host.seat.author
+            || state.formers.contains(where: { $0.author == at.author && $0.local >= at.index })
+        {
+            act?.meant.seen[at] = try host.store?.digest(of: at)
         }
         return act
     }
@@ -114,7 +120,8 @@ extension SystemWorld {
 
     /// Returns the change of an officer who sees these entries: mostly to fields with a discrepancy, else to any field.
     private func amendment(
-        _ entries: [ReadEntry], sender: String, target: RecordID, _ sealer: Sealer
+        _ entries: [ReadEntry], sender: String, target: RecordID, _ sealer: Sealer,
+        names: LastingNames = LastingNames()
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
         guard let view = entries.merged, let first = entries.first(where: \.opens),
             let kind = Papers.kind(first.document), let fields = Papers.correctable[kind.code], !fields.isEmpty
@@ -141,19 +148,19 @@ extension SystemWorld {
                 changes.append(.set(birth, .day(Papers.birthOfMinor)))
             }
         }
-        return amendment(first, act, changes, of: view, sender: sender, target: target, sealer)
+        return amendment(first, act, changes, of: view, sender: sender, target: target, sealer, names: names)
     }
 
     func amendment(
         _ first: ReadEntry, _ act: DocumentAct, _ changes: [Change], of view: RecordView, sender: String,
-        target: RecordID, _ sealer: Sealer
+        target: RecordID, _ sealer: Sealer, names: LastingNames = LastingNames()
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
         guard let kind = Papers.kind(first.document), let writes = try? view.correction(changes) else { return nil }
         acts += 1
         let content = Digest.of(Array("act \(acts)".utf8))
         let draft = keys.draft(
             act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(acts)",
-            target: target, writes: writes, content: content, sealer)
+            target: target, writes: names.added(to: writes), content: content, sealer)
         return (draft, ClientOracle.Meant(act: act, writes: writes))
     }
 }

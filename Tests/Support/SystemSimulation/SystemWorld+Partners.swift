@@ -10,6 +10,8 @@ extension SystemWorld {
     /// Seeds in which every second territory has partners. Even ones are like the seeds from `withAllEvents` on in all
     /// else, and odd ones like those from `withPersonalActs` on.
     package static let withPartners: Range<UInt64> = 40_000_000_000..<50_000_000_000
+    /// The first of these seeds in which files also bring an amendment before its opening in the partner's log.
+    package static let withEarlyAmendments: UInt64 = 45_000_000_000
 
     enum PartnerItem {
         case tick(TerritoryHost, run: Int)

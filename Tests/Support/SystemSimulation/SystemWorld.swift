@@ -100,6 +100,7 @@ package final class SystemWorld {
     package let seed: UInt64
     let hasSecondSeats: Bool
     let hasPartners: Bool
+    let hasEarlyAmendments: Bool
     /// Nil in seeds outside `withSticks`.
     var sticks: Sticks?
     package let mix: SystemMix
@@ -184,6 +185,7 @@ package final class SystemWorld {
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
         hasSecondSeats = Self.withSecondSeats.contains(seed)
         hasPartners = Self.withPartners.contains(seed)
+        hasEarlyAmendments = hasPartners && seed >= Self.withEarlyAmendments
         let hasSticks = Self.withSticks.contains(seed)
         if hasSticks { sticks = Sticks() }
         var dice = SplitMix(seed: seed ^ 0x5e5)

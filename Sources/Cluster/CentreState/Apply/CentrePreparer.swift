@@ -340,7 +340,7 @@ package struct CentrePreparer: Sendable {
             return (Values(values), true, false, [])
         }
         var state = RecordState()
-        for one in documents {
+        for one in documents.resolvingNames {
             state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
         }
         let view = state.view { plan.accumulates($0) }

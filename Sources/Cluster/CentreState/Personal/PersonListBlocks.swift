@@ -14,7 +14,7 @@ struct PersonListBlocks {
     init?(_ slot: UInt16, in stored: CentreReading.Record, _ kind: CardKind) {
         guard let (field, first) = kind.listOfPersons(with: slot) else { return nil }
         var state = RecordState()
-        for one in stored.documents {
+        for one in stored.documents.resolvingNames {
             state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
         }
         let view = state.view { kind.field($0)?.accumulates ?? false }

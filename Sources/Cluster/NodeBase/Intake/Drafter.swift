@@ -141,13 +141,14 @@ package struct Drafter {
     /// - Parameters:
     ///   - target: identity of the document that the correction supersedes.
     ///   - shown: record as the author of the correction saw it.
+    ///   - names: lasting names of that record's entries.
     ///   - earlier: elements that each person of a list has replaced, if their data will be destroyed.
     ///   - opening: entry that opened the record, if an officer has chosen the record by its number.
     ///   - onlyNames: true if texts lose or regain a person, and nothing else changes. The texts of cancelled records
     ///     can name a person, too.
     package mutating func correct(
-        _ document: CheckedDocument, target: RecordID, shown: Records.RecordView, earlier: [Dot: [Dot]] = [:],
-        opening: LogAddress? = nil, onlyNames: Bool = false
+        _ document: CheckedDocument, target: RecordID, shown: Records.RecordView, names: LastingNames,
+        earlier: [Dot: [Dot]] = [:], opening: LogAddress? = nil, onlyNames: Bool = false
     ) -> Drafted {
         if shown.isCancelled, !onlyNames {
             return .refused([
@@ -168,7 +169,9 @@ package struct Drafter {
         let changes =
             document.changes.map(Change.init) + notes(of: document).map { Change.add($0.field, $0.value) }
         do {
-            let writes = document.kind.namingOrigins(try shown.correction(changes), in: shown, earlier: earlier)
+            var writes = document.kind.namingOrigins(try shown.correction(changes), in: shown, earlier: earlier)
+            // The centre sees only entries that stay where they are.
+            if territory != nil, level.current >= .fifth { writes = names.added(to: writes) }
             return draft(
                 document, act: .correct, target: target, writes: writes + choice(of: opening, after: writes),
                 values: writes.values)

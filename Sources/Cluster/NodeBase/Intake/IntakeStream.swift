@@ -3,15 +3,15 @@ import Contract
 package import Law
 package import Records
 package import Roles
+package import TerritoryShard
 
 /// Node that stores the drafts of an intake.
 package protocol DraftStore: Sendable {
     /// Passes drafts to the next turn in this order. The reply contains an outcome for each draft, and comes when all
     /// accepted drafts are durable.
     func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]>
-    /// Returns id and current state of the record that this document opened or amended, or nil if this node does not
-    /// have it.
-    func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)?
+    /// Returns the record that this document opened or amended, or nil if this node does not have it.
+    func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord?
     /// Returns the identity of the sender's first document in the record with this number; nil if there is none.
     func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID?
     /// Returns a drafter for the law that is in force now: the given one, or another if the law has changed.
@@ -31,6 +31,19 @@ package protocol DraftStore: Sendable {
     func provisional(kind: String, number: Serial, by author: AuthorNumber) -> String
     /// Counts cards that were refused to the program of a sender.
     func noteRefused(_ count: Int, of sender: String)
+}
+
+/// Record as the author of a correction sees it.
+package struct ShownRecord: Sendable {
+    package var record: RecordID
+    package var view: Records.RecordView
+    package var names = LastingNames()
+}
+
+extension ShownRecord {
+    package init(_ record: RecordID, _ read: ReadRecord) {
+        self.init(record: record, view: read.unrestricted.merged, names: LastingNames(read.documents))
+    }
 }
 
 extension DraftStore {
@@ -180,7 +193,7 @@ package actor IntakeStream: Intake {
             found = try await store.shown(target)
         }
         guard let shown = found else { return batch.add(.refused([.unknownRecord])) }
-        let drafted = drafter.correct(document, target: target, shown: shown.view)
+        let drafted = drafter.correct(document, target: target, shown: shown.view, names: shown.names)
         try batch.add(drafted, correcting: document, changing: shown.record, at: store)
     }
 

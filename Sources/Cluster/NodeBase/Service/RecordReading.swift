@@ -100,6 +100,7 @@ package struct ReadRecord {
         documents: [ReadDocument], confirmed: Serial?, findings: [Problem],
         names: [AuthorNumber: AuthorName], law: NationLaw, isApart: Bool = false
     ) {
+        let documents = documents.resolvingNames
         guard let first = documents.first else { return nil }
         let edition = law.catalogue.edition(on: first.entry.edition)
         guard let kind = edition.kind(first.entry.kind) else { return nil }

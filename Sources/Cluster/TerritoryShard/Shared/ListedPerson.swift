@@ -5,14 +5,15 @@ package import Records
 /// Document with the blocks that this node could open.
 package protocol OpenedDocument {
     var at: LogAddress { get }
-    var entry: DocumentEntry { get }
-    var opened: [OpenedBlock] { get }
+    var stamp: Stamp { get }
+    var entry: DocumentEntry { get set }
+    var opened: [OpenedBlock] { get set }
 }
 
-extension Sequence where Element: OpenedDocument {
-    /// Returns the open blocks that hold persons of lists.
+extension Array where Element: OpenedDocument {
+    /// Returns the open blocks that hold persons of lists. The documents are all those of one record.
     package func listedPersons(_ kind: CardKind) -> [RewrittenPersons.Block] {
-        flatMap { document in
+        resolvingNames.flatMap { document in
             document.opened.compactMap { block in
                 block.writes.first { kind.isListOfPersons($0.field) }.map {
                     RewrittenPersons.Block(at: document.at, slot: block.slot, person: $0)

@@ -108,10 +108,10 @@ package struct CentreCards: DocumentService {
         return try await queries.numbered(answer, asked: number, caller)
     }
 
-    package func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)? {
+    package func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord? {
         let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(document) }
         guard let stored, let read = queries.read(stored) else { return nil }
-        return (stored.id, read.unrestricted.merged)
+        return ShownRecord(stored.id, read)
     }
 
     package func record(of document: RecordID) throws(NodeError) -> ReadRecord? {

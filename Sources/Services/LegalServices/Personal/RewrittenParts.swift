@@ -126,7 +126,7 @@ extension DocumentService {
     ) throws(NodeError) -> RewrittenParts {
         if let problem = try problemOfChange(amendment.record, bySender: nil) { throw .refusedCorrection([problem]) }
         let now = now()
-        let shown = amendment.record.merged
+        let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))
         return try drafters.using { drafter throws(NodeError) -> RewrittenParts in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check(
@@ -139,7 +139,7 @@ extension DocumentService {
                 let (changes, slots) = try rewriting.complete(document.changes)
                 document.changes = changes
                 let drafted = drafter.correct(
-                    document, target: amendment.target, shown: shown, earlier: rewriting.replacedPersons,
+                    document, target: amendment.target, shown: shown, names: names, earlier: rewriting.replacedPersons,
                     opening: amendment.record.documents[0].at, onlyNames: rewriting.slots != nil)
                 if case .refused(let problems) = drafted { throw .refusedCorrection(problems) }
                 return RewrittenParts(replaced: rewriting.replaced(slots, by: changes), drafted: drafted)

@@ -117,7 +117,7 @@ extension DocumentService {
             return try await store(drafters.using { $0.cancel(document, target: target) }) { document }
         }
         guard let shown = try await shown(target) else { return .refused([.unknownRecord]) }
-        let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view) }
+        let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view, names: shown.names) }
         return try await store(corrected, correcting: document)
     }
 
@@ -168,7 +168,7 @@ extension DocumentService {
     ) async throws(NodeError) -> SubmissionOutcome {
         if let problem = try problemOfChange(amendment.record, bySender: nil) { return .refused([problem]) }
         let now = now()
-        let shown = amendment.record.merged
+        let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))
         let opening = amendment.record.documents[0].at
         let drafted = drafters.using { drafter -> Drafter.Drafted in
             let checked = bytes.withUnsafeBufferPointer {
@@ -179,7 +179,7 @@ extension DocumentService {
             case .success(let document) where document.act == .cancellation:
                 return drafter.cancel(document, target: amendment.target, opening: opening)
             case .success(let document):
-                return drafter.correct(document, target: amendment.target, shown: shown, opening: opening)
+                return drafter.correct(document, target: amendment.target, shown: shown, names: names, opening: opening)
             }
         }
         return try await store(drafted)

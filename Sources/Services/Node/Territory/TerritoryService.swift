@@ -246,11 +246,11 @@ final class TerritoryService: SignalledNode, DocumentService {
         ).text
     }
 
-    func shown(_ document: RecordID) async throws(NodeError) -> (record: RecordID, view: Records.RecordView)? {
+    func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord? {
         let documents = try NodeError.translated(node.index.known([document]))
         guard let known = documents[document] else { return nil }
         try mayBeOpened(known.opening)
-        return try read(opening: known.opening).map { (known.record, $0.unrestricted.merged) }
+        return try read(opening: known.opening).map { ShownRecord(known.record, $0) }
     }
 }
 

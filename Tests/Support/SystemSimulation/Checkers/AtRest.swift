@@ -25,7 +25,7 @@ extension SystemWorld {
         guard accounts.holds else {
             throw Violation("accounts", accounts.differences.first ?? "the accounts wait to be derived again")
         }
-        var plain = try PlainRecords(written, archive, oracle)
+        var plain = try PlainRecords(written, archive, oracle, hasPartners: hasPartners)
         for (at, entry) in try centreEntries(store) {
             if case .document(let document) = entry.body { try plain.add(at, document) }
         }
@@ -129,7 +129,7 @@ extension SystemWorld {
             }
             guard case .document(let document) = entry.entry.body else { continue }
             let record = try store.records.find(document.record)
-            let assigned = record?.documents.first { $0.at == entry.at }?.confirmed
+            let assigned = record?.documents.first { $0.at == plain.repeats[entry.at] ?? entry.at }?.confirmed
             guard let received = stored.confirmed, received == assigned else {
                 throw Violation(
                     "receipts",

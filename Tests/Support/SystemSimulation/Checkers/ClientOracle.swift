@@ -12,8 +12,8 @@ struct ClientOracle {
     struct Meant {
         var act: DocumentAct
         var writes: [Write]
-        /// Entries of the record that the writer saw in a partner's log, with the digest of that log after each.
-        var copies: [LogAddress: Digest] = [:]
+        /// Entries of the record that a partner saw in its territory's logs, with the digest of the log after each.
+        var seen: [LogAddress: Digest] = [:]
     }
 
     struct Acknowledgement {

@@ -12,8 +12,10 @@ struct PlainRecords {
     private let oracle: ClientOracle
     /// Present address of each entry, by the digest of its first version.
     private var addresses: [Digest: LogAddress] = [:]
+    /// Entries that two partners have both moved: the address that counts, by the one that arrived later.
+    private(set) var repeats: [LogAddress: LogAddress] = [:]
 
-    init(_ written: WrittenLogs, _ archive: Archive, _ oracle: ClientOracle) throws {
+    init(_ written: WrittenLogs, _ archive: Archive, _ oracle: ClientOracle, hasPartners: Bool) throws {
         self.written = written
         self.archive = archive
         self.oracle = oracle
@@ -21,11 +23,15 @@ struct PlainRecords {
             let first = root(of: line)
             if let other = addresses[first] {
                 let at = line.appended.at
+                if hasPartners, at.author != other.author {
+                    repeats[at] = other
+                    continue
+                }
                 throw Violation("I4", "entry \(at.index) of author \(at.author.number) is already at \(other)")
             }
             addresses[first] = line.appended.at
         }
-        for line in archive.order {
+        for line in archive.order where repeats[line.appended.at] == nil {
             guard case .document(let document) = line.appended.entry.body else { continue }
             try add(line.appended.at, document, writes: try writes(of: line))
         }
@@ -72,11 +78,7 @@ struct PlainRecords {
         return meant.writes.map { write in
             var write = write
             write.replaces = write.replaces.compactMap { dot in
-                if let copied = meant.copies[dot.at] {
-                    // An entry that stays in its log is not rewritten. So it does not replace a value that was moved.
-                    guard let now = address(of: copied), now == dot.at || line.after != root else { return nil }
-                    return Dot(at: now, place: dot.place)
-                }
+                if let seen = meant.seen[dot.at] { return address(of: seen).map { Dot(at: $0, place: dot.place) } }
                 // The entry that held the dot, in the branch where the author saw it.
                 guard let own = written[root], dot.at.author == own.appended.at.author,
                     let named = written.line(at: dot.at.index, before: root),
