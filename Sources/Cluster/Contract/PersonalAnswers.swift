@@ -142,6 +142,9 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
     /// none.
     @OptionalMember package var unreadRecords: UInt64? = nil
     package var records: [Record]
+    /// Acts that block the person, if the caller does not decide about blocks. `records` then lacks those that the
+    /// request has not named.
+    @OptionalMember package var blocks: [RestrictionAnswer] = []
     /// True if only the texts of the first records were read. A query that names the others reads theirs.
     @DefaultedMember package var areTextsCut: Bool
     /// Number of records whose texts a search of all texts has examined for this answer.
@@ -162,6 +165,7 @@ package struct PersonalPlanAnswer: PlainAnswer, DescribedValue {
         areMisusedCut = areMisusedCut || part.areMisusedCut
         unreadRecords = part.unreadRecords ?? unreadRecords
         records += part.records
+        blocks += part.blocks.filter { !blocks.contains($0) }
         areTextsCut = areTextsCut || part.areTextsCut
         searched += part.searched
         next = part.next
@@ -248,6 +252,8 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     /// Last day to decide about blocked data: the next working day (Law 94-V Art. 25(2)(8)). Nil in other states.
     package var due: String?
     package var records: [String]
+    /// Number of records that `records` lacks, because data are blocked and the caller does not decide about blocks.
+    @OptionalMember package var recordsLeftOut: UInt64 = 0
     /// Number of persons and organisations whose data the matter restricts.
     @OptionalMember package var persons: UInt64 = 0
     /// Card kinds with the number of their records, such as `CR-2: 1`.

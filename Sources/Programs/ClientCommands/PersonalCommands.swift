@@ -89,6 +89,10 @@ struct PersonalPlan: NodeCommand {
         guard !clearTexts else {
             return Console.say(PlanText.clearTexts(answer) ?? "No record holds free text in clear.")
         }
+        if !answer.blocks.isEmpty {
+            Console.say("Only a dpo sees the records of a blocked person: \(RestrictionText.text(answer.blocks))")
+            guard !answer.records.isEmpty else { return }
+        }
         if let unread = answer.unreadRecords {
             Console.say(
                 """
@@ -288,7 +292,7 @@ struct PersonalStatus: NodeCommand {
         for one in matters {
             table.add(
                 String(one.matter), PersonalText.state(one), one.date, one.due ?? "", one.act, one.ground,
-                String(one.records.count))
+                String(one.records.count + Int(one.recordsLeftOut)))
         }
         Console.say(table.text + Cut.text(matters.count, limit))
     }
@@ -313,7 +317,8 @@ enum PersonalText {
         if let due = answer.due { head.add("decide until", due) }
         head.add("act", "\(answer.act), \(answer.date)")
         head.add("ground", answer.ground)
-        head.add("records", answer.records.joined(separator: " "))
+        let leftOut = "\(answer.recordsLeftOut); only a dpo sees the numbers of blocked records"
+        head.add("records", answer.recordsLeftOut > 0 ? leftOut : answer.records.joined(separator: " "))
         if answer.persons > 0 { head.add("persons", String(answer.persons)) }
         for (name, lines) in [("kinds", answer.kinds), ("accounts", answer.accounts)] where !lines.isEmpty {
             head.add(name, lines.joined(separator: ", "))

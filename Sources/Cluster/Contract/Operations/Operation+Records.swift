@@ -158,7 +158,8 @@ extension Operation {
             query: [
                 .optional("type", "Only this account type, such as 3."),
                 .optional("state", "Only entries in this state, such as ACCU."),
-                .optional("changed", "true: only entries that the last change of the rules has changed."), .limit,
+                .optional("changed", "true: only entries that the last change of the rules has changed."),
+                .optional("blocks", "true: a last element without a number names the acts that block persons."), .limit,
                 .basis, .purpose,
             ], answer: .list(AccountAnswer.self)))
     package static let countAccounts = Operation(

@@ -53,16 +53,18 @@ package struct PersonalDataOperations {
             let request: PersonalChangeRequest = try call.request()
             let verb: Hold = try ServiceCall.verb(request.verb)
             try requireFitting(request)
-            switch verb {
-            case .hold: return .value(Self.shown(try await matters.begin(.hold, request, call.caller), to: call.caller))
-            case .release:
-                return .value(Self.shown(try await matters.go(on: .release, request, call.caller), to: call.caller))
-            }
+            let matter =
+                verb == .hold
+                ? try await matters.begin(.hold, request, call.caller)
+                : try await matters.go(on: .release, request, call.caller)
+            return .value(try shown([matter], to: call.caller)[0])
         }
-        handlers[.listPersonal] = { call throws(NodeError) in .list(try answers.latest(call)) }
+        handlers[.listPersonal] = { call throws(NodeError) in
+            .list(try shown(try answers.latest(call), to: call.caller))
+        }
         handlers[.listExpired] = { call throws(NodeError) in .value(try await expiry.expired(call)) }
         handlers[.showPersonal] = { call throws(NodeError) in
-            .value(Self.shown(try answers.status(of: UInt64(call.name("matter"))), to: call.caller))
+            .value(try shown([try answers.status(of: UInt64(call.name("matter")))], to: call.caller)[0])
         }
     }
 
@@ -101,12 +103,22 @@ package struct PersonalDataOperations {
         return try await matters.go(on: .destroy, request, caller)
     }
 
-    /// Returns an answer without what tells of blocked persons, unless the caller decides about them. Such an answer is
-    /// not journaled.
-    private static func shown(_ answer: PersonalMatterAnswer, to caller: Caller) -> PersonalMatterAnswer {
-        guard !caller.decidesAboutBlockedData else { return answer }
-        var answer = answer
-        (answer.kinds, answer.accounts) = ([], [])
-        return answer
+    /// Returns answers without what tells of blocked persons, unless the caller decides about them. Such answers are not
+    /// journaled. A search for a blocked person names the matter, so the matter must not name the records.
+    private func shown(
+        _ matters: [PersonalMatterAnswer], to caller: Caller
+    ) throws(NodeError) -> [PersonalMatterAnswer] {
+        guard !caller.decidesAboutBlockedData else { return matters }
+        let parts = law.current.personal.list.filter { $0.state == .blocked }.flatMap(\.parts)
+        let blocked = Set(
+            try NodeError.translated(scope.store.personalData.numbers(of: parts)).map { ConfirmedNumber($0).text })
+        return matters.map { matter in
+            var matter = matter
+            (matter.kinds, matter.accounts) = ([], [])
+            if !blocked.isDisjoint(with: matter.records) {
+                (matter.recordsLeftOut, matter.records) = (UInt64(matter.records.count), [])
+            }
+            return matter
+        }
     }
 }

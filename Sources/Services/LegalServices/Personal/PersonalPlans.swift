@@ -43,8 +43,13 @@ struct PersonalPlans {
         // The texts of several persons with one number are shown when the officer has chosen one.
         let readable = hidden.isEmpty ? search.lines + (person?.bearers.isEmpty ?? true ? own : []) : []
         let found = try texts.texts(of: readable)
+        // The number of a record would lead from a blocked person to what the card says in clear.
+        let blocked = request.records.isEmpty ? hidden.intersection((person?.lines ?? own).flatMap(\.subjects)) : []
+        let listed = (own + search.lines).filter { line in
+            blocked.isEmpty || !line.subjects.isEmpty && !line.isTextOnly && blocked.isDisjoint(with: line.subjects)
+        }
         var answer = PersonalPlanAnswer(
-            records: (own + search.lines).map { line in
+            records: listed.map { line in
                 PersonalPlanAnswer.Record(
                     number: ConfirmedNumber(line.confirmed).text,
                     kind: hidden.isDisjoint(with: line.subjects) ? line.kind : "", territory: line.territory,
@@ -53,7 +58,8 @@ struct PersonalPlans {
                     texts: found.byRecord[line.anchor] ?? [])
             }, areTextsCut: found.isCut, searched: UInt64(search.count),
             next: search.next.map { ConfirmedNumber($0).text })
-        for (place, line) in (own + search.lines).enumerated() where hidden.isDisjoint(with: line.subjects) {
+        answer.blocks = try queries.blocks(of: blocked.sorted()).map(RestrictionAnswer.init)
+        for (place, line) in listed.enumerated() where hidden.isDisjoint(with: line.subjects) {
             answer.records[place].clearTexts = try NodeError.translated(store.texts.clearFields(of: line.anchor))
         }
         let unread = try NodeError.translated(store.unread.count())

@@ -38,7 +38,7 @@ struct PersonalMattersPage: Page {
                 <td>\(PersonalWords.state(of: matter, visit))\
                 \(PersonalWords.due(of: matter, visit))</td><td>\(words.day(matter.date))</td>\
                 <td>\(matter.act)</td><td>\(PersonalWords.ground(matter.ground, visit))</td>\
-                <td class="num">\(visit.number(matter.records.count))</td></tr>
+                <td class="num">\(visit.number(matter.records.count + Int(matter.recordsLeftOut)))</td></tr>
                 """
         }
         let heads = [

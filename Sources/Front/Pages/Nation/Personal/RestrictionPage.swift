@@ -59,7 +59,7 @@ struct RestrictionPage: LookPage {
         let visit = form.visit
         let warning: HTML = "<p class=\"remark warn\">\(visit(Self.unread))</p>"
         let found: HTML =
-            plan.records.isEmpty
+            plan.records.isEmpty && plan.blocks.isEmpty
             ? "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>"
             : RestrictionForm(plan: plan, kept: kept, form: form).html
         return "\(warning, if: plan.unreadRecords != nil)\(found)"
@@ -79,7 +79,11 @@ struct RestrictionPage: LookPage {
         }
         let isHold = visit.field("decision") == RestrictionForm.hold
         let records = visit.fields("record")
-        guard !records.isEmpty else { throw ActRows.missing("record", Self.noRecord) }
+        // A supervisor sees no records of a blocked person, and bars the destruction of all.
+        let plan = try? PersonalPlanAnswer(json: kept.answer)
+        guard !records.isEmpty || isHold && plan?.records.isEmpty == true else {
+            throw ActRows.missing("record", Self.noRecord)
+        }
         guard !visit.field("ground").isEmpty else { throw ActRows.missing("ground", Self.noGround) }
         let until = Day(written: visit.field("until"))
         if isHold, until == nil { throw ActRows.missing("until", LookWords.wrongDay) }
