@@ -2,6 +2,7 @@ import Accounts
 import CentreState
 import Foundation
 import Law
+import Reports
 import Storage
 import Testing
 
@@ -65,6 +66,43 @@ struct NumberTokenTests {
         #expect(try keys().filter { $0.contains(Self.number) } == [])
         let former = try fixture.store.accounts.changes(limit: 9).compactMap(\.former).filter { $0.scope.type == "1" }
         #expect(former.map(\.state) == ["ACCU"], "the entry with the number in clear is the former one")
+        #expect(try fixture.store.check.accounts().holds)
+    }
+
+    /// Release 3 kept the number of a case as it was written, so the raise moves the entry to another scope.
+    @Test(arguments: ["ACCU", "OLD"]) func anEntryThatMovesIsListedOnceAndOnlyWithAnotherState(state: String) throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        accuse(almaty, in: "26-7500-0310 00417")
+        try fixture.send(almaty)
+        try fixture.damage("UPDATE account SET scope = '#26-7500-0310 00417', state = '\(state)' WHERE type = '1'")
+        try fixture.rewindToLevelThree()
+        try fixture.raise()
+        try fixture.finishDeferredWork()
+        let changes = try fixture.store.accounts.changes(type: "1", limit: 9)
+        #expect(changes.map { [$0.former?.state, $0.present?.state] } == (state == "OLD" ? [["OLD", "ACCU"]] : []))
+    }
+
+    @Test func aPersonWhoWasDestroyedAtLevelThreeKeepsOneEntryAndIsCountedOnce() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        accuse(almaty, in: Self.number)
+        convict(almaty, in: Self.number)
+        for document in ["W1", "W2"] {
+            almaty.register(
+                "WN-1", document, [("wanted_ground", .text("INQ")), ("started", .day(Day(20_490)))] + Self.accused)
+        }
+        try fixture.send(almaty)
+        let person = try #require(try fixture.store.subjects.find(.iin("850707100017")).first)
+        try fixture.destroy(fixture.parts(of: person))
+        let plan = CountPlan(
+            kind: "WN-1", test: .always, accounted: nil, joins: [], measure: .distinctSubjects(slot: 1), groups: [])
+        let before = try fixture.store.accounts.list(limit: 99)
+        try fixture.rewindToLevelThree()
+        try fixture.raise()
+        try fixture.finishDeferredWork()
+        #expect(try states(fixture) == ["CONV"] && fixture.store.accounts.list(limit: 99) == before)
+        #expect(try fixture.store.count([plan]).1[0].map(\.value) == [1])
         #expect(try fixture.store.check.accounts().holds)
     }
 }

@@ -44,6 +44,13 @@ struct IncompleteMarkTests {
         #expect(await marks() == [true, false])
     }
 
+    @Test func theNumberOfBlocksReachesTheHeaderThroughATerritory() throws {
+        let act = RestrictionAnswer(matter: 4, state: "blocked", act: "60-p", date: "2026-12-21")
+        let list = AccountListAnswer([], blocks: [act], namesBlocks: false)
+        let reply = try #require(Forwarding.reply(Forwarding.bytes(Reply(.value(list), status: 200, copies: nil))))
+        #expect(reply.blockCount == 1 && reply.body == Array("[]\n".utf8))
+    }
+
     @Test func aPageWarnsIfOneOfItsAnswersIsIncomplete() async throws {
         let folder = try TemporaryFolder()
         let port = try Ports.free()

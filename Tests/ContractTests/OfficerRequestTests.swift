@@ -57,6 +57,18 @@ import Testing
         #expect(node.refused.count == 1)
     }
 
+    /// The holder of a client certificate has not signed in, so a command does not know the role.
+    @Test func aRequestWithinTheRoleAndOneForANoteAreNoAttempts() async throws {
+        let node = try FakeNode(officers: FakeOfficers(areRequired: true))
+        #expect(try await ask(node, question(.supervisor, "GET", "/v1/accounts")).status == 403, "no reasons")
+        #expect(try await ask(node, question(.supervisor, "POST", "/v1/persons/find", "{")).status == 400)
+        #expect(try await ask(node, question(.requester, "GET", "/v1/territories")).status == 403)
+        var offline = try question(.requester, "POST", "/v1/persons/find", person)
+        offline.officer?.pass = nil
+        #expect(try await ask(territory(of: node), offline).status == 401)
+        #expect(node.refused == [])
+    }
+
     @Test func theCentreChecksTheSenderWhomATerritorysNodeNames() async throws {
         let territory = try territory(of: FakeNode())
         for (sender, status) in [("S-1", 200), ("S-2", 401)] {

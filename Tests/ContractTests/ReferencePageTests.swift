@@ -33,6 +33,9 @@ struct ReferencePageTests {
 
         The header `Esep-Incomplete: unread-records` marks an answer that can lack entries, because the centre
         [cannot read some records](operators/recover.md#data-that-cannot-be-read).
+
+        The header `Esep-Blocks: N` marks a list of account entries while N acts
+        [block persons](officers/data-protection.md#blocks). Of these persons, the list has only open searches.
         """
 
     private static let rights = """

@@ -95,6 +95,22 @@ struct PersonalDataPagesTests {
         #expect(node.questions.count == 2)
     }
 
+    @Test func aSupervisorBarsTheDestructionOfABlockedPersonWhoseRecordsHeDoesNotSee() async throws {
+        var plan = PersonalPlanAnswer(records: [])
+        plan.blocks = [RestrictionAnswer(matter: 4, state: "blocked", act: "60-p", date: "2026-12-21")]
+        let node = PreparedNode([.planPersonal: plan.json, .holdPersonal: Self.matter("held").json])
+        let session = NationSession(node: node, language: .en, role: .supervisor, login: "holds-blocked")
+        let found = try await session.send("personal/new", PersonPagesTests.asked(["iin": PersonPagesTests.iin]))
+        #expect(found.html.contains("Blocked by act 60-p") && !found.html.contains("<table"))
+        let key = try #require(found.address.split(separator: "=").last.map(String.init))
+        let fields = [
+            "answer": key, "part": "data", "decision": "hold", "basis": "order 3", "ground": "510/9/3", "act": "3-c",
+            "until": "2027-03-31",
+        ]
+        #expect(try await session.send("personal/new", fields).html.contains("remark done"))
+        #expect(node.questions.last?.body?["iin"] == .string(PersonPagesTests.iin))
+    }
+
     /// An act does not reach these subjects, so each is shown beside the person whom it may describe.
     @Test(arguments: Language.allCases)
     func eachPersonIsShownWithThoseWhoArePerhapsTheSame(language: Language) async throws {

@@ -129,6 +129,7 @@ extension ProcessTests {
                 }
             }
             try Self.allFormsCanBeCounted(centre)
+            try cluster.onlyChangedEntriesAreListed()
             try Self.changesOfTheNationHold(cluster)
             for seat in territories + [centre] { #expect(seat.stop() == 0) }
             for seat in [centre] + territories {

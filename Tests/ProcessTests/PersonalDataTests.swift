@@ -130,7 +130,8 @@ extension ProcessTests {
             }
             // The answer must say that a record exists.
             let found = try leader.json(find)["subjects"].list
-            #expect(found.first?["records"].list.first?["restrictions"][0]["state"].text == "blocked", "\(found)")
+            #expect(found.first?["blocks"][0]["state"].text == "blocked", "\(found)")
+            #expect(found.first?["records"].list.isEmpty == true, "a program opens each record: \(found)")
             #expect(found.first?["names"].list.isEmpty == true && found.first?["iin"].text == nil, "\(found)")
             #expect(found.count == 1 && found[0]["accounts"].list.isEmpty, "\(found)")
 
@@ -195,7 +196,7 @@ extension ProcessTests {
             try untilTrue("the centre knows who is in the record") {
                 let find = ["person", "find", "--iin", "900101300017", "--basis", "case 1", "--purpose", "test"]
                 // The block of the record also hides the person whom the correction has put there.
-                return try centre.json(find)["subjects"].list.first?["records"][0]["restrictions"].exists == true
+                return try centre.json(find)["subjects"].list.first?["blocks"].exists == true
             }
 
             let refused = try office.first.run(["personal", "destroy", "1"] + Self.act, at: centre)

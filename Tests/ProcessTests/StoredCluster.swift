@@ -109,12 +109,14 @@ final class StoredCluster {
                 #expect(refused.status == 1 && refused.errors.contains("as soon as one territory has reported"))
                 continue
             }
-            let now = try seat.done(question.words + ["--json"]).lines
+            let answered = try seat.done(question.words + ["--json"])
+            let now = try answered.lines
             // Each start adds lines to the journal.
             let grows = question.words.first == "journal"
             #expect(grows ? now.count >= question.answer.count : now.count == question.answer.count)
             for (old, new) in zip(question.answer, now) {
                 if question.words.first == "account" {
+                    #expect(new.list.allSatisfy { $0["number"].text?.isEmpty == false }, "programs open each entry")
                     let now = Self.accounts(new)
                     let was = Self.withOwnCards(Self.accounts(old), now)
                     // An object of counts may have new members. A list has the same accounts.
@@ -122,7 +124,7 @@ final class StoredCluster {
                     // Level 4 ends the entries of a case that a CR-2 has ended. They were open before.
                     var ended = Set(now.filter { $0.value.hasPrefix("\"TERM-") }.keys)
                     // Entries of blocked persons are left out. Earlier releases listed them without a name.
-                    if new.list.contains(where: { $0["blocks"].exists }) {
+                    if answered.errors.contains("Entries of blocked persons are left out") {
                         ended.formUnion(was.filter { now[$0.key] == nil && $0.value.hasSuffix(" \"\"") }.keys)
                     }
                     // The count of open entries on account 1 falls with them.
@@ -141,6 +143,16 @@ final class StoredCluster {
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
+        }
+    }
+
+    /// Checks that the list of changed accounts has each entry once, and none whose state and term are as before.
+    func onlyChangedEntriesAreListed() throws {
+        let words = ["account", "list", "--changed", "--limit", "500", "--basis", "b", "--purpose", "p"]
+        let changes = try centre.json(words).list
+        #expect(Set(changes.map { $0["number"].text }).count == changes.count, "\(file): \(changes)")
+        for change in changes where change["state"].text == change["former_state"].text {
+            #expect(change["until"].exists || change["ended"].exists, "\(file): \(change)")
         }
     }
 
