@@ -15,6 +15,7 @@ struct CardDesk {
     let session = CardDraft.newDocumentID()
     /// Each test begins without forms.
     var unsent = UnsentForms()
+    let kept = KeptAnswers()
 
     /// - Parameter day: day on which the officer works.
     init(on day: Day = Day(year: 2026, month: 12, day: 17), answers: [Contract.Operation: JSONValue] = [:]) throws {
@@ -33,7 +34,7 @@ struct CardDesk {
             language: language, path: path, names: names, query: query, form: form, visitor: officer,
             formToken: "token", node: node, catalogue: catalogue, now: node.now)
         visit.session = session
-        visit.unsent = unsent
+        (visit.unsent, visit.answers) = (unsent, kept)
         return visit
     }
 

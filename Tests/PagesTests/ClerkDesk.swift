@@ -34,8 +34,10 @@ struct ClerkDesk {
     let catalogue: Catalogue
     var language = Language.kk
     var role = OfficerRole.registrar
-    /// Each test has an officer of its own, because imports belong to their officer.
     let login: String
+    var unsent = UnsentForms()
+    var imports = Imports()
+    let kept = KeptAnswers()
 
     init(
         _ login: String = #function, on day: Day = Day(year: 2026, month: 3, day: 3),
@@ -51,9 +53,11 @@ struct ClerkDesk {
         let territory = role == .registrar ? "KZ-39" : nil
         let officer = Visitor(
             login: login, name: "Б. Сейтқали", role: role, territory: territory, place: territory)
-        return Visit(
+        var visit = Visit(
             language: language, path: path, names: names, query: query, form: form, visitor: officer,
             formToken: "token", node: node, catalogue: catalogue, now: node.checking.now)
+        (visit.unsent, visit.imports, visit.answers) = (unsent, imports, kept)
+        return visit
     }
 
     // MARK: Files
@@ -75,7 +79,7 @@ struct ClerkDesk {
 
     /// Imports a file and waits for the end.
     func run(_ file: ImportFile, isCheck: Bool = false) async -> ImportRun {
-        let run = Imports.shared.start(file, kind: nil, isCheck: isCheck, for: visit("import"))
+        let run = imports.start(file, kind: nil, isCheck: isCheck, for: visit("import"))
         while run.present.isRunning { await Task.yield() }
         return run
     }

@@ -223,7 +223,7 @@ struct ImportTests {
         #expect(desk.node.count == 0)
         let form = [FormField("do", "register")]
         let reply = try await ImportPart().act(desk.visit("import/" + check.key, ["part": check.key], form: form))
-        let run = try #require(Imports.shared.all(for: desk.visit("import")).first)
+        let run = try #require(desk.imports.all(for: desk.visit("import")).first)
         #expect(reply == .redirect("/kk/import/" + run.key))
         while run.present.isRunning { await Task.yield() }
         #expect(desk.node.count == 1)
@@ -246,7 +246,9 @@ struct ImportTests {
     @Test func anImportOfAnotherOfficerIsNotShown() async throws {
         let owner = try ClerkDesk("owner")
         let run = await owner.run(owner.file([]))
-        guard case .page(_, _, 404) = try await part(run, try ClerkDesk("stranger")) else {
+        var stranger = try ClerkDesk("stranger")
+        stranger.imports = owner.imports
+        guard case .page(_, _, 404) = try await part(run, stranger) else {
             Issue.record("A stranger sees the import.")
             return
         }
@@ -264,10 +266,36 @@ struct ImportTests {
         let desk = try ClerkDesk()
         let run = await desk.run(desk.file([try desk.document("k-1", changing: Self.wrong)]))
         var visit = desk.visit("import")
-        #expect(Imports.shared.run(run.key, for: visit) != nil)
+        #expect(desk.imports.run(run.key, for: visit) != nil)
         visit.now += 24 * 3600 * 1000
-        #expect(Imports.shared.run(run.key, for: visit) == nil)
-        #expect(Imports.shared.all(for: visit).isEmpty)
+        #expect(desk.imports.run(run.key, for: visit) == nil)
+        #expect(desk.imports.all(for: visit).isEmpty)
+    }
+
+    @Test func anImportEndsWhenAnotherPersonHasItsLogin() async throws {
+        let desk = try ClerkDesk()
+        _ = await desk.run(desk.file([try desk.document("m-1", changing: Self.wrong)]))
+        var visit = desk.visit("import")
+        #expect(desk.imports.all(for: visit).count == 1)
+        visit.visitor.person = "0a1c"
+        #expect(desk.imports.all(for: visit).isEmpty)
+    }
+
+    @Test(arguments: [false, true])
+    func aBlockOrADestructionTakesTheRowsThatWait(isCheck: Bool) async throws {
+        let disk = UnsentFormTests.Disk()
+        var desk = try ClerkDesk()
+        (desk.unsent, desk.language) = (UnsentForms(disk), .en)
+        let file = desk.file([try desk.document("n-1"), try desk.document("n-2", changing: Self.wrong)])
+        let run = await desk.run(file, isCheck: isCheck)
+        #expect(try await part(run, desk).html.contains("V010") && run.byteCount > 0)
+        disk.acts = 1
+        let page = try await part(run, desk).html
+        #expect(page.contains("the waiting rows are deleted") && !page.contains("V010"))
+        #expect(run.present.refused.isEmpty && run.byteCount == 0 && run.checkedFile.rows.isEmpty)
+        #expect(run.present.refusedCount == 1 && run.present.numbers.count == (isCheck ? 0 : 1))
+        let again = await desk.run(file)
+        #expect(try await part(again, desk).html.contains("V010"), "the file can be loaded again")
     }
 
     @Test func theOldestRowsLeaveTheMemoryWhenItIsFull() throws {

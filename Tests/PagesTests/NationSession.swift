@@ -13,6 +13,7 @@ struct NationSession {
     var session = "first"
     var now: UInt64 = 1_797_854_400_000
     var unsent = UnsentForms()
+    let kept = KeptAnswers()
 
     /// Sends a form and follows the redirect. Returns the last page and its address.
     func send(_ pattern: String, _ fields: [String: String], names: [String: String] = [:]) async throws -> Opened {
@@ -54,7 +55,7 @@ struct NationSession {
             visitor: Visitor(login: login, name: "С. Омарова", role: role, territory: nil, place: nil),
             formToken: "token", node: node, catalogue: try Catalogue.embedded(), now: now)
         visit.session = session
-        visit.unsent = unsent
+        (visit.unsent, visit.answers) = (unsent, kept)
         return visit
     }
 

@@ -20,6 +20,7 @@ struct ProceedingDesk {
     /// Answers are limited for each officer, so each test has its own.
     var login: String
     let unsent = UnsentForms()
+    let kept = KeptAnswers()
 
     func visit(_ path: String = "", query: [String: String] = [:], form: [FormField] = []) throws -> Visit {
         let isRegistrar = role == .registrar
@@ -30,7 +31,7 @@ struct ProceedingDesk {
             language: language, path: "proceedings/" + Self.number + path, names: ["number": Self.number],
             query: query, form: form, visitor: visitor, formToken: "token", node: node,
             catalogue: try Self.catalogue.get(), now: 1_797_854_400_000)
-        visit.unsent = unsent
+        (visit.unsent, visit.answers) = (unsent, kept)
         return visit
     }
 

@@ -55,7 +55,7 @@ struct SampleFileTests {
 
     /// Returns the newest import after its end.
     private func newest(_ desk: ClerkDesk) async throws -> ImportRun {
-        let run = try #require(Imports.shared.all(for: desk.visit("import")).first)
+        let run = try #require(desk.imports.all(for: desk.visit("import")).first)
         while run.present.isRunning { await Task.yield() }
         return run
     }

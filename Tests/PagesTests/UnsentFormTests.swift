@@ -178,7 +178,7 @@ struct UnsentFormTests {
     }
 
     /// Disk of a node that keeps forms.
-    private final class Disk: FormPlace {
+    final class Disk: FormPlace {
         private let state = Mutex((forms: [Int64: [UInt8]](), acts: 0))
 
         var acts: Int {

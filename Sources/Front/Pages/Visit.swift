@@ -19,6 +19,10 @@ package struct Visit: Sendable {
     package var node: any Asking
     /// Forms that officers have begun at this node.
     package var unsent = UnsentForms()
+    /// Files that officers have loaded at this node.
+    package var imports = Imports()
+    /// Answers that officers have got from this node.
+    package var answers = KeptAnswers()
     package var catalogue: Catalogue
     /// Returns the name of a registered sender by its code; nil if the node knows none.
     package var senderName: @Sendable (String) -> String? = { _ in nil }

@@ -18,10 +18,10 @@ package protocol FormPlace: Sendable {
 ///
 /// The address of a form names it. So Back, a reload and another language show what was typed, and the desk leads back
 /// to it until its end. Only the officer who typed a form can open it. The forms in memory are those on the disk, with
-/// the remarks of the last check.
+/// the remarks of the last check. They end by the rule of `Shelf`.
 package final class UnsentForms: Sendable {
     /// Form as its officer left it. All but the texts is as in `CardPage`.
-    struct Form: Sendable {
+    struct Form: ShelfItem {
         let number: Int64
         private(set) var typed: TypedCard
         private(set) var problems: [DocumentProblemAnswer]?
@@ -35,14 +35,13 @@ package final class UnsentForms: Sendable {
         let document: String
         /// Page with the form, after the language.
         let path: String
-        /// Time of the last change.
-        let since: UInt64
-        fileprivate let login: String
-        /// Person to whom the login belonged, as in `Visitor`.
-        private let person: String
-        fileprivate private(set) var size: Int
+        var keeping: Keeping
+        private(set) var size: Int
 
-        var until: UInt64 { since + UnsentForms.milliseconds }
+        /// Time of the last change.
+        var since: UInt64 { keeping.since }
+        var until: UInt64 { keeping.until }
+        fileprivate var login: String { keeping.login }
 
         /// Address of the form, after the language.
         var address: String {
@@ -50,7 +49,7 @@ package final class UnsentForms: Sendable {
             return ClerkWords.path(PercentCoding.encode(path, keepSlashes: true), query)
         }
 
-        fileprivate init(_ page: CardPage, number: Int64) {
+        fileprivate init(_ page: CardPage, number: Int64, acts: Int) {
             let visit = page.draft.visit
             self.number = number
             typed = page.draft.typed
@@ -59,17 +58,15 @@ package final class UnsentForms: Sendable {
             known = page.known
             duplicate = page.duplicate
             language = visit.language
-            login = visit.visitor.login
-            person = visit.visitor.person
+            keeping = Keeping(for: visit, milliseconds: UnsentForms.milliseconds, acts: acts)
             kind = page.draft.kind.code
             document = page.draft.documentID
             path = visit.path
-            since = visit.now
             size = typed.size
         }
 
         /// Reads a form from the disk. It has no remarks, because its page checks the texts again.
-        fileprivate init?(_ number: Int64, _ bytes: [UInt8]) {
+        fileprivate init?(_ number: Int64, _ bytes: [UInt8], acts: Int) {
             guard let json = try? JSONReader.read(bytes), let texts = json["typed"],
                 case .string(let login)? = json["login"], case .string(let person)? = json["person"],
                 case .string(let kind)? = json["kind"],
@@ -78,18 +75,18 @@ package final class UnsentForms: Sendable {
             else { return nil }
             self.number = number
             typed = TypedCard(json: texts)
-            self.login = login
-            self.person = person
             self.kind = kind
             self.document = document
             self.path = path
-            self.since = UInt64(clamping: since)
+            keeping = Keeping(
+                login: login, person: person, since: UInt64(clamping: since),
+                until: UInt64(clamping: since) + UnsentForms.milliseconds, acts: acts)
             size = typed.size
         }
 
         fileprivate var bytes: [UInt8] {
             JSONValue.members([
-                "login": .string(login), "person": .string(person), "kind": .string(kind),
+                "login": .string(login), "person": .string(keeping.person), "kind": .string(kind),
                 "document": .string(document), "path": .string(path), "since": .integer(Int64(clamping: since)),
                 "typed": typed.json,
             ]).bytes()
@@ -105,11 +102,6 @@ package final class UnsentForms: Sendable {
         fileprivate func isOf(_ draft: CardDraft) -> Bool {
             login == draft.visit.visitor.login && path == draft.visit.path && kind == draft.kind.code
                 && document == draft.documentID
-        }
-
-        /// Returns true if the login of the form has passed to this visitor from somebody else.
-        fileprivate func isOfPredecessor(of visitor: Visitor) -> Bool {
-            login == visitor.login && person != visitor.person
         }
 
         /// Returns why the form was refused, in the language of a visit; nil if nothing is wrong with it now.
@@ -130,11 +122,8 @@ package final class UnsentForms: Sendable {
     }
 
     private struct State: Sendable {
-        /// Oldest first.
-        var forms: [Form]
+        var shelf: Shelf<Form>
         var lastNumber: Int64
-        /// Number of acts that all forms have followed.
-        var acts: Int
         /// Time of the last act that has taken texts from forms of an officer, by login.
         var losses: [String: UInt64] = [:]
         /// Ids of the last documents and pages that were sent. A late check must not bring their forms back.
@@ -161,69 +150,60 @@ package final class UnsentForms: Sendable {
         self.place = place
         // An act between these two questions is noticed at the first use.
         let acts = place?.acts ?? 0
-        let forms = (place?.forms() ?? [:]).compactMap { Form($0.key, $0.value) }
+        let forms = (place?.forms() ?? [:]).compactMap { Form($0.key, $0.value, acts: acts) }
         state = Mutex(
             State(
-                forms: forms.sorted { ($0.since, $0.number) < ($1.since, $1.number) },
-                lastNumber: forms.map(\.number).max() ?? 0, acts: acts))
+                shelf: Shelf(items: forms.sorted { ($0.since, $0.number) < ($1.since, $1.number) }),
+                lastNumber: forms.map(\.number).max() ?? 0))
     }
 
     /// Number of acts that have blocked or destroyed personal data, as this node knows them.
     var acts: Int { place?.acts ?? 0 }
 
-    /// Runs `body` without the forms that have ended, and without the texts that an act about personal data takes. The
-    /// forms of a login end when another person has it.
+    /// Runs `body` after the rule of the shelf. An act takes from a form what a destruction takes from a record.
     private func use<Result: Sendable>(for visit: Visit, _ body: (inout State) -> Result) -> Result {
         state.withLock { state in
-            let now = visit.now
-            let acts = place?.acts ?? 0
-            if acts != state.acts {
-                state.acts = acts
-                takePersons(from: &state, visit)
+            var losers: [String] = []
+            let ended = state.shelf.tend(for: visit, acts: acts) { form in
+                let kind = visit.catalogue.edition(on: visit.today).kind(form.kind)
+                let rest = kind.map(form.typed.withoutPersons) ?? TypedCard()
+                if rest != form.typed {
+                    form.leave(rest)
+                    losers.append(form.login)
+                }
+                store(form)
             }
-            for form in state.forms where form.isOfPredecessor(of: visit.visitor) {
-                place?.keep(nil, number: form.number, acts: state.acts, until: now)
-            }
-            state.forms.removeAll { $0.until <= now || $0.isOfPredecessor(of: visit.visitor) }
+            for form in ended { delete(form) }
+            for login in losers { state.losses[login] = visit.now }
             return body(&state)
         }
     }
 
-    /// Takes from all forms what a destruction takes from a record: persons and free texts. An act names records, so no
-    /// node knows which forms are about the same person. If only those changed, their officers would learn whose data
-    /// are blocked.
-    private func takePersons(from state: inout State, _ visit: Visit) {
-        let law = visit.catalogue.edition(on: visit.today)
-        for at in state.forms.indices {
-            let form = state.forms[at]
-            let rest = law.kind(form.kind).map { form.typed.withoutPersons(of: $0) } ?? TypedCard()
-            if rest != form.typed {
-                state.forms[at].leave(rest)
-                state.losses[form.login] = visit.now
-            }
-            place?.keep(state.forms[at].bytes, number: form.number, acts: state.acts, until: form.until)
-        }
+    private func store(_ form: Form) {
+        place?.keep(form.bytes, number: form.number, acts: form.keeping.acts ?? 0, until: form.until)
     }
+
+    private func delete(_ form: Form) { place?.keep(nil, number: form.number, acts: acts, until: form.until) }
 
     /// Keeps a form in place of what was kept for the same document. Returns false if there is no room for it.
     @discardableResult
     func keep(_ page: CardPage) -> Bool {
-        let draft = page.draft
+        let (draft, acts) = (page.draft, acts)
         return use(for: draft.visit) { state in
             if state.sent.contains(draft.documentID) { return true }
-            guard Self.hasRoom(for: draft, beside: state.forms) else { return false }
-            let former = state.forms.first { $0.isOf(draft) }
-            let form = Form(page, number: former?.number ?? state.lastNumber + 1)
+            guard Self.hasRoom(for: draft, beside: state.shelf.items) else { return false }
+            let former = state.shelf.items.first { $0.isOf(draft) }
+            let form = Form(page, number: former?.number ?? state.lastNumber + 1, acts: acts)
             state.lastNumber = max(state.lastNumber, form.number)
-            state.forms.removeAll { $0.number == form.number }
-            state.forms.append(form)
-            place?.keep(form.bytes, number: form.number, acts: state.acts, until: form.until)
+            state.shelf.items.removeAll { $0.number == form.number }
+            state.shelf.items.append(form)
+            store(form)
             return true
         }
     }
 
     func hasRoom(for draft: CardDraft) -> Bool {
-        use(for: draft.visit) { Self.hasRoom(for: draft, beside: $0.forms) }
+        use(for: draft.visit) { Self.hasRoom(for: draft, beside: $0.shelf.items) }
     }
 
     private static func hasRoom(for draft: CardDraft, beside forms: [Form]) -> Bool {
@@ -235,12 +215,12 @@ package final class UnsentForms: Sendable {
 
     /// Returns the form with the document of a draft; nil if its officer has left none.
     func form(of draft: CardDraft) -> Form? {
-        use(for: draft.visit) { $0.forms.first { $0.isOf(draft) } }
+        use(for: draft.visit) { $0.shelf.items.first { $0.isOf(draft) } }
     }
 
     /// Returns the forms that the officer has left, newest first.
     func forms(of visit: Visit) -> [Form] {
-        use(for: visit) { $0.forms.filter { $0.login == visit.visitor.login } }.reversed()
+        use(for: visit) { $0.shelf.items(of: visit) }
     }
 
     /// Returns when an act has taken texts from forms of the officer; nil if that was not within the last day.
@@ -273,10 +253,8 @@ package final class UnsentForms: Sendable {
 
     private func remove(for visit: Visit, _ isMeant: (Form) -> Bool) {
         use(for: visit) { state in
-            for form in state.forms where isMeant(form) {
-                place?.keep(nil, number: form.number, acts: state.acts, until: visit.now)
-            }
-            state.forms.removeAll(where: isMeant)
+            for form in state.shelf.items where isMeant(form) { delete(form) }
+            state.shelf.items.removeAll(where: isMeant)
         }
     }
 }

@@ -10,7 +10,7 @@ struct TransferRecords: Page {
         var filled = visit
         filled.form = [FormField("numbers", visit.query["number"] ?? "")]
         var result = HTML.empty
-        if let key = visit.query["answer"], let kept = await KeptAnswers.shared.answer(key, for: visit) {
+        if let key = visit.query["answer"], let kept = await visit.answers.answer(key, for: visit) {
             let isTrial = kept.field("verb") == ActRows.trial
             // After a trial, the officer sends the same form again.
             filled.form = isTrial ? kept.form : []
@@ -23,7 +23,7 @@ struct TransferRecords: Page {
         do throws(ProblemAnswer) {
             let answer = try await visit.node.ask(
                 .transferRecords, names: [:], query: [:], body: try Self.request(visit).json)
-            let key = await KeptAnswers.shared.keep(answer, for: visit)
+            let key = await visit.answers.keep(answer, for: visit)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
             let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])

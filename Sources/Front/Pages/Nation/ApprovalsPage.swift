@@ -25,7 +25,7 @@ struct ApprovalsPage: Page {
                 body: ApprovalRequest(
                     verb: verb, password: own.password.isEmpty ? nil : own.password, code: own.code
                 ).json)
-            let key = await KeptAnswers.shared.keep(answer, for: shown)
+            let key = await visit.answers.keep(answer, for: shown)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
             let form = LookForm(
@@ -135,7 +135,7 @@ struct ApprovalsPage: Page {
     /// Returns the answer to a request that was just carried out or withdrawn.
     private func result(_ visit: Visit) async throws(ProblemAnswer) -> HTML {
         guard let key = visit.query["answer"] else { return "" }
-        guard let kept = await KeptAnswers.shared.answer(key, for: visit) else { return "" }
+        guard let kept = await visit.answers.answer(key, for: visit) else { return "" }
         let number = kept.field("number")
         guard kept.field("verb") == "approve" else {
             return "<p class=\"remark done\" role=\"status\">№ \(number). \(visit(Self.withdrawn))</p>"

@@ -46,14 +46,14 @@ extension LookPage {
             let form = LookForm(visit: await withReasonsBefore(visit))
             return .page(title: title, question(title, form))
         }
-        guard let kept = await KeptAnswers.shared.answer(key, for: visit) else { return await gone(title, key, visit) }
+        guard let kept = await visit.answers.answer(key, for: visit) else { return await gone(title, key, visit) }
         return .page(title: title, try page(title, kept, LookForm(visit: visit)))
     }
 
     /// Returns the visit with the basis and purpose of the question before. Persons of one case are often asked about
     /// one after the other.
     private func withReasonsBefore(_ visit: Visit) async -> Visit {
-        guard let key = visit.query[LookText.before], let kept = await KeptAnswers.shared.answer(key, for: visit) else {
+        guard let key = visit.query[LookText.before], let kept = await visit.answers.answer(key, for: visit) else {
             return visit
         }
         var visit = visit
@@ -69,7 +69,7 @@ extension LookPage {
         guard form.problems.isEmpty else { return .page(title: title, question(title, form), status: 422) }
         do throws(ProblemAnswer) {
             let acts = visit.unsent.acts
-            let key = await KeptAnswers.shared.keep(try await ask(visit), for: visit, acts: acts)
+            let key = await visit.answers.keep(try await ask(visit), for: visit, acts: acts)
             return .redirect(visit.link(LookText.path(visit)) + "?answer=" + key)
         } catch {
             form.problems = [LookProblem(error, visit)]
@@ -80,7 +80,7 @@ extension LookPage {
     /// Carries out a decision that was sent from a kept answer, and shows the answer again.
     private func decision(_ title: String, _ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let key = visit.field("answer")
-        guard let kept = await KeptAnswers.shared.answer(key, for: visit) else { return await gone(title, key, visit) }
+        guard let kept = await visit.answers.answer(key, for: visit) else { return await gone(title, key, visit) }
         let part = visit.field("part")
         let answered = visit.link(LookText.path(visit)) + "?answer=\(key)#\(DecisionForm.id(of: part))"
         // A double click sends the form twice.
@@ -89,7 +89,7 @@ extension LookPage {
         form.problems = DecisionForm.problems(visit)
         guard form.problems.isEmpty else { return .page(title: title, try page(title, kept, form), status: 422) }
         do throws(ProblemAnswer) {
-            await KeptAnswers.shared.note(try await outcome(visit), about: part, in: key)
+            await visit.answers.note(try await outcome(visit), about: part, in: key)
             return .redirect(answered)
         } catch {
             form.problems = [LookProblem(error, visit)]
@@ -142,7 +142,7 @@ extension LookPage {
 
     /// Says that an answer has ended, and what the officer has decided about it.
     private func gone(_ title: String, _ key: String, _ visit: Visit) async -> PageReply {
-        let outcomes = await KeptAnswers.shared.outcomes(of: key, for: visit)
+        let outcomes = await visit.answers.outcomes(of: key, for: visit)
         let done: [HTML] = outcomes.map { "<p class=\"remark done\" role=\"status\">\(visit($0))</p>" }
         let note: HTML = "\(done)<p class=\"refusal\" role=\"status\">\(visit(LookText.gone))</p>"
         return .page(

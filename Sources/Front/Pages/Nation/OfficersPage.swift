@@ -10,7 +10,7 @@ struct OfficersPage: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         var issued = HTML.empty
-        if let key = visit.query["answer"], let kept = await KeptAnswers.shared.answer(key, for: visit) {
+        if let key = visit.query["answer"], let kept = await visit.answers.answer(key, for: visit) {
             issued = ApprovalsPage.answer(kept, visit(ApprovalsPage.carriedOut), visit)
         }
         return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: issued))
@@ -22,7 +22,7 @@ struct OfficersPage: Page {
         do throws(ProblemAnswer) {
             let answer = try await OfficerForm.send(visit)
             guard answer.password != nil || answer.token != nil else { return .redirect(visit.link(path)) }
-            let key = await KeptAnswers.shared.keep(answer.json, for: shown)
+            let key = await visit.answers.keep(answer.json, for: shown)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
             var problem = LookProblem(error, visit)

@@ -25,7 +25,7 @@ struct OutboxPage: Page {
             let acts = visit.unsent.acts
             let answer: OutboxAnswer = try await visit.node.ask(.changeOutbox, body: request)
             guard isTaking else { return .redirect(visit.link(path)) }
-            let key = await KeptAnswers.shared.keep(answer.json, for: visit, acts: acts)
+            let key = await visit.answers.keep(answer.json, for: visit, acts: acts)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
             let form = LookForm(visit: visit, problems: [LookProblem(error, visit)])
@@ -37,7 +37,7 @@ struct OutboxPage: Page {
     /// Returns the letters that were just taken.
     private func letters(_ visit: Visit) async -> HTML {
         guard let key = visit.query["answer"] else { return .empty }
-        guard let kept = await KeptAnswers.shared.answer(key, for: visit),
+        guard let kept = await visit.answers.answer(key, for: visit),
             let answer = try? OutboxAnswer(json: kept.answer)
         else { return "<p class=\"refusal\" role=\"status\">\(visit(Self.gone))</p>" }
         let sheets = answer.messages.flatMap(\.papers).map { PaperText.sheet($0.text, in: .kk) }

@@ -27,7 +27,7 @@ struct OpeningCard {
             (content, self.key) = (.facts(found.facts, kind: found.line.kind), "")
         } else if !LookForm.needs(.showRecord, visit).basis {
             (content, self.key) = (await Self.read(found, visit), "")
-        } else if let kept = await KeptAnswers.shared.answer(key, for: visit),
+        } else if let kept = await visit.answers.answer(key, for: visit),
             let record = try? RecordAnswer(json: kept.answer)
         {
             (content, self.key) = (.values(record), key)
@@ -60,7 +60,7 @@ struct OpeningCard {
         let acts = visit.unsent.acts
         let record = try await visit.node.ask(
             .showRecord, names: ["number": found.line.provisional], query: LookQuery.of(visit), body: nil)
-        return await KeptAnswers.shared.keep(record, for: visit, acts: acts)
+        return await visit.answers.keep(record, for: visit, acts: acts)
     }
 
     // MARK: Page

@@ -9,7 +9,7 @@ struct CloseTerritory: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         var filled = visit
         var result = HTML.empty
-        if let key = visit.query["answer"], let kept = await KeptAnswers.shared.answer(key, for: visit),
+        if let key = visit.query["answer"], let kept = await visit.answers.answer(key, for: visit),
             let answer = try? BodyAnswer(json: kept.answer)
         {
             // After a trial, the operator sends the same form again.
@@ -26,7 +26,7 @@ struct CloseTerritory: Page {
                 verb: .retire, territory: visit.name("territory"), successor: successor.isEmpty ? nil : successor,
                 isDryRun: visit.field("verb") == ActRows.trial, act: try ActRows.act(visit))
             let answer: BodyAnswer = try await visit.node.ask(.changeBody, body: request)
-            let key = await KeptAnswers.shared.keep(answer.json, for: visit)
+            let key = await visit.answers.keep(answer.json, for: visit)
             return .redirect(visit.link(LookText.path(visit)) + "?answer=" + key)
         } catch {
             if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }

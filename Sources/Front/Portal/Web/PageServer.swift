@@ -18,6 +18,8 @@ struct PageServer: Sendable {
     let pages: [any Page]
     let names = OfficerNames()
     let unsent: UnsentForms
+    let imports = Imports()
+    let answers = KeptAnswers()
     let seal = KeptForm.Seal()
     let key: FormKey
     let uploads = Self.uploadRoom
@@ -168,7 +170,7 @@ struct PageServer: Sendable {
         visit.senderName = { [node = node] in node.name(ofSender: $0) }
         visit.officerName = { [node = node] in node.name(ofOfficer: $0) }
         visit.session = session.cookie.secret.name
-        visit.unsent = unsent
+        (visit.unsent, visit.imports, visit.answers) = (unsent, imports, answers)
         return visit
     }
 

@@ -26,7 +26,7 @@ struct ImportPage: Page {
             try ImportTotals(visit: visit).check(read)
             // The clerk sees what is left out before anything is registered.
             let isCheck = visit.field("do") == "check" || read.remarks.haveOmissions
-            let run = Imports.shared.start(read, kind: kind.isEmpty ? nil : kind, isCheck: isCheck, for: visit)
+            let run = visit.imports.start(read, kind: kind.isEmpty ? nil : kind, isCheck: isCheck, for: visit)
             return .redirect(visit.link("import/" + run.key))
         } catch {
             return page(visit, problem: error)
@@ -85,12 +85,12 @@ struct ImportPage: Page {
     /// Returns the officer's imports of the last day.
     private func recent(_ words: ClerkWords) -> HTML {
         let visit = words.visit
-        let runs = Imports.shared.all(for: visit)
+        let runs = visit.imports.all(for: visit)
         guard !runs.isEmpty else { return .empty }
         let lines = runs.map { run -> HTML in
             let present = run.present
             let link: HTML = "<a href=\"\(visit.link("import/" + run.key))\">\(run.fileName)</a>"
-            let refused = visit(ImportReport.refused) + ": " + visit.number(present.refused.count)
+            let refused = visit(ImportReport.refused) + ": " + visit.number(present.refusedCount)
             return "<li>\(link) <span class=\"hint\">\(visit.moment(run.since)), \(refused)</span></li>"
         }
         let title: HTML = "<h2>\(visit(Self.recentTitle))</h2>"

@@ -8,7 +8,7 @@ struct ImportPart: Page {
     let operations: [Contract.Operation] = [.submitDocuments]
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        guard let run = Imports.shared.run(visit.name("part"), for: visit) else { return gone(visit) }
+        guard let run = visit.imports.run(visit.name("part"), for: visit) else { return gone(visit) }
         let present = run.present
         switch visit.query["file"] {
         case ImportReport.refusedFile?:
@@ -25,14 +25,14 @@ struct ImportPart: Page {
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        guard let run = Imports.shared.run(visit.name("part"), for: visit) else { return gone(visit) }
+        guard let run = visit.imports.run(visit.name("part"), for: visit) else { return gone(visit) }
         let here = visit.link(visit.path)
         switch visit.field("do") {
-        case "register" where run.isCheck:
-            let next = Imports.shared.start(run.checkedFile, kind: run.kind, isCheck: false, for: visit)
+        case "register" where run.isCheck && run.present.taken == 0:
+            let next = visit.imports.start(run.checkedFile, kind: run.kind, isCheck: false, for: visit)
             return .redirect(visit.link("import/" + next.key))
         case "again":
-            Imports.shared.resume(run, for: visit)
+            visit.imports.resume(run, for: visit)
             return .redirect(here)
         case let act:
             guard !run.isCheck, let place = RowRepair.place(in: visit), let row = run.present.refused[place] else {
@@ -56,7 +56,7 @@ struct ImportPart: Page {
                 if act == RowRepair.all {
                     let others = try form.mended(run.present.refusedInOrder, like: corrected, run.remarks)
                     run.replaceRefused(by: [corrected] + others)
-                    Imports.shared.resume(run, for: visit)
+                    visit.imports.resume(run, for: visit)
                     return .redirect(visit.link(visit.path))
                 }
             } catch {

@@ -38,6 +38,7 @@ struct ImportReport {
 
     private var state: String {
         if present.isRunning { return visit(Self.running) }
+        if present.taken > 0 { return visit(Self.taken) }
         if present.trouble != nil { return visit(Self.stopped) }
         if run.isCheck { return visit(present.refused.isEmpty ? Self.allSound : Self.someWrong) }
         return visit(present.refused.isEmpty ? Self.complete : Self.someRefused)
@@ -46,7 +47,7 @@ struct ImportReport {
     private var sums: HTML {
         let first = run.isCheck ? sum(Self.sound, present.sound) : sum(Self.registered, present.registered)
         let repeated = run.isCheck ? .empty : sum(Self.repeated, present.repeated)
-        let parts: HTML = "\(first)\(repeated)\(sum(Self.refused, present.refused.count))"
+        let parts: HTML = "\(first)\(repeated)\(sum(Self.refused, present.refusedCount))"
         return "<div class=\"panel\"><dl class=\"sums\">\(parts)</dl></div>"
     }
 
@@ -73,8 +74,11 @@ struct ImportReport {
 
     private var nextStep: HTML {
         var parts: [HTML] = []
-        if run.isCheck, present.sound > 0 { parts.append(button("register", Self.registerSound, isFirst: true)) }
-        if present.trouble != nil { parts.append(button("again", Self.goOn, isFirst: true)) }
+        let hasRows = present.taken == 0
+        if hasRows, run.isCheck, present.sound > 0 {
+            parts.append(button("register", Self.registerSound, isFirst: true))
+        }
+        if hasRows, present.trouble != nil { parts.append(button("again", Self.goOn, isFirst: true)) }
         if !run.isCheck, present.trouble == nil, present.refused.count > 1 {
             parts.append(button("again", Self.sendAgain, isFirst: false))
         }
@@ -187,6 +191,10 @@ extension ImportReport {
     private static let stopped = Labels(
         en: "The import has stopped before the end of the file.", kk: "Енгізу файлдың соңына жетпей тоқтады.",
         ru: "Загрузка остановилась, не дойдя до конца файла.")
+    private static let taken = Labels(
+        en: "Personal data were blocked or destroyed, so the waiting rows are deleted. Load the same file again.",
+        kk: "Дербес деректер бұғатталды не жойылды, сондықтан күтіп тұрған жолдар өшірілді. Файлды қайта жүктеңіз.",
+        ru: "Персональные данные заблокированы или уничтожены, поэтому ждавшие строки удалены. Загрузите файл снова.")
     private static let safe = Labels(
         en: "All registered rows are safe. Go on when the cause is gone, or load the same file again.",
         kk: "Тіркелген жолдар сақтаулы. Себебі жойылған соң жалғастырыңыз не сол файлды қайта жүктеңіз.",

@@ -25,10 +25,17 @@ final class ImportRun: Sendable {
         fileprivate(set) var sound = 0
         /// Refused rows by their place in the file.
         fileprivate(set) var refused: [Int: ImportFile.Row] = [:]
+        /// True after an act about personal data. From then on, no row waits here.
+        fileprivate var keepsNoRows = false
+        /// Rows that were not registered, and that such an act has taken.
+        fileprivate(set) var taken = 0
+        /// Refused rows among them.
+        fileprivate var takenRefused = 0
         /// Number of each registered row, with its places and its document id.
         fileprivate(set) var numbers: [(place: Int, source: FilePosition, id: String, number: String)] = []
 
-        var answered: Int { registered + repeated + sound + refused.count }
+        var answered: Int { registered + repeated + sound + refusedCount }
+        var refusedCount: Int { refused.count + takenRefused }
         var refusedInOrder: [ImportFile.Row] { refused.values.sorted { $0.place < $1.place } }
 
         fileprivate init(_ file: ImportFile) {
@@ -63,6 +70,20 @@ final class ImportRun: Sendable {
                 refused[row.place]?.problems = problems
             case .stopped: break
             }
+            takeRows()
+        }
+
+        /// Removes the rows that wait for an officer. A running import still sends the rows without an answer.
+        fileprivate mutating func takeRows() {
+            guard keepsNoRows else { return }
+            for place in isRunning ? Array(refused.keys) : Array(rows.indices) {
+                guard let row = rows[place] else { continue }
+                rows[place] = nil
+                byteCount -= row.document.count
+                taken += 1
+            }
+            takenRefused += refused.count
+            refused = [:]
         }
     }
 
@@ -128,7 +149,18 @@ final class ImportRun: Sendable {
         }
         // A row can refer to a row that was still on its way when this one was refused.
         for row in isCheck ? [] : present.refusedInOrder where !isStopped { _ = await send(row, by: sender) }
-        progress.withLock { $0.isRunning = false }
+        progress.withLock { progress in
+            progress.isRunning = false
+            progress.takeRows()
+        }
+    }
+
+    /// Removes the rows after an act about personal data. Counts and numbers stay.
+    func takeRows() {
+        progress.withLock { progress in
+            progress.keepsNoRows = true
+            progress.takeRows()
+        }
     }
 
     /// Puts corrected rows in the place of refused ones. The next run sends them.

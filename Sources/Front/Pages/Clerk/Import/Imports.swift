@@ -3,11 +3,16 @@ import Synchronization
 
 /// Imports of the last hours, in the memory of this node. Each belongs to the officer who loaded the file.
 ///
-/// After a restart they are gone. The officer then loads the same file again: the node recognises registered rows.
-final class Imports: Sendable {
-    static let shared = Imports()
+/// They end by the rule of `Shelf`, and with a restart. The officer then loads the same file again: the node recognises
+/// registered rows.
+package final class Imports: Sendable {
+    private struct Item: ShelfItem {
+        let run: ImportRun
+        var keeping: Keeping
+        var size: Int { run.byteCount }
+    }
 
-    private let runs = Mutex<[ImportRun]>([])
+    private let shelf = Mutex(Shelf<Item>())
 
     private static let milliseconds: UInt64 = 24 * 3600 * 1000
     private static let runsOfOfficerMost = 10
@@ -15,14 +20,16 @@ final class Imports: Sendable {
     /// Limit for the bytes of all rows in memory.
     private let bytesMost: Int
 
-    init(bytesMost: Int = 512 * 1024 * 1024) { self.bytesMost = bytesMost }
+    package init(bytesMost: Int = 512 * 1024 * 1024) { self.bytesMost = bytesMost }
 
     /// Starts the import of a file.
     func start(_ file: ImportFile, kind: String?, isCheck: Bool, for visit: Visit) -> ImportRun {
-        let run = ImportRun(file, key: Self.newKey(), kind: kind, isCheck: isCheck, for: visit)
-        runs.withLock { runs in
-            runs.append(run)
-            removeBeyondLimits(&runs, login: run.login)
+        let run = ImportRun(file, key: Shelf<Item>.newKey(), kind: kind, isCheck: isCheck, for: visit)
+        let keeping = Keeping(for: visit, milliseconds: Self.milliseconds, acts: visit.unsent.acts)
+        use(for: visit) { shelf in
+            shelf.add(Item(run: run, keeping: keeping), ofOfficerMost: Self.runsOfOfficerMost, bytesMost: bytesMost) {
+                $0.reduce(0) { $0 + $1.run.rowCount } > Self.rowsMost
+            }
         }
         // Refused rows have data of persons, which must not stay until somebody loads another file.
         Task.detached { [weak self, key = run.key] in
@@ -33,7 +40,7 @@ final class Imports: Sendable {
         return run
     }
 
-    private func remove(_ key: String) { runs.withLock { runs in runs.removeAll { $0.key == key } } }
+    private func remove(_ key: String) { shelf.withLock { $0.items.removeAll { $0.run.key == key } } }
 
     /// Sends the rows that have no answer yet, and the refused ones once more.
     func resume(_ run: ImportRun, for visit: Visit) {
@@ -48,27 +55,13 @@ final class Imports: Sendable {
 
     /// Returns the imports of the officer, newest first.
     func all(for visit: Visit) -> [ImportRun] {
-        runs.withLock { runs in
-            runs.filter { $0.login == visit.visitor.login && visit.now < $0.since + Self.milliseconds }.reversed()
-        }
+        use(for: visit) { $0.items(of: visit).map(\.run) }
     }
 
-    /// Removes the oldest imports, but never the newest, because its officer is about to read it.
-    private func removeBeyondLimits(_ runs: inout [ImportRun], login: String) {
-        if runs.count(where: { $0.login == login }) > Self.runsOfOfficerMost,
-            let oldest = runs.firstIndex(where: { $0.login == login })
-        {
-            runs.remove(at: oldest)
+    private func use<Result: Sendable>(for visit: Visit, _ body: (inout Shelf<Item>) -> Result) -> Result {
+        shelf.withLock { shelf in
+            shelf.tend(for: visit, acts: visit.unsent.acts) { $0.run.takeRows() }
+            return body(&shelf)
         }
-        while runs.count > 1,
-            runs.reduce(0, { $0 + $1.rowCount }) > Self.rowsMost || runs.reduce(0, { $0 + $1.byteCount }) > bytesMost
-        {
-            runs.removeFirst()
-        }
-    }
-
-    /// Returns a random key of 20 letters for the address of the import.
-    private static func newKey() -> String {
-        String((0..<20).map { _ in Character(Unicode.Scalar(UInt8.random(in: 97...122))) })
     }
 }

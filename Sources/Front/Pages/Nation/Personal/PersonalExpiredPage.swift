@@ -53,7 +53,7 @@ struct PersonalExpiredPage: LookPage {
 
     /// Destroys the data of all shown records that are ready, with the other records of their cases.
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        guard let kept = await KeptAnswers.shared.answer(visit.field("answer"), for: visit),
+        guard let kept = await visit.answers.answer(visit.field("answer"), for: visit),
             let expired = try? PersonalExpiredAnswer(json: kept.answer)
         else { throw .invalid("The answer is no longer kept. Nothing was changed.") }
         var batch = ExpiredBatch()

@@ -74,7 +74,7 @@ struct RestrictionPage: LookPage {
 
     /// Blocks the ticked records, or bars their destruction.
     func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        guard let kept = await KeptAnswers.shared.answer(visit.field("answer"), for: visit) else {
+        guard let kept = await visit.answers.answer(visit.field("answer"), for: visit) else {
             throw .invalid("The answer is no longer kept. Nothing was changed.")
         }
         let isHold = visit.field("decision") == RestrictionForm.hold
