@@ -304,6 +304,7 @@ package final class CentreStore: Sendable {
         do {
             try index.insert(
                 indexing.documents, terms: indexing.terms, upTo: indexing.upToAddresses, endsLot: indexing.endsLot)
+            try index.delete(indexing.deleted)
         } catch {
             // The entries are applied, and the index holds the new rows in memory. Only the move into the index file
             // failed, and it is tried again. An error thrown here would tell the caller that the transaction was

@@ -32,6 +32,8 @@ package struct NodeReportAnswer: PlainAnswer, DescribedValue {
     /// End of the node's certificate.
     @OptionalMember package var certificateEnd: String?
     @OptionalMember package var backup: Outcome?
+    /// Time of the oldest backup of the node's keys that still exists.
+    @OptionalMember package var oldestKeys: String?
     /// Last rehearsed restore of a backup.
     @OptionalMember package var rehearsal: Outcome?
     /// Last serious error, without anything that could name a person.

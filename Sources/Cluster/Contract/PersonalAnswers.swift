@@ -40,7 +40,8 @@ package struct PersonalPlanRequest: PlainRequest, DescribedValue {
     }
 }
 
-/// Block or destruction that hides personal data of a record.
+/// Block or destruction that hides personal data of a record. A destruction has matter 0, and neither act nor date:
+/// the claim of a person names these, and must not lead to the record.
 package struct RestrictionAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("Restriction", Self.self)
 
@@ -241,6 +242,18 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
         }
     }
 
+    /// Node with a backup of keys that opens the destroyed data.
+    package struct KeyBackup: PlainAnswer {
+        package var node: String
+        /// Time of the node's oldest backup of keys; nil if its program does not tell.
+        package var madeAt: String?
+
+        package init(node: String, madeAt: String?) {
+            self.node = node
+            self.madeAt = madeAt
+        }
+    }
+
     package var matter: UInt64
     /// `blocked`, `unblocked`, `destroyed`, `held` or `released`.
     package var state: String
@@ -251,16 +264,20 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     package var until: String?
     /// Last day to decide about blocked data: the next working day (Law 94-V Art. 25(2)(8)). Nil in other states.
     package var due: String?
+    /// Records of the matter, without those whose data any matter has destroyed.
     package var records: [String]
     /// Number of records that `records` lacks, because data are blocked and the caller does not decide about blocks.
     @OptionalMember package var recordsLeftOut: UInt64 = 0
+    /// Number of records that `records` lacks, because their data are destroyed.
+    @OptionalMember package var destroyedRecords: UInt64 = 0
     /// Number of persons and organisations whose data the matter restricts.
     @OptionalMember package var persons: UInt64 = 0
     /// Card kinds with the number of their records, such as `CR-2: 1`.
     @OptionalMember package var kinds: [String] = []
     /// Open account entries of these persons by type and state, such as `3 WANTED: 1`.
     @OptionalMember package var accounts: [String] = []
-    /// Matter whose person these cards are about. They arrived after its act, and are blocked until a decision.
+    /// Matter whose person these cards are about. They arrived after its act, and are blocked until a decision. Absent
+    /// if one of the two matters is destroyed.
     @OptionalMember package var follows: UInt64? = nil
     /// Matters with such later cards of this one.
     @OptionalMember package var later: [UInt64] = []
@@ -268,6 +285,12 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var areNewCardsUnknown: Bool = false
     /// True if earlier looks can still name the persons, because a destruction reaches only a limited number.
     @OptionalMember package var areLooksLeft: Bool = false
+    /// True while the centre keeps keyed hashes of the destroyed persons, to recognise cards from before the act.
+    @OptionalMember package var hasFingerprints: Bool = false
+    /// Nodes that can still deliver such cards.
+    @OptionalMember package var awaitedNodes: [String] = []
+    /// Nodes in use with a backup of keys from before the destruction.
+    @OptionalMember package var oldKeyBackups: [KeyBackup] = []
     /// Nodes of the centre, then territories. For blocked data only territories; empty in other states.
     package var holders: [Holder]
     /// True if every node of the centre has deleted the keys, and if every territory has, too.

@@ -220,8 +220,8 @@ struct PersonalDestroy: Command {
         commandName: "destroy", abstract: "Destroy blocked data for ever. A second officer must agree.",
         discussion: """
             The keys of the data are deleted on every node, so no log, copy or backup of the store opens them again. \
-            `esep personal status` shows which nodes have done it. A backup of keys that was made before can still \
-            open them: delete it.
+            `esep personal status` shows which nodes have done it, and names those with an earlier backup of keys. \
+            Such a backup still opens the data: delete it.
 
             Instead of a matter, --expired takes up to \(Limits.expiredRecords) records whose storage term has ended. \
             The second officer agrees to exactly these. Repeat the command for more.
@@ -292,7 +292,7 @@ struct PersonalStatus: NodeCommand {
         for one in matters {
             table.add(
                 String(one.matter), PersonalText.state(one), one.date, one.due ?? "", one.act, one.ground,
-                String(one.records.count + Int(one.recordsLeftOut)))
+                String(one.records.count + Int(one.recordsLeftOut + one.destroyedRecords)))
         }
         Console.say(table.text + Cut.text(matters.count, limit))
     }
@@ -307,8 +307,17 @@ enum PersonalText {
         }
         let unknown = answer.areNewCardsUnknown ? ", new cards not recognised" : ""
         let remarks = unknown + (answer.areLooksLeft ? ", earlier looks can still name the person" : "")
-        if answer.isDestroyedEverywhere { return "destroyed everywhere" + remarks }
+        if answer.isDestroyedEverywhere {
+            let nodes = answer.oldKeyBackups.map(\.node).joined(separator: ", ")
+            return "destroyed everywhere" + (nodes.isEmpty ? "" : " but in backups of the keys of \(nodes)") + remarks
+        }
         return (answer.isDestroyedAtCentre ? "destroyed at the centre" : "being destroyed") + remarks
+    }
+
+    private static func fingerprints(_ answer: PersonalMatterAnswer) -> String {
+        guard answer.hasFingerprints else { return "deleted" }
+        let nodes = answer.awaitedNodes.joined(separator: ", ")
+        return nodes.isEmpty ? "not deleted yet" : "kept for earlier cards of \(nodes)"
     }
 
     static func text(_ answer: PersonalMatterAnswer) -> String {
@@ -318,7 +327,13 @@ enum PersonalText {
         head.add("act", "\(answer.act), \(answer.date)")
         head.add("ground", answer.ground)
         let leftOut = "\(answer.recordsLeftOut); only a dpo sees the numbers of blocked records"
-        head.add("records", answer.recordsLeftOut > 0 ? leftOut : answer.records.joined(separator: " "))
+        let records = answer.recordsLeftOut > 0 ? leftOut : answer.records.joined(separator: " ")
+        if !records.isEmpty { head.add("records", records) }
+        if answer.destroyedRecords > 0 { head.add("destroyed records", String(answer.destroyedRecords)) }
+        if answer.state == "destroyed" { head.add("fingerprints", fingerprints(answer)) }
+        for backup in answer.oldKeyBackups {
+            head.add("backup of keys", "\(backup.node), \(backup.madeAt ?? "time unknown"): it opens the data")
+        }
         if answer.persons > 0 { head.add("persons", String(answer.persons)) }
         for (name, lines) in [("kinds", answer.kinds), ("accounts", answer.accounts)] where !lines.isEmpty {
             head.add(name, lines.joined(separator: ", "))
@@ -421,6 +436,8 @@ enum PlanText {
 /// Acts that hide data of a record, as lists show them.
 enum RestrictionText {
     static func text(_ restrictions: [RestrictionAnswer]) -> String {
-        restrictions.map { "\($0.state) by act \($0.act) of \($0.date), matter \($0.matter)" }.joined(separator: "; ")
+        let blocks = restrictions.filter { $0.matter > 0 }
+        let named = blocks.map { "\($0.state) by act \($0.act) of \($0.date), matter \($0.matter)" }
+        return (named + (blocks.count < restrictions.count ? ["destroyed"] : [])).joined(separator: "; ")
     }
 }

@@ -2,6 +2,7 @@ import Consensus
 package import Records
 import Roles
 import Storage
+import TerritoryShard
 package import Wire
 
 /// Applies raises of the group's level, and handles entries that cannot be decoded.
@@ -17,12 +18,13 @@ extension CentreApply {
         }
         let insert = try connection.statement("INSERT INTO level(number, software, at) VALUES(?, ?, ?)")
         try insert.run(Int64(level.number), raise.software, at.packed)
-        let (isFromBelowFour, before) = (raised < .fourth, law.nation)
+        let (isFromBelowFour, isFromBelowFive, before) = (raised < .fourth, raised < .fifth, law.nation)
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()
         try derivation.followRaise(since: before, isFromBelowFour: isFromBelowFour)
         if isFromBelowFour, level >= .fourth { try downlinkPacking.begin() }
+        for matter in law.nation.personal.destroyed where isFromBelowFive { try fingerprints.note(matter) }
         try tree.begin(with: Array(authors.values))
         return .recorded(at: at, index: index)
     }

@@ -11,7 +11,9 @@ extension CentreApply {
     func known(_ identity: RecordID) throws -> KnownDocument? { try indexing.known(identity) }
 
     /// Returns the numbers of records or subjects that a search term leads to.
-    func values(of token: Token) throws -> [UInt64] { try indexing.values(of: token) }
+    func values(of token: Token) throws -> [UInt64] {
+        try store.withoutErased(indexing.values(of: token), connection)
+    }
 
     /// Returns the subject with the greatest number.
     func lastSubject() throws -> SubjectNumber {

@@ -254,6 +254,9 @@ final class CentreApply {
                 receipts.add(receipt)
             case .access(let access):
                 try JournalRows(statements: statements).insert(access, at: entry)
+                if access.action == PersonalAct.erasedAction {
+                    try fingerprints.deleteIfDelivered(UInt32(clamping: access.position))
+                }
                 receipts.addNothing()
             case .control(let control):
                 try take(control, at: entry.at)
@@ -322,7 +325,12 @@ final class CentreApply {
             return try SubjectActs(apply: self).take(access, at: entry.at, index: index)
         case .control(let control):
             try JournalRows(statements: statements).insert(control, at: entry)
-            return try takeOwn(control, at: entry.at, index: index)
+            let outcome = try takeOwn(control, at: entry.at, index: index)
+            switch control {
+            case .seated, .reseated, .territory: try fingerprints.scheduleAll()
+            default: break
+            }
+            return outcome
         }
     }
 

@@ -251,6 +251,8 @@ struct CentreIndexRebuild {
             guard let core = Token(select.bytes(1)) else {
                 throw StorageError.damaged(file: connection.file, what: "subject \(select.integer(0))")
             }
+            // The fingerprints of the subject are deleted.
+            if core == Token(high: 0, low: 0) { continue }
             let said = select.isNull(3) ? nil : try StatedIdentity(bytes: select.bytes(3), hash: store.blind.short)
             let stated = StatedSubject(core: core, said: said, store.blind, isFound: select.isNull(2))
             terms += stated.keys.map { NodeIndex.Term(token: $0, value: UInt64(select.integer(0))) }

@@ -40,6 +40,8 @@ enum DeferredWork: String {
     case packing
     /// Read the record again, because the blocks in `path` did not open (`UnreadWork`).
     case unread
+    /// Delete the fingerprints of this destroyed matter (`FingerprintWork`).
+    case fingerprints
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
@@ -106,6 +108,7 @@ struct DeferredTasks: CentreDuty {
             case .names: try apply.placing.deriveAgain(key.anchor)
             case .packing: try apply.downlinkPacking.pack(former: key.anchor, of: key.path)
             case .unread: try apply.unread.readAgain(key.anchor, key.path)
+            case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

@@ -2,6 +2,7 @@ package import Consensus
 package import Records
 import Roles
 package import Storage
+import TerritoryShard
 
 /// Keys of destroyed blocks, which every node of the centre deletes.
 package struct CentreErasures {
@@ -67,17 +68,39 @@ package struct CentreErasures {
     /// Returns the territories that have confirmed the destruction of a matter's data.
     package func territories(confirming matter: UInt32) throws(StorageError) -> Set<String> {
         try store.file.read { connection in
-            let authors = try connection.rows("SELECT author FROM confirmed_erasure WHERE matter = ?", Int64(matter)) {
-                AuthorNumber(UInt32($0.integer(0)))
-            }
-            let all = try CentreSeats(connection: connection).all()
-            let confirming = all.filter { authors.contains($0.author) }
-            // Each node in use has keys of its own. It needs no confirmation if a seat that it continues gave one.
-            let waiting = all.filter { seat in
-                seat.isInUse && !([seat] + all.succeeded(by: seat.author)).contains(where: confirming.contains)
-            }
-            return Set(confirming.map(\.territory)).subtracting(waiting.map(\.territory))
+            let seats = try Self.confirmations(of: matter, among: CentreSeats(connection: connection).all(), connection)
+            return Set(seats.given.map(\.territory)).subtracting(seats.awaited.map(\.territory))
         }
+    }
+
+    /// Returns the seats that have confirmed a destruction, and those in use that still have to.
+    static func confirmations(
+        of matter: UInt32, among all: [CentreSeat], _ connection: Connection
+    ) throws -> (given: [CentreSeat], awaited: [CentreSeat]) {
+        let authors = try connection.rows("SELECT author FROM confirmed_erasure WHERE matter = ?", Int64(matter)) {
+            AuthorNumber(UInt32($0.integer(0)))
+        }
+        // Each node in use has keys of its own. It needs no confirmation if a seat that it continues gave one.
+        let awaited = all.filter { seat in
+            seat.isInUse && !([seat] + all.succeeded(by: seat.author)).contains { authors.contains($0.author) }
+        }
+        return (all.filter { authors.contains($0.author) }, awaited)
+    }
+
+    /// Returns the stamps of the destructions, by matter.
+    package func stamps() throws(StorageError) -> [UInt32: Stamp] {
+        let register = store.lawInForce.current.personal
+        return try store.file.read { try Self.stamps(of: register, $0) }
+    }
+
+    static func stamps(of register: PersonalRegister, _ connection: Connection) throws -> [UInt32: Stamp] {
+        let stamps = try connection.rows(
+            """
+            SELECT journal.stamp FROM decision CROSS JOIN journal ON journal.at = decision.at
+            WHERE journal.action = ? ORDER BY decision.at
+            """, PersonalAct.Verb.destroy.action
+        ) { Stamp(bits: UInt64(bitPattern: $0.integer(0))) }
+        return Dictionary(uniqueKeysWithValues: zip(register.destroyed, stamps))
     }
 
     /// Returns the territories that count for a destruction, each with true if it has confirmed. All that have ever had

@@ -19,21 +19,7 @@ struct DestructionReach: CentreDuty {
         // A card of an earlier register counts on its own day. An act that a recovered centre has decided again keeps
         // its day, but not its stamp.
         guard record.counted == matter.day else { return record.counted < matter.day }
-        return try stamp(ofDestruction: matter.number).map { record.accepted < $0 } ?? true
-    }
-
-    private func stamp(ofDestruction matter: UInt32) throws -> Stamp? {
-        let select = try connection.statement(
-            """
-            SELECT archive.bytes FROM decision CROSS JOIN archive ON archive.at = decision.at ORDER BY decision.at DESC
-            """)
-        defer { select.reset() }
-        while try select.next() {
-            let entry = try EntryCodec.decode(select.bytes(0))
-            guard case .control(.decision(let decision)) = entry.body, case .personal(let act) = decision.matter
-            else { continue }
-            if act.verb == .destroy, act.number == matter { return entry.stamp }
-        }
-        return nil
+        let stamp = try CentreErasures.stamps(of: law.nation.personal, connection)[matter.number]
+        return stamp.map { record.accepted < $0 } ?? true
     }
 }

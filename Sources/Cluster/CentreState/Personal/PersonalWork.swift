@@ -32,6 +32,7 @@ struct PersonalWork: CentreDuty {
         for at in matter.parts.compactMap(\.look) {
             if let block = try block(\.block, ofLook: at) { try noteKey(of: block, by: at.author, erasure) }
         }
+        try apply.fingerprints.note(act.number, former: renamed.earlier.union(renamed.persons.keys))
     }
 
     /// Closes the destroyed data of a record that has just been opened. A recovered centre can decide on a destruction
@@ -47,6 +48,7 @@ struct PersonalWork: CentreDuty {
             guard !parts.isEmpty else { continue }
             try close(anchor, parts, erasure, &renamed)
             try noteKeys(ofLooksAt: renamed, erasure)
+            try apply.fingerprints.note(matter.number, former: renamed.earlier.union(renamed.persons.keys))
         }
     }
 

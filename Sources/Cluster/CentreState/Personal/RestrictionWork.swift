@@ -30,7 +30,7 @@ struct RestrictionWork: CentreDuty {
         }
     }
 
-    private func records(
+    func records(
         of matter: PersonalRegister.Matter
     ) throws -> [(id: RecordID, anchor: Int64, parts: [PersonalAct.Part])] {
         var found: [(id: RecordID, anchor: Int64, parts: [PersonalAct.Part])] = []
@@ -128,7 +128,8 @@ struct RestrictionWork: CentreDuty {
             try findDestroyed(beside: apply.slots(of: card.anchor).values)
             try note(card.anchor, besides: persons(on: stored, before: card.place), upTo: card.last)
         }
-        if cards.count == Self.arrivedLimit { try apply.deferredTasks.put(off: .arrived, on: 0) }
+        if cards.count == Self.arrivedLimit { return try apply.deferredTasks.put(off: .arrived, on: 0) }
+        try apply.fingerprints.scheduleAll()
     }
 
     /// Returns all subjects of the persons who were on a card before one of its entries.
@@ -390,7 +391,8 @@ extension CentrePersonalData {
         }
     }
 
-    /// Returns the matters that hide late cards, each with the matter that has closed the other data of the person.
+    /// Returns the matters that hide late cards, each with the matter that has closed the other data of the person. No
+    /// answer may show a pair with a destroyed matter.
     package func blocksOfLateCards() throws(StorageError) -> [UInt32: UInt32] {
         try store.file.read { connection in
             let select = try connection.statement(

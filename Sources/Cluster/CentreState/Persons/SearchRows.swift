@@ -110,18 +110,14 @@ struct SearchRows: SearchSource {
     }
 
     /// True if a subject is only what cards said before their corrections, and an act has destroyed former data there.
-    /// A search must not tell that the person once had this name. Slots of a list change with each correction, so any
-    /// destruction in the list counts.
+    /// A search must not tell that the person once had this name.
     private func isOnlyInDestroyedData(_ subject: SubjectNumber) throws -> Bool {
         guard store.hasClosures.withLock({ $0 }) else { return false }
         return try connection.holds(
             """
             SELECT 1 WHERE NOT EXISTS(SELECT 1 FROM link WHERE subject = ?1)
                 AND EXISTS(SELECT 1 FROM former WHERE subject = ?1)
-                AND NOT EXISTS(
-                    SELECT 1 FROM former WHERE subject = ?1 AND NOT EXISTS(
-                        SELECT 1 FROM closed WHERE closed.record = former.record
-                            AND (closed.slot = former.slot OR closed.field IS NOT NULL)))
+                AND NOT EXISTS(SELECT 1 FROM former WHERE subject = ?1 AND NOT \(CentreSchema.isFormerClosed))
             """, Int64(subject.number))
     }
 }

@@ -169,7 +169,9 @@ struct SubjectRows: SubjectSource {
 extension CentreStore {
     /// Rows of the last committed transaction.
     func subjectRows(_ connection: Connection) -> SubjectRows {
-        SubjectRows(connection: connection, set: .present, blind: blind) { [index] in try index.values(of: [$0])[0] }
+        SubjectRows(connection: connection, set: .present, blind: blind) { token in
+            try self.withoutErased(self.index.values(of: [token])[0], connection)
+        }
     }
 }
 

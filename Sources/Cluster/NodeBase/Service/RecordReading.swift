@@ -115,7 +115,12 @@ package struct ReadRecord {
         restrictions = closures.map(RestrictionAnswer.init)
         restrictionsOfPersons = closures.filter { closure in
             closure.parts.contains { $0.record == first.entry.record && $0.hidesPerson(of: kind) }
-        }.map(RestrictionAnswer.init)
+        }.map { closure in
+            var restriction = RestrictionAnswer(closure)
+            // The public list says when it has withdrawn an entry.
+            restriction.date = closure.act.date.text
+            return restriction
+        }
         whole = closures.isEmpty ? nil : documents
         self.documents = Self.open(documents, closures, kind)
         self.confirmed = confirmed

@@ -3,13 +3,56 @@ package import Law
 package import Records
 import TerritoryShard
 
+extension PersonalRegister {
+    /// True if an act has destroyed data of a record. A list must then read the whole record for its numbers.
+    package func hasDestroyed(in record: RecordID) -> Bool { matters(of: record).contains { $0.state == .destroyed } }
+}
+
 /// Blocked and destroyed data of a record.
 extension ReadRecord {
+    /// Returns the values by which lists show and find the record.
+    package func listed(_ catalogue: Catalogue) -> [FirstDocument] {
+        documents.map { FirstDocument($0.entry, opened: $0.openedWrites, at: $0.stamp, catalogue) }
+    }
+
     /// Returns the documents without the data that acts have closed. The keys may still exist.
     static func open(
         _ documents: [ReadDocument], _ closures: [PersonalRegister.Matter], _ kind: CardKind
     ) -> [ReadDocument] {
         guard !closures.isEmpty else { return documents }
+        let open = withoutBlocks(documents, closures, kind)
+        guard isLeftByAll(documents, closures.filter { $0.state == .destroyed }, kind) else { return open }
+        return open.map { document in
+            var document = document
+            document.opened.removeAll { $0.slot == SealedBlock.numbersSlot }
+            // Entries from before level 4 have the numbers in clear.
+            document.entry.writes.removeAll { kind.writtenNumbers.contains($0.field) }
+            return document
+        }
+    }
+
+    /// True if the last person of a record is destroyed. Courts publish their acts under the numbers of case and act, so
+    /// these would name the person. A card that describes nobody and continues another one loses them with its text.
+    private static func isLeftByAll(
+        _ documents: [ReadDocument], _ destroyed: [PersonalRegister.Matter], _ kind: CardKind
+    ) -> Bool {
+        let parts = destroyed.flatMap(\.parts).filter { $0.record == documents.first?.entry.record }
+        guard !parts.isEmpty else { return false }
+        var state = RecordState()
+        for one in withoutBlocks(documents, destroyed, kind) {
+            state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
+        }
+        let values = Values(state.view(isSet: kind.accumulates).shownValues)
+        guard kind.parties(in: values).isEmpty else { return false }
+        let continuesCard = kind.fields.contains { field in
+            if case .reference = field.type { field.isKey && values.text(field.number) != nil } else { false }
+        }
+        return parts.contains { $0.slot > 0 || continuesCard && $0.scope == .record }
+    }
+
+    private static func withoutBlocks(
+        _ documents: [ReadDocument], _ closures: [PersonalRegister.Matter], _ kind: CardKind
+    ) -> [ReadDocument] {
         let rewritten = rewritten(in: documents, closures, kind)
         return documents.map { document in
             var document = document
@@ -49,8 +92,9 @@ extension ReadRecord {
 
 extension RestrictionAnswer {
     package init(_ matter: PersonalRegister.Matter) {
+        let isNamed = matter.state != .destroyed
         self.init(
-            matter: UInt64(matter.number), state: matter.state.rawValue, act: matter.act.number,
-            date: matter.act.date.text)
+            matter: isNamed ? UInt64(matter.number) : 0, state: matter.state.rawValue,
+            act: isNamed ? matter.act.number : "", date: isNamed ? matter.act.date.text : "")
     }
 }

@@ -97,24 +97,32 @@ package struct BackupRun: Sendable {
         try last.save(directory)
         answer.backup = last.answer
         (answer.bytes, answer.newBytes) = (head.bytes, head.newBytes)
-        if let folder = order.keysFolder { try writeKeys(to: folder, &last) }
+        // Old data must not displace the backups that were made while the node was current.
+        let keep = held.behindSince == nil ? order.keep : nil
+        if let folder = order.keysFolder { try writeKeys(to: folder, keep: keep, &last) }
         answer.keys = last.keys?.place
         answer.keysMadeAt = last.keys.map { Moments.text(milliseconds: $0.moment) }
         let present = try files.keyMark()
         answer.warnings = [last.keyWarning(present), last.behindWarning, rehearsalWarning].compactMap(\.self)
-        // Old data must not displace the backups that were made while the node was current.
-        guard let keep = order.keep, held.behindSince == nil else { return }
-        if let folder = order.keysFolder { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }
+        guard let keep else { return }
         answer.deleted = try order.folder.prune(keep: keep, oldKeys: last.oldKeys(present))
     }
 
     /// Backs up the keys after the data, so that they open everything in it.
-    private func writeKeys(to folder: String, _ last: inout LastBackup) throws {
+    private func writeKeys(to folder: String, keep: Int?, _ last: inout LastBackup) throws {
         let (mark, now) = (try files.keyMark(), SystemClock.wallMilliseconds)
         let head = KeysFile.Head(
             owner: order.owner, moment: now, authors: try files.keyring.plantedAuthors(), publicKey: order.publicKey)
         let path = try KeysFile.write(try KeysFile.files(files), head, to: folder)
-        last.keys = LastBackup.Keys(moment: now, place: path, mark: mark.text)
+        let before = last.keys
+        last.keys = LastBackup.Keys(
+            moment: now, place: path, mark: mark.text, oldest: before.map { $0.oldest ?? $0.moment },
+            oldestPlace: before.map { $0.oldestPlace ?? $0.place })
+        try last.save(files.directory)
+        if let keep { try KeysFile.prune(folder, of: order.owner.mark, keep: keep) }
+        let oldest = try KeysFile.oldest(in: folder, of: order.owner.mark, or: last.keys?.oldestPlace)
+        last.keys?.oldest = oldest?.head.moment
+        last.keys?.oldestPlace = oldest?.path
         try last.save(files.directory)
     }
 }

@@ -167,6 +167,13 @@ package struct KeysFile: Sendable {
         return newest
     }
 
+    /// Returns the oldest keys of a node in a folder, or in the folder of an earlier file if that can still be read.
+    static func oldest(in folder: String, of mark: String, or earlier: String?) throws(NodeError) -> KeysFile? {
+        let others = earlier.flatMap { try? all(in: URL(fileURLWithPath: $0).deletingLastPathComponent().path) }
+        return try (all(in: folder) + (others ?? [])).filter { $0.head.owner.mark == mark }
+            .min { $0.head.moment < $1.head.moment }
+    }
+
     /// Returns true if a folder holds keys of the node with this mark.
     static func isAny(in folder: String, of mark: String) throws(NodeError) -> Bool {
         try all(in: folder).contains { $0.head.owner.mark == mark }

@@ -23,6 +23,9 @@ package struct LastBackup: Codable, Hashable, Sendable {
         var mark: String?
         /// Moment of the newest data that it opens; nil if that is the last data before it.
         var opens: UInt64?
+        /// Moment and place of the oldest backup of the keys that existed beside it; nil if they are not known.
+        var oldest: UInt64?
+        var oldestPlace: String?
     }
 
     /// Result of SQLite's own check, which each backup begins with.
@@ -66,6 +69,9 @@ package struct LastBackup: Codable, Hashable, Sendable {
         let bytes = try BackupJSON.bytes(self)
         try NodeError.translated(directory.write(bytes, to: directory.lastBackup))
     }
+
+    /// Moment of the oldest known backup of the keys, which opens all data that were destroyed since; 0 for none.
+    var oldestKeys: UInt64 { keys.map { $0.oldest ?? $0.moment } ?? 0 }
 
     var answer: LastBackupAnswer? {
         data.map {

@@ -189,7 +189,8 @@ package final class GroupMessages: Sendable {
         state.lacksIndex = store.index.lacks > 0
         state.isStalled = node.watch.isStalled
         state.hasWrongClock = node.published.clockFault != nil
-        state.keysSavedMilliseconds = LastBackup.load(files.directory).keys?.moment ?? 0
+        let backup = LastBackup.load(files.directory)
+        (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (backup.keys?.moment ?? 0, backup.oldestKeys)
         state.wantsCopy = states.wantsCopy && receiver.head == nil
         state.webEndMilliseconds = HTTPSCertificate.shared.nearEnd * 1_000
         return state

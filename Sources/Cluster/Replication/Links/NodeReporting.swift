@@ -54,6 +54,7 @@ package struct NodeReporting: Sendable {
             repeat {
                 do { try await Task.sleep(for: .seconds(2)) } catch { return }
             } while .now < end && LastBackup.load(files.directory).data?.moment ?? 0 == report.backup.milliseconds
+                && LastBackup.load(files.directory).oldestKeys == report.oldestKeysMilliseconds
                 && node.partner?.copies ?? 0 == report.copies
         }
     }
@@ -69,7 +70,8 @@ package struct NodeReporting: Sendable {
     }
 
     package var report: NodeReport {
-        let backup = LastBackup.load(files.directory).data
+        let last = LastBackup.load(files.directory)
+        let backup = last.data
         var report = NodeReport(
             freeBytes: DiskSpace.free(at: files.directory.root.path) ?? 0,
             certificateEnd: certificate.identity.life.end,
@@ -80,6 +82,7 @@ package struct NodeReporting: Sendable {
                     .init(milliseconds: UInt64(max(0, $0)), text: String(message.text.prefix(Self.errorLength)))
                 }
             }, webCertificateEnd: HTTPSCertificate.shared.nearEnd, refused: refused.rows)
+        report.oldestKeysMilliseconds = last.oldestKeys
         if let partner = node.partner {
             (report.copies, report.oneCopySince) = (UInt32(partner.copies), partner.oneCopySince ?? 0)
         }
@@ -107,6 +110,7 @@ extension NodeReportAnswer {
             LogMessageAnswer(
                 at: Moments.text(milliseconds: $0.milliseconds), level: "error", text: Masking.text($0.text))
         }
+        if report.oldestKeysMilliseconds > 0 { oldestKeys = Moments.text(milliseconds: report.oldestKeysMilliseconds) }
         if report.copies > 0 { copies = UInt64(report.copies) }
         if report.copies == 1 { oneCopySince = Moments.text(milliseconds: report.oneCopySince) }
         guard report.webCertificateEnd > 0 else { return }

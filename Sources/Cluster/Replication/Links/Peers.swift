@@ -194,6 +194,12 @@ package final class Peers: Sendable {
         return programLevel(of: replica) ?? .first >= .fifth ? lastState(of: replica)?.keysSavedMilliseconds : nil
     }
 
+    /// Returns the time of the oldest backup of a member's keys; 0 if there is none, or if the member does not tell.
+    package func oldestKeys(at replica: ReplicaID) -> UInt64 {
+        let known = replica == own.replica ? state.withLock { $0.ownState }?() : lastState(of: replica)
+        return known?.oldestKeysMilliseconds ?? 0
+    }
+
     // MARK: Lines
 
     /// Dials, reports the state of this node, and closes silent connections, until the task is cancelled.

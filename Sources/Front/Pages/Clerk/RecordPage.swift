@@ -98,10 +98,9 @@ struct RecordSheet {
         }
         if record.personsLeftOut > 0 { lines.append((Self.otherPersons, String(record.personsLeftOut))) }
         if let count = record.unreadDocuments { lines.append((Self.unread, String(count))) }
-        for one in record.restrictions {
-            let state = one.state == "destroyed" ? Self.destroyed : Self.blocked
-            lines.append((state, words.restriction(act: one.act, date: one.date)))
-        }
+        let blocks = record.restrictions.filter { $0.state != "destroyed" }
+        lines += blocks.map { (Self.blocked, words.restriction(act: $0.act, date: $0.date)) }
+        if blocks.count < record.restrictions.count { lines.append((Self.destroyed, Self.byAct[visit.language])) }
         return lines
     }
 
@@ -222,6 +221,7 @@ extension RecordSheet {
         ru: "Персональные данные заблокированы")
     private static let destroyed = Labels(
         en: "Personal data are destroyed", kk: "Дербес деректер жойылған", ru: "Персональные данные уничтожены")
+    private static let byAct = Labels(en: "by an act of the centre", kk: "орталықтың актісімен", ru: "актом центра")
     private static let was = Labels(en: "Before", kk: "Бұрын", ru: "Прежде")
     private static let until = Labels(en: "changed", kk: "өзгертілген уақыты:", ru: "изменено")
     static let differ = Labels(

@@ -95,9 +95,11 @@ package struct PersonOperations {
         let asked = SubjectQuery(query)
         let percent = try derivedPercent()
         let (found, perhaps) = try NodeError.translating { () throws(StorageError) in
-            let found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
+            var found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
+            found.subjects = store.personalData.withoutOwnData(found.subjects)
             let perhaps = try found.subjects.map { subject throws(StorageError) in
-                try store.subjects.perhaps(subject.number, for: showsSearches ? asked : nil)
+                try store.personalData.withoutOwnData(
+                    store.subjects.perhaps(subject.number, for: showsSearches ? asked : nil))
             }
             return (found, perhaps)
         }

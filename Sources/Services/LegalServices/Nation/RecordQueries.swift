@@ -145,14 +145,17 @@ package struct RecordQueries {
                 try store.holders(of: record.anchor)
             }
             return holders.territories.contains(code)
-        case .found: return try await !searched(among: Set(subjects(of: record)), by: caller).isEmpty
+        case .found:
+            // No search leads to a claim or a consent.
+            if store.personalData.isOwnData(record.kind) { return false }
+            return try await !searched(among: Set(subjects(of: record)), by: caller).isEmpty
         }
     }
 
     private func searched(
         among subjects: Set<SubjectNumber>, by caller: Caller
     ) async throws(NodeError) -> Set<SubjectNumber> {
-        // No search leads to the records of a blocked person, such as a claim that stays readable.
+        // No search leads to the records of a blocked person.
         var open: Set<SubjectNumber> = []
         for subject in subjects where try blocks(of: [subject]).isEmpty { open.insert(subject) }
         return try await PersonSearches(store: store, acts: acts).found(among: open, by: caller)
@@ -212,7 +215,7 @@ package struct RecordQueries {
             }
             for row in part.lines {
                 if filter.endsBefore(row.confirmed) { return RecordListAnswer(records: lines, next: nil) }
-                guard let line = self.line(row, filter) else { continue }
+                guard let line = try self.line(row, filter) else { continue }
                 lines.append(line)
                 if lines.count >= filter.limit { return RecordListAnswer(records: lines, next: String(row.place)) }
             }
@@ -230,7 +233,7 @@ package struct RecordQueries {
             try store.records.list(
                 document: cards.document, of: cards.senders, territory: filter.territory, kind: filter.kind,
                 holder: filter.reach.holder)
-        }.compactMap { line($0, filter) }
+        }.map { row throws(NodeError) in try line(row, filter) }.compactMap(\.self)
     }
 
     /// Returns the lines of single records.
@@ -240,13 +243,19 @@ package struct RecordQueries {
                 try store.records.list(territory: nil, kind: nil, after: anchor - 1, scanned: 1).lines
             }
         }
-        return rows.joined().compactMap { line($0, RecordFilter(limit: 1)) }
+        return try rows.joined().map { row throws(NodeError) in try line(row, RecordFilter(limit: 1)) }.compactMap(
+            \.self)
     }
 
     /// Returns nil if the record does not belong on the list.
-    private func line(_ row: ListedRecord, _ filter: RecordFilter) -> RecordListAnswer.Line? {
-        let documents = row.documents.map {
+    private func line(_ row: ListedRecord, _ filter: RecordFilter) throws(NodeError) -> RecordListAnswer.Line? {
+        var documents = row.documents.map {
             FirstDocument($0.entry, opened: $0.numbers, at: $0.stamp, law.catalogue)
+        }
+        if let id = row.documents.first?.entry.record, law.current.personal.hasDestroyed(in: id),
+            let record = try NodeError.translated(store.records.record(at: row.anchor)).flatMap(read)
+        {
+            documents = record.listed(law.catalogue)
         }
         guard filter.admits(documents) else { return nil }
         return RecordListAnswer.Line(

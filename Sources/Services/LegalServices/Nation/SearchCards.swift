@@ -29,7 +29,10 @@ struct SearchCards {
         search.isConflict = entry.isConflict
         search.disputedBy = blocks
         let stored = try NodeError.translated(queries.store.records.find(ConfirmedNumber(entry.number.serial).text))
-        guard let record = stored.flatMap(queries.read)?.unrestricted else { return search }
+        guard let shown = stored.flatMap(queries.read) else { return search }
+        let isBlocked = shown.restrictionsOfPersons.contains { $0.state == "blocked" }
+        // Destroyed data leave a record without its case number, which `unrestricted` still has.
+        let record = isBlocked ? shown.unrestricted : shown
         let values = record.computedValues
         func value(_ path: String) -> Value? { record.kind.field(path: path).flatMap { values.first($0.number) } }
         func text(_ path: String) -> String? { value(path)?.plainText }

@@ -41,6 +41,8 @@ extension Outbox {
         let persons =
             try matter.state == .destroyed ? destroyed.addressees(of: matter.number) : Addressees(of: lines, queries)
         guard !draft.subjects.isEmpty || !persons.all.isEmpty else { return nil }
+        // The journal would lead from the matter to the subjects that stand in the destroyed records.
+        if matter.state == .destroyed { draft.subjects = [] }
         draft.isSecret = !isReleased && persons.told.isEmpty
         guard let text = notices.code(draft.kind.uppercased())?.labels else { return draft }
         let addressees = isReleased || draft.isSecret ? persons.all : persons.told

@@ -44,11 +44,12 @@ package struct MatterActs {
             guard let text = kept[line.anchor] else { return line.parts }
             return line.parts.filter { $0.slot > 0 } + text.replaced
         }
-        if verb == .block {
-            // Parts that another matter only blocks belong to this one, too: that matter can end first. If everything
-            // is destroyed, the register refuses the act and names the matter.
-            let left = parts.filter { !register.isDestroyed($0) }
-            if !left.isEmpty { parts = left }
+        // Parts that another matter only blocks belong to this one, too: that matter can end first.
+        if verb == .block { parts.removeAll(where: register.isDestroyed) }
+        guard !parts.isEmpty else {
+            throw NodeError(
+                .refused, "These data are destroyed already. Nothing was changed.",
+                remedy: "Check the numbers with `esep personal plan`.")
         }
         guard parts.count <= Limits.personalParts else {
             throw NodeError(

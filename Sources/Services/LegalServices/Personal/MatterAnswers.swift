@@ -42,17 +42,22 @@ package struct MatterAnswers {
     private func answer(
         _ matter: PersonalRegister.Matter, _ view: PersonalHolders.View, withHolders: Bool = true
     ) throws(NodeError) -> PersonalMatterAnswer {
-        let records = try NodeError.translating { () throws(StorageError) in
-            try store.personalData.numbers(of: matter.parts)
-        }
+        let existing = scope.existing(in: matter)
+        let records = try NodeError.translated(store.personalData.numbers(of: existing))
         var answer = PersonalMatterAnswer(
             matter: UInt64(matter.number), state: matter.state.rawValue, ground: matter.ground,
             act: matter.act.number, date: matter.day.text, until: matter.until?.text, due: due(matter)?.text,
             records: records.map { ConfirmedNumber($0).text })
-        answer.follows = view.lateBlocks[matter.number].map { UInt64($0) }
+        answer.destroyedRecords = UInt64(
+            Set(matter.parts.map(\.record)).subtracting(existing.map(\.record) + [.none]).count)
+        let matters = law.current.personal.matters
+        let lateBlocks = view.lateBlocks.filter {
+            ![matters[$0.key]?.state, matters[$0.value]?.state].contains(.destroyed)
+        }
+        answer.follows = lateBlocks[matter.number].map { UInt64($0) }
         answer.areNewCardsUnknown = view.forgotten.contains(matter.number)
         answer.areLooksLeft = matter.canLeaveLooks
-        answer.later = view.lateBlocks.filter { $0.value == matter.number }.keys.sorted().map { UInt64($0) }
+        answer.later = lateBlocks.filter { $0.value == matter.number }.keys.sorted().map { UInt64($0) }
         if withHolders { try addConcerned(to: &answer, matter) }
         switch matter.state {
         case .blocked where withHolders: answer.holders = try holders.hiding(matter, view)
@@ -61,6 +66,9 @@ package struct MatterAnswers {
             answer.isDestroyedAtCentre = centre.allSatisfy { $0.state == PersonalHolders.done }
             answer.isDestroyedEverywhere = (centre + territories).allSatisfy { $0.state == PersonalHolders.done }
             if withHolders { answer.holders = centre + territories }
+            answer.oldKeyBackups = view.keyBackups(before: matter)
+            let awaited = try NodeError.translated(store.erasures.nodesAwaited(forFingerprintsOf: matter.number))
+            (answer.hasFingerprints, answer.awaitedNodes) = (awaited != nil, awaited ?? [])
         default: break
         }
         return answer

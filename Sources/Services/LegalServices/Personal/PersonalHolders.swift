@@ -2,6 +2,7 @@ package import Admin
 package import CentreState
 import Consensus
 import Contract
+import Law
 import NodeBase
 import Records
 package import Replication
@@ -49,6 +50,17 @@ package struct PersonalHolders {
         var lateBlocks: [UInt32: UInt32]
         /// Matters whose persons are not recognised on new cards.
         var forgotten: Set<UInt32>
+        /// Nodes with backups of keys, each with the time of the oldest one; nil if its program does not tell.
+        var keyBackups: [(node: String, milliseconds: UInt64?)]
+        var destructions: [UInt32: Stamp]
+
+        /// Returns the nodes with a backup of keys that is older than the destruction of a matter.
+        func keyBackups(before matter: PersonalRegister.Matter) -> [PersonalMatterAnswer.KeyBackup] {
+            let act = destructions[matter.number]?.milliseconds ?? .max
+            return keyBackups.filter { $0.milliseconds ?? 0 <= act }.map { node, milliseconds in
+                .init(node: node, madeAt: milliseconds.map { Moments.text(milliseconds: $0) })
+            }
+        }
     }
 
     struct Territory {
@@ -74,14 +86,34 @@ package struct PersonalHolders {
             if member == peers.own.replica { return (peers.own.name, own) }
             return (peers.name(of: member) ?? "number \(member.number)", peers.lastState(of: member)?.erased)
         }
-        let seats = Dictionary(grouping: try overview.seats(), by: \.territory).sorted { $0.key < $1.key }
+        let watched = try overview.seats()
+        let seats = Dictionary(grouping: watched, by: \.territory).sorted { $0.key < $1.key }
         let territories = seats.map { code, seats in
             Territory(
                 code: code, isConnected: seats.allSatisfy { published.contacts[$0.author]?.isConnected ?? false },
                 isClosed: !seats.contains(where: \.isInUse),
                 taken: seats.map { published.downlinksTaken[$0.author] ?? 0 }.min() ?? 0)
         }
-        return View(members: members, territories: territories, lateBlocks: lateBlocks, forgotten: forgotten)
+        return View(
+            members: members, territories: territories, lateBlocks: lateBlocks, forgotten: forgotten,
+            keyBackups: keyBackups(of: published.membership?.members ?? [], watched),
+            destructions: try NodeError.translated(store.erasures.stamps()))
+    }
+
+    private func keyBackups(
+        of members: some Sequence<ReplicaID>, _ seats: [CentreSeat]
+    ) -> [(node: String, milliseconds: UInt64?)] {
+        var backups: [(node: String, milliseconds: UInt64?)] = members.map { member in
+            let name = member == peers.own.replica ? peers.own.name : peers.name(of: member)
+            return (name ?? "number \(member.number)", peers.oldestKeys(at: member))
+        }
+        for seat in seats {
+            guard let report = overview.reports.report(of: seat.name, in: seat.territory) else { continue }
+            let isUntold = report.highestLevel < Level.fifth.number && report.backup?.succeededAt != nil
+            let oldest = UInt64(clamping: NodeReportAnswer.milliseconds(report.oldestKeys) ?? 0)
+            backups.append((seat.name, isUntold ? nil : oldest))
+        }
+        return backups.filter { $0.milliseconds != 0 }
     }
 
     /// Returns the state of each node of the centre, and of each territory, after a destruction.

@@ -48,11 +48,15 @@ struct PersonalPlans {
         let listed = (own + search.lines).filter { line in
             blocked.isEmpty || !line.subjects.isEmpty && !line.isTextOnly && blocked.isDisjoint(with: line.subjects)
         }
+        func isHidden(_ line: CentrePersonalData.Line) -> Bool {
+            // The kind of a card that continues another one tells the kind of that one.
+            line.subjects.isEmpty && !line.isTextOnly ? !hidden.isEmpty : !hidden.isDisjoint(with: line.subjects)
+        }
         var answer = PersonalPlanAnswer(
             records: listed.map { line in
                 PersonalPlanAnswer.Record(
                     number: ConfirmedNumber(line.confirmed).text,
-                    kind: hidden.isDisjoint(with: line.subjects) ? line.kind : "", territory: line.territory,
+                    kind: isHidden(line) ? "" : line.kind, territory: line.territory,
                     namesOthers: line.namesOthers, isTextOnly: line.isTextOnly, isClaim: scope.isClaim(line),
                     restrictions: register.closures(of: line.record).map(RestrictionAnswer.init),
                     texts: found.byRecord[line.anchor] ?? [])

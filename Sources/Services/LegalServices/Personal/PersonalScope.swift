@@ -66,8 +66,19 @@ struct PersonalScope {
         return matter
     }
 
+    /// Returns the data of a matter that still exist.
     func lines(of matter: PersonalRegister.Matter) throws(NodeError) -> [CentrePersonalData.Line] {
-        try NodeError.translating { () throws(StorageError) in try store.personalData.lines(of: matter.parts) }
+        try NodeError.translated(store.personalData.lines(of: existing(in: matter)))
+    }
+
+    /// Returns the parts of a matter that no act has destroyed. Claims and notices lead from a person to a matter, also
+    /// to an ended block or hold. So no matter may lead on to destroyed data.
+    func existing(in matter: PersonalRegister.Matter) -> [PersonalAct.Part] {
+        let register = register
+        return matter.parts.filter { part in
+            !register.isDestroyed(part) && !register.isDestroyed(PersonalAct.Part(record: part.record, slot: part.slot))
+                && part.look == nil
+        }
     }
 
     /// Number of persons whose cards one answer opens.
@@ -142,12 +153,10 @@ struct PersonalScope {
     }
 
     /// Returns true for a claim or a consent of a person about their own data.
-    func isClaim(_ line: CentrePersonalData.Line) -> Bool {
-        law.catalogue.find(on: SystemClock.today) { $0.proceeding(openedBy: line.kind) }?.isAboutOwnData ?? false
-    }
+    func isClaim(_ line: CentrePersonalData.Line) -> Bool { store.personalData.isOwnData(line.kind) }
 
-    /// Returns the data of a person, of records, or of a person in these records only. Other records belong to the act
-    /// if a text in them names the person.
+    /// Returns the data of a person, of records, or of a person in these records only. Cards that continue those of the
+    /// person belong to the act. Other records do if a text in them names the person.
     ///
     /// - Parameter person: nil for all persons of the records.
     func lines(
@@ -177,8 +186,10 @@ struct PersonalScope {
                 return lines
             }
         }
-        guard !anchors.isEmpty else { return person.lines }
-        let own = person.lines.filter { anchors.removeValue(forKey: $0.anchor) != nil }
+        var own = records.isEmpty ? person.lines : person.lines.filter { anchors[$0.anchor] != nil }
+        // The steps of a claim stay readable with the claim.
+        own += try NodeError.translated(store.personalData.continuing(own.filter { !records.isEmpty || !isClaim($0) }))
+        for line in own { anchors[line.anchor] = nil }
         return anchors.isEmpty ? own : own + (try texts(in: anchors, naming: person))
     }
 

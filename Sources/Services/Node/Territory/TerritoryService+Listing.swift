@@ -132,9 +132,7 @@ extension TerritoryService {
         for row in rows {
             guard let record = try read(opening: row.opening), filter.kind == nil || filter.kind == record.kind.code
             else { continue }
-            let documents = record.documents.map {
-                FirstDocument($0.entry, opened: $0.openedWrites, at: $0.stamp, catalogue)
-            }
+            let documents = record.listed(catalogue)
             guard filter.first.admits(documents) else { continue }
             lines.append(
                 RecordListAnswer.Line(
@@ -161,6 +159,9 @@ extension TerritoryService {
         else { return nil }
         var documents = try [firstDocument(document, at: at, entry.stamp)]
         if isAmended { documents += try amendments(of: at) }
+        if law.current.personal.hasDestroyed(in: document.record), let record = try read(opening: at) {
+            documents = record.listed(catalogue)
+        }
         guard filter.admits(documents) else { return nil }
         if try isSecondOpening(at) { return nil }
         let stored = try NodeError.translated(node.store.entry(at))

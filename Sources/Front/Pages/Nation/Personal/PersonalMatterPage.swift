@@ -70,6 +70,8 @@ struct PersonalMatterPage: Page {
             (PersonalWords.act, "\(matter.act), \(words.day(matter.date))"),
             (PersonalWords.ground, "\(PersonalWords.ground(matter.ground, visit))"),
             (PersonalWords.records, words.records(matter.records)),
+            (PersonalWords.destroyedRecords, "\(matter.destroyedRecords > 0 ? String(matter.destroyedRecords) : "")"),
+            (PersonalWords.awaitedNodes, "\(matter.awaitedNodes.joined(separator: ", "))"),
             (PersonalWords.kinds, "\(matter.kinds.joined(separator: ", "))"),
             (PersonalWords.accounts, "\(matter.accounts.joined(separator: ", "))"),
             (PersonalWords.later, "\(later)"),

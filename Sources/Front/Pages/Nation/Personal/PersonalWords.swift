@@ -13,7 +13,9 @@ enum PersonalWords {
         }
         let unknown = matter.areNewCardsUnknown ? ". " + visit(newCardsUnknown) : ""
         let remarks = unknown + (matter.areLooksLeft ? ". " + visit(looksLeft) : "")
-        if matter.isDestroyedEverywhere { return visit(everywhere) + remarks }
+        let nodes = matter.oldKeyBackups.map(\.node).joined(separator: ", ")
+        let backups = nodes.isEmpty ? "" : ". \(visit(oldKeyBackups)): \(nodes)"
+        if matter.isDestroyedEverywhere { return visit(everywhere) + backups + remarks }
         return visit(matter.isDestroyedAtCentre ? atCentre : beingDestroyed) + remarks
     }
 
@@ -37,6 +39,17 @@ enum PersonalWords {
         (blockGrounds + holdGrounds + [destroyedByTerm]).first { $0.code == code }.map { visit($0.name) + " (\(code))" }
             ?? code
     }
+
+    static let oldKeyBackups = Labels(
+        en: "Earlier backups of keys still open the data",
+        kk: "Кілттердің бұрынғы сақтық көшірмелері деректерді әлі ашады",
+        ru: "Прежние резервные копии ключей ещё открывают данные")
+    static let destroyedRecords = Labels(
+        en: "Records with destroyed data", kk: "Деректері жойылған жазбалар", ru: "Записи с уничтоженными данными")
+    static let awaitedNodes = Labels(
+        en: "Fingerprints are kept for earlier cards of",
+        kk: "Іздер мына тораптардың бұрынғы карточкалары үшін сақталады",
+        ru: "Отпечатки хранятся для прежних карточек узлов")
 
     /// Grounds to block or destroy data: articles of the Law 94-V.
     static let blockGrounds: [(code: String, name: Labels)] = [

@@ -49,7 +49,8 @@ struct RestrictionForm {
     private var table: HTML {
         let rows: [HTML] = plan.records.map { record in
             let hidden = record.restrictions.map { restriction in
-                "№ \(restriction.matter): \(PersonalWords.restriction(restriction.state, visit))"
+                (restriction.matter > 0 ? "№ \(restriction.matter): " : "")
+                    + PersonalWords.restriction(restriction.state, visit)
             }
             let note = visit(
                 record.isClaim ? Self.claim : record.isTextOnly ? Self.onlyText : Self.namesOthers)
