@@ -31,6 +31,10 @@ struct ProceedingCards: ProceedingStore {
         }
     }
 
+    func record(numbered number: String) throws(NodeError) -> ReadRecord? {
+        cards.first { $0.provisional(of: $0.documents[0]) == number }
+    }
+
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord] {
         cards.filter { card in
             guard card.kind.code == kind, let field = card.kind.field(path: path) else { return false }
@@ -87,6 +91,45 @@ struct ProceedingCards: ProceedingStore {
         correction.at.index += 1_000
         cards[0].documents.append(correction)
         return correction.entry.sender + "/" + document
+    }
+
+    /// Adds a step with the digest that a node gives it. Returns its name.
+    @discardableResult
+    mutating func step(to state: String, in opening: String, on day: Day) throws -> String {
+        let found = try #require(try proceeding(named: opening))
+        let next = try #require(found.state.nextSteps(in: found.edition).first { $0.state.code == state }, "\(state)")
+        let kind = try #require(found.edition.kind(next.step.kind))
+        let texts = [
+            (next.step.reference, opening), (next.field, state),
+            (kind.field(role: .seenStep)?.number, found.state.last.name),
+        ]
+        var values = try texts.map { FieldValue(field: try #require($0), value: .text($1)) }
+        let judgement = found.judgement(of: nil, at: .centre, today: day)
+        if let basis = found.basis(for: Values(values), kind: kind, by: judgement) {
+            values.append(FieldValue(field: try #require(kind.field(role: .stepBasis)).number, value: .text(basis)))
+        }
+        return try add(kind, "step-\(cards.count)", sender: "centre", on: day, values)
+    }
+
+    /// Changes the documents of a card, as later entries and acts do.
+    mutating func change(_ name: String, _ change: (inout [ReadDocument]) throws -> Void) throws {
+        let place = cards.firstIndex { $0.documents[0].entry.sender + "/" + $0.documents[0].entry.document == name }
+        try change(&cards[try #require(place)].documents)
+    }
+
+    /// Adds an officer's correction of one field.
+    mutating func correct(_ name: String, _ field: Field, to value: Value?) throws {
+        let shown = try #require(try Drafter.identity(named: name).flatMap { try record(of: $0) }).merged
+        let writes = try shown.correction([.set(field.number, value)])
+        try change(name) { documents in
+            var correction = documents[0]
+            correction.entry.act = .correct
+            (correction.entry.sender, correction.entry.document) = ("KZ-39", "correction-\(documents.count)")
+            correction.entry.writes = field.placement == .clear ? writes : []
+            correction.opened = [OpenedBlock(slot: 0, writes: field.placement == .clear ? [] : writes, content: nil)]
+            correction.at.index += 1_000 * UInt64(documents.count)
+            documents.append(correction)
+        }
     }
 
     /// Adds the example of a card kind, as intake accepts it. `edits` replace parts of its text.

@@ -178,6 +178,44 @@ struct ReleaseRightTests {
         #expect(refusal.map { $0.sentence.contains("registered from") } ?? true)
     }
 
+    /// A sender without any registration gets answers, so a reopened one must not count as none.
+    @Test(arguments: [["ACTIVE"], ["ACTIVE", "SUSPENDED"], ["REFUSED"]])
+    func aUserWhoseRegistrationWasCorrectedWaitsForANewDecision(outcomes: [String]) throws {
+        var cards = try Self.cards()
+        let question = try cards.addExample("IX-1", on: Self.today)
+        let senders = try Self.senders(cards, from: Self.today)
+        let user = try cards.addExample("IX-2", on: Self.today)
+        for outcome in outcomes { try cards.step(to: outcome, in: user, on: Self.today) }
+        try cards.correct(user, try #require(cards.cards[1].kind.field(path: "post")), to: .text("бастық"))
+        #expect(try Self.refusal(cards, question, senders: senders)?.sentence.contains("registered from") == true)
+        try cards.step(to: "ACTIVE", in: user, on: Self.today)
+        #expect(try Self.refusal(cards, question, senders: senders) == nil)
+    }
+
+    @Test func aWidenedRightAllowsNoAnswerUntilItIsGrantedAgain() throws {
+        var cards = try Self.cards()
+        let number = (#""case_no":"263900031000017""#, #""right_no":"45-қ""#)
+        let question = try cards.addExample("IX-1", on: Self.today, [number])
+        let senders = try Self.senders(cards, from: Self.today)
+        let right = try cards.addExample("IX-4", on: Self.today)
+        try cards.step(to: "GRANTED", in: right, on: Self.today)
+        #expect(try Self.refusal(cards, question, senders: senders) == nil)
+        try cards.correct(right, try #require(cards.cards[1].kind.field(path: "parties")), to: .text("everybody"))
+        #expect(try Self.refusal(cards, question, senders: senders)?.sentence.contains("IX-06") == true)
+        try cards.step(to: "GRANTED", in: right, on: Self.today)
+        #expect(try Self.refusal(cards, question, senders: senders) == nil)
+    }
+
+    /// A territory with an older program accepts the correction.
+    @Test func aQuestionThatAnOfficerHasCorrectedIsNotAnswered() throws {
+        var cards = try Self.cards()
+        let question = try cards.addExample("IX-1", on: Self.today)
+        let senders = try Self.senders(cards, from: Self.today)
+        #expect(try Self.refusal(cards, question, senders: senders) == nil)
+        try cards.correct(question, try #require(cards.cards[0].kind.field(role: .iin)), to: .text("900101300017"))
+        #expect(try Self.refusal(cards, question, senders: senders)?.sentence.contains("without the signature") == true)
+    }
+
     /// The next registration begins before the last day of the former one.
     @Test(
         arguments: [

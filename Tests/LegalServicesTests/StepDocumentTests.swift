@@ -132,16 +132,16 @@ struct StepDocumentTests {
             ("CR-5", #"{"movement":"DESTROYED"}"#, "movement"), ("CR-5", #"{"return_by":"2026-12-05"}"#, nil),
             ("IN-5", #"{"norm_ru":"Закон 94-V, ст. 27-3"}"#, nil),
         ] as [(String, String, String?)])
-    func aCorrectionCannotChangeTheDecisionOrTheCardOfAStep(kind: String, changes: String, field: String?) throws {
+    func aCorrectionCannotChangeWhatAStepWithoutADigestDecided(kind: String, changes: String, field: String?) throws {
         let catalogue = try Catalogue.embedded()
         var cards = ProceedingCards(catalogue)
         _ = try cards.addExample(kind, on: Self.today)
         let amendment = Amendment(record: cards.cards[0], body: "KZ-39", officer: "clerk", today: Self.today)
         let document = try amendment.correction(reason: "ERR", changes: Array(changes.utf8))
         let checked = try ProceedingCards.accepted(document, on: Self.today, catalogue)
-        #expect(checked.movedReference(from: [])?.path == field)
+        #expect(checked.fixedField(changedFrom: [])?.path == field)
         let stated = checked.changes.compactMap(\.written)
-        #expect(checked.movedReference(from: stated) == nil, "a card that is sent again repeats its decision")
+        #expect(checked.fixedField(changedFrom: stated) == nil, "a card that is sent again repeats its decision")
     }
 
     /// Opening card and step have a field of the same name. The officer must fill in the one of the step.

@@ -85,6 +85,8 @@ struct IntakeStreamTests {
             return record.map { ShownRecord(record: RecordID(high: 1, low: 1), view: $0) }
         }
 
+        func problemOfBlock(on document: RecordID) throws(NodeError) -> Problem? { nil }
+
         func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID? { nil }
 
         func renewed(_ drafter: Drafter) -> Drafter { drafter }

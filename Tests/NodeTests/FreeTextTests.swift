@@ -37,7 +37,8 @@ struct FreeTextTests {
         let (node, service) = (nodes.node, nodes.service)
         let before = try await service.records(RecordFilter(limit: 500)).records.count
         for document in documents {
-            let outcome = try await node.store(node.drafters.using { $0.step(document, seen: "a/b", isInTerm: true) })
+            let outcome = try await node.store(
+                node.drafters.using { $0.step(document, seen: "a/b", basis: nil, isInTerm: true) })
             guard case .registered = outcome else {
                 Issue.record("\(document.kind.code): \(outcome)")
                 throw BadPeerTests.Centre.Wrong()

@@ -40,6 +40,10 @@ extension ProcessTests {
             #expect(proof?.contains("[sha256:") == true, "the journal proves the text of the answer")
             #expect(try Self.journal(cluster, "exchange.released").count == 2)
             #expect(try desk.answer(stranger).status == 1, "the other case is still not the asker's")
+
+            let other = ["--set", "person.iin=900101300017", "--set", "person.birth_date=1990-01-01"]
+            let unsigned = try desk.seat.run(["record", "correct", number, "--reason", "ERR"] + other)
+            #expect(unsigned.status != 0 && unsigned.errors.contains("only a signed card"), "\(unsigned)")
         }
 
         @Test func theOfficialOfABodyGetsAListOfItsQuestionsOnce() throws {

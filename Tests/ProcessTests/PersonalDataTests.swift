@@ -66,12 +66,14 @@ extension ProcessTests {
             let desk: Desk
             let first: Person
             let second: Person
+            let line: Line
             var centre: Seat { cluster.centre }
 
             init() throws {
                 cluster = try TestCluster()
                 let centre = cluster.centre
-                desk = try Desk(cluster.join("KZ-39"))
+                line = try Line(to: Int(cluster.centreAddress.split(separator: ":")[1]) ?? 0)
+                desk = try Desk(cluster.join("KZ-39", peer: line.address))
                 try untilTrue("the centre works at its newest level") {
                     let status = try centre.nodeStatus()
                     return status["level"].integer == status["highest_level"].integer
@@ -180,7 +182,7 @@ extension ProcessTests {
             }
         }
 
-        /// The centre knows the second person from another record.
+        /// The centre knows the second person from another record. The territory has not heard of the block yet.
         @Test func aPersonWhoReplacedABlockedOneIsNotDestroyed() throws {
             let office = try SmallOffice()
             let (desk, centre) = (office.desk, office.centre)
@@ -188,10 +190,12 @@ extension ProcessTests {
             _ = try desk.open("CR-3", ["per_person": [other.merging(["decision": "SUSP-WANT"]) { $1 }]])
             let number = try desk.open("CR-2")
             try office.wait(for: number)
+            office.line.cut()
             _ = try centre.done(
                 ["personal", "block", "--iin", "850707100017", "--ground", "94-V/24/1/4"] + Self.act)
             let values = other.sorted { $0.key < $1.key }.flatMap { ["--set", "person.\($0.key)=\($0.value)"] }
-            _ = try centre.done(["record", "correct", number, "--reason", "ERR"] + values)
+            _ = try desk.seat.done(["record", "correct", number, "--reason", "ERR"] + values)
+            try office.line.mend()
             let confirmed = try #require(try centre.json(["record", "show", number])["number"].text)
             try untilTrue("the centre knows who is in the record") {
                 let find = ["person", "find", "--iin", "900101300017", "--basis", "case 1", "--purpose", "test"]

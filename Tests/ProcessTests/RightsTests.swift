@@ -236,8 +236,8 @@ extension ProcessTests {
             let theft = try centre.take(refused, "outcome=PUBLISHED")
             #expect(theft.status == 1 && theft.errors.contains("P011") && theft.errors.contains("16-1"), "\(theft)")
             let refusing = try centre.done(refused, "outcome=REFUSED", "why=no verdict")
-            #expect(try refusal(cluster.centre, "correct", refusing, "--set", "outcome=PUBLISHED").contains("P001"))
-            #expect(try centre.state(refused) == "REFUSED")
+            #expect(try refusal(cluster.centre, "correct", refusing, "--set", "outcome=PUBLISHED") == "done")
+            #expect(try centre.state(refused) == "PROPOSED", "a corrected step does not count")
 
             let other = ["doc_id": "2", "case_no": "263900031000099"]
             _ = try desk.open("CT-1", Self.offence.merging(other) { $1 })
@@ -247,6 +247,7 @@ extension ProcessTests {
             try untilTrue("the territory hears of it") { try desk.state(withdrawn) == "WITHDRAWN" }
             #expect(try refusal(desk.seat, "cancel", withdrawal).contains("P003"))
             #expect(try refusal(cluster.centre, "cancel", withdrawal).contains("P004"))
+            #expect(try refusal(cluster.centre, "correct", withdrawal, "--set", "outcome=REFUSED").contains("P001"))
             #expect(try centre.state(withdrawn) == "WITHDRAWN")
         }
     }

@@ -59,7 +59,8 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
         package var stateName: String
         /// Day on which a node accepted the step.
         package var day: String
-        /// `counted`; `forked` for a step beside another one; `out-of-order` for one that could not follow.
+        /// `counted`; `forked` for a step beside another one; `out-of-order` for one that could not follow;
+        /// `outdated` for one whose cards were corrected after it.
         package var standing: String
 
         package init(number: String, state: String, stateName: String, day: String, standing: String) {
@@ -122,9 +123,11 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
     /// Object with the values of the opening card that name nobody, by dotted path. Only officers whose role takes
     /// steps in the proceeding get it.
     @OptionalMember package var facts: JSONValue = .null
+    /// Digest of the cards as they are now, for the request of a step. Null below level 5.
+    @OptionalMember package var restsOn: String? = nil
 
     private enum CodingKeys: String, CodingKey {
-        case line, law, isClosed, steps, grounds, next = "next_steps", facts
+        case line, law, isClosed, steps, grounds, next = "next_steps", facts, restsOn
     }
 
     package init(
@@ -183,8 +186,11 @@ package struct StepRequest: ContractValue {
     package var kind: String?
     /// Number of the last step that the officer saw. If another step was taken since, this one is refused.
     package var after: String?
+    /// Digest of the cards that the officer saw. If one of them was corrected since, the step is refused.
+    package var restsOn: String?
 
-    package init(fields: JSONValue, kind: String? = nil, after: String? = nil) {
+    package init(fields: JSONValue, kind: String? = nil, after: String? = nil, restsOn: String? = nil) {
+        self.restsOn = restsOn
         self.fields = fields
         self.kind = kind
         self.after = after
@@ -192,17 +198,21 @@ package struct StepRequest: ContractValue {
 
     package init(json: JSONValue) throws(ContractError) {
         let members = try JSONFields(json)
-        try members.refuseOthers(than: "fields", "kind", "after", "basis", "purpose")
+        try members.refuseOthers(than: "fields", "kind", "after", "rests_on", "basis", "purpose")
         guard let fields = members.value("fields"), case .object = fields else {
             throw ContractError(field: "fields", "An object with the fields of the step is expected.")
         }
         self.fields = fields
         kind = try members.optionalText("kind")
         after = try members.optionalText("after")
+        restsOn = try members.optionalText("rests_on")
     }
 
     package var json: JSONValue {
-        .members(["fields": fields, "kind": .text(kind), "after": .text(after)])
+        let json = JSONValue.members(["fields": fields, "kind": .text(kind), "after": .text(after)])
+        // An older node refuses members that it does not know.
+        guard let restsOn, case .object(let members) = json else { return json }
+        return .object(members + [.init("rests_on", .string(restsOn))])
     }
 }
 
@@ -253,5 +263,8 @@ extension StepRequest: DescribedValue {
         "StepRequest",
         .request(
             required: ["fields"],
-            ["fields": .anyObject, "kind": .textOrNull, "after": .textOrNull, "basis": .string, "purpose": .string]))
+            [
+                "fields": .anyObject, "kind": .textOrNull, "after": .textOrNull, "rests_on": .textOrNull,
+                "basis": .string, "purpose": .string,
+            ]))
 }

@@ -48,6 +48,8 @@ struct CentreLaw: Sendable {
         var domains: [String] = []
         /// Domains by which others name the cards that those of the kind name.
         var domainsOfNamed: [String] = []
+        /// Places in `domains` of opening cards whose steps rest on cards of the kind; none below level 5.
+        var domainsOfResting: [Int] = []
     }
 
     /// Name of a test among those of a card kind.
@@ -136,6 +138,10 @@ struct CentreLaw: Sendable {
         for (kind, others) in named {
             let domains = others.flatMap { references[$0]?.domains ?? [] }
             references[kind]?.domainsOfNamed = domains
+        }
+        for (kind, own) in references where !own.domains.isEmpty {
+            let resting = catalogue.editions.flatMap { $0.fieldsResting(on: kind) }.map { $0.opening + "." + $0.path }
+            references[kind]?.domainsOfResting = own.domains.indices.filter { resting.contains(own.domains[$0]) }
         }
         return references
     }

@@ -93,6 +93,13 @@ package struct CentreSubjects {
         return identities
     }
 
+    /// Returns true if an official has decided that a card is about somebody else than it says.
+    package func isParted(_ anchor: Int64) throws(StorageError) -> Bool {
+        try store.file.read { connection in
+            try !connection.rows("SELECT 1 FROM parted WHERE record = ? AND at > 0", anchor) { _ in true }.isEmpty
+        }
+    }
+
     /// Returns the cards that are about somebody else than they say (`PartedCards`), each with what it says about that
     /// person. Blocked and destroyed data are left out. If there are more than `limit`, the newest decisions count.
     package func partedCards(

@@ -1,6 +1,8 @@
 import Law
 import Records
+import Roles
 import Storage
+import TerritoryShard
 import Vault
 
 /// Reads the cards of one proceeding, and computes its state.
@@ -9,6 +11,7 @@ struct ProceedingReading {
     let preparer: CentrePreparer
     /// Returns the records that a search term leads to.
     let values: (Token) throws -> [UInt64]
+    let known: (RecordID) throws -> KnownDocument?
 
     /// Greatest number of steps of one proceeding. A case that is issued and returned each week reaches it in ten
     /// years.
@@ -26,12 +29,13 @@ struct ProceedingReading {
     }
 
     /// Returns nil if the record opens no proceeding. A cancelled card keeps its steps.
-    func found(_ stored: CentreReading.Record) throws -> ReadProceeding? {
-        guard let opening = preparer.merge(stored), opening.isCase,
+    func found(_ opened: CentreReading.Record) throws -> ReadProceeding? {
+        guard let opening = preparer.merge(opened), opening.isCase,
             let proceeding = opening.edition.proceeding(openedBy: opening.kind.code)
         else { return nil }
         var steps: [String: (anchor: Int64, sender: String)] = [:]
         var cards: [ProceedingCard] = []
+        var basis: StepBasis?
         for kind in proceeding.stepKinds {
             guard let step = proceeding.steps.first(where: { $0.kind == kind }), let reference = step.reference,
                 let path = opening.edition.kind(kind)?.field(reference)?.path
@@ -44,12 +48,30 @@ struct ProceedingReading {
                     card.values.text(reference) == opening.name
                 else { continue }
                 steps[card.name] = (stored.anchor, card.sender)
-                cards.append(ProceedingCard(card, stored))
+                var step = ProceedingCard(card, stored)
+                if step.basis != nil, basis == nil { basis = try self.basis(of: opening, opened, proceeding) }
+                step.isOutdated = basis?.outdates(step, own: .init(of: stored.documents)) ?? false
+                cards.append(step)
             }
         }
-        guard let state = proceeding.state(of: ProceedingCard(opening, stored), after: cards, in: opening.edition)
+        guard let state = proceeding.state(of: ProceedingCard(opening, opened), after: cards, in: opening.edition)
         else { return nil }
-        return ReadProceeding(state: state, opening: opening, stored: stored, steps: steps)
+        return ReadProceeding(state: state, opening: opening, stored: opened, steps: steps)
+    }
+
+    /// Returns the present versions of an opening card and of the cards that it names.
+    private func basis(
+        of opening: DescribedRecord, _ stored: CentreReading.Record, _ proceeding: Proceeding
+    ) throws -> StepBasis {
+        var basis = StepBasis(opening: .init(of: stored.documents))
+        for field in proceeding.namingFields(in: opening.edition) {
+            guard let name = opening.values.text(field.number), let known = try known(RecordID(name: name)),
+                let named = try reading.record(known.opening.packed), field.canName(named.kind),
+                let card = preparer.merge(named), card.isOpened
+            else { continue }
+            basis.add(.init(of: named.documents), name: card.name, namedBy: field.number)
+        }
+        return basis
     }
 }
 

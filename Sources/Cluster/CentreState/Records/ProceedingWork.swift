@@ -51,6 +51,18 @@ struct ProceedingWork: CentreDuty {
             try update(former, step)
         }
         if let opening { try update(opening, step) }
+        try updateResting(on: record)
+    }
+
+    /// Computes the proceedings again whose steps rest on a record that their opening card names.
+    private func updateResting(on record: DescribedRecord) throws {
+        for place in law.references[record.kind.code]?.domainsOfResting ?? [] {
+            let openings = try apply.values(of: record.referring[place]).map { Int64($0) }
+            for opening in openings.prefix(CentreLimits.awaitingRecords) { try update(opening, nil) }
+            for opening in openings.dropFirst(CentreLimits.awaitingRecords) {
+                try apply.deferredTasks.put(off: .names, on: opening)
+            }
+        }
     }
 
     /// Returns the anchor of the opening card that a step names. Nil if the record is no step or if the opening card
@@ -81,7 +93,9 @@ struct ProceedingWork: CentreDuty {
     }
 
     private func found(_ opening: CentreReading.Record) throws -> ProceedingReading.ReadProceeding? {
-        try ProceedingReading(reading: apply.reading, preparer: apply.preparer, values: apply.values).found(opening)
+        try ProceedingReading(
+            reading: apply.reading, preparer: apply.preparer, values: apply.values, known: apply.known
+        ).found(opening)
     }
 
     private func keep(_ found: ProceedingReading.ReadProceeding?, of anchor: Int64, before: Row?, isNew: Bool) throws {
@@ -130,9 +144,9 @@ struct ProceedingWork: CentreDuty {
     // MARK: Findings
 
     /// Reports steps that change nothing, and withdraws reports about steps that count now. Steps of a cancelled
-    /// opening card need no report.
+    /// opening card need no report, and an outdated step was no mistake.
     private func reportSteps(of found: ProceedingReading.ReadProceeding) throws {
-        let reported = found.opening.isCancelled ? [] : found.state.idle
+        let reported = found.opening.isCancelled ? [] : found.state.idle.filter { $0.reason != .outdated }
         let idle = Dictionary(reported.map { ($0.card.name, $0.reason) }) { first, _ in first }
         for (name, step) in found.steps.sorted(by: { $0.value.anchor < $1.value.anchor }) {
             let code = idle[name].map { $0 == .forked ? Code.forked : Code.idle }
@@ -172,10 +186,8 @@ struct ProceedingWork: CentreDuty {
         select.bind(Int64(day.number))
         var anchors: [Int64] = []
         while try select.next() { anchors.append(select.integer(0)) }
-        let reading = apply.reading
-        let proceedings = ProceedingReading(reading: reading, preparer: apply.preparer, values: apply.values)
         for anchor in anchors {
-            let until = try reading.record(anchor).flatMap(proceedings.found)?.state.until
+            let until = try apply.reading.record(anchor).flatMap(found)?.state.until
             if try until != row(anchor)?.until { try update(anchor, nil) }
         }
     }

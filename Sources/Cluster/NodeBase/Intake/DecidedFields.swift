@@ -1,18 +1,22 @@
 import Law
 
 extension CheckedDocument {
-    /// Returns a field on which a decision depends, if this correction changes it. Role, place and second officer are
-    /// judged only for new steps, so a correction must not change what they decided.
+    /// Returns a field that says what was decided, if this correction changes it and no digest would reopen the step:
+    /// the step is from below level 5, or is never reopened. Role, place and second officer are judged only for new
+    /// steps.
     ///
     /// - Parameter before: values of the record. A card that is sent again states them, too.
-    func movedReference(from before: [FieldValue]) -> Field? {
+    func fixedField(changedFrom before: [FieldValue]) -> Field? {
+        if let digest = kind.field(role: .stepBasis), before.contains(where: { $0.field == digest.number }) {
+            return nil
+        }
         let steps = (edition.proceeding(withStep: kind.code)?.steps ?? []).filter { $0.kind == kind.code }
         var deciding = steps.flatMap { step in
             var fields = [step.reference].compactMap(\.self) + step.condition.fields
             if case .field(let field) = step.result { fields.append(field) }
             return fields
         }
-        // The person who is published.
+        // The step that published the person can be one without a digest.
         deciding += [edition.proceeding(openedBy: kind.code)?.publication?.reference].compactMap(\.self)
         let moved = changes.first { change in
             guard deciding.contains(change.field) else { return false }

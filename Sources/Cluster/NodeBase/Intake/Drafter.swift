@@ -163,7 +163,7 @@ package struct Drafter {
         }
         let values = shown.shownValues
         let document = document.resolvingLists(in: shown).completed(correcting: values)
-        if let field = document.movedReference(from: values) { return .refused([.stepMoved(field.path)]) }
+        if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =
@@ -172,9 +172,8 @@ package struct Drafter {
             var writes = document.kind.namingOrigins(try shown.correction(changes), in: shown, earlier: earlier)
             // The centre sees only entries that stay where they are.
             if territory != nil, level.current >= .fifth { writes = names.added(to: writes) }
-            return draft(
-                document, act: .correct, target: target, writes: writes + choice(of: opening, after: writes),
-                values: writes.values)
+            let marks = choice(of: opening, after: writes, onlyNames: onlyNames)
+            return draft(document, act: .correct, target: target, writes: writes + marks, values: writes.values)
         } catch {
             return .refused([Problem(error, of: document.kind)])
         }
@@ -184,14 +183,17 @@ package struct Drafter {
     ///
     /// - Parameters:
     ///   - seen: name of the card that was the last step until now.
+    ///   - basis: digest of the cards on which the step rests; nil if no correction reopens it.
     ///   - isInTerm: true if the last day for this step has not passed.
-    package mutating func step(_ document: CheckedDocument, seen: String, isInTerm: Bool) -> Drafted {
+    package mutating func step(_ document: CheckedDocument, seen: String, basis: String?, isInTerm: Bool) -> Drafted {
         var values = document.values
-        if let field = document.kind.field(role: .seenStep) {
-            values.append(FieldValue(field: field.number, value: .text(seen)))
-        }
-        if let field = document.kind.field(role: .inTerm) {
-            values.append(FieldValue(field: field.number, value: .flag(isInTerm)))
+        let assigned: [(FieldRole, Value?)] = [
+            (.seenStep, .text(seen)), (.inTerm, .flag(isInTerm)), (.stepBasis, basis.map { .text($0) }),
+        ]
+        for case (let role, let value?) in assigned {
+            if let field = document.kind.field(role: role) {
+                values.append(FieldValue(field: field.number, value: value))
+            }
         }
         return draft(document, act: .register, values: Values(values))
     }
@@ -206,13 +208,14 @@ package struct Drafter {
 
     /// Returns a write that says which record an officer of the centre has chosen. Several records can have the id that
     /// the entry names. The write replaces a value that the opening never had, so it changes nothing.
-    private func choice(of opening: LogAddress?, after writes: [Write]) -> [Write] {
+    ///
+    /// - Parameter onlyNames: true to say, too, that the correction reopens no step (`DocumentEntry.changesValues`).
+    private func choice(of opening: LogAddress?, after writes: [Write], onlyNames: Bool = false) -> [Write] {
         guard let opening, territory == nil else { return [] }
         let place = (writes.map(\.place).max() ?? 0) + 1
-        return [
-            Write(
-                field: RecordField.cancelled, place: place, value: nil, replaces: [Dot(at: opening, place: .max)])
-        ]
+        let places = onlyNames && level.current >= .fifth ? [Dot.placeOfCleaning, .max] : [.max]
+        let dots = places.map { Dot(at: opening, place: $0) }
+        return [Write(field: RecordField.cancelled, place: place, value: nil, replaces: dots)]
     }
 
     /// Drafts a document that opens a record with these values.

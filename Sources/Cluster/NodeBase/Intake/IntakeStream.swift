@@ -12,6 +12,8 @@ package protocol DraftStore: Sendable {
     func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]>
     /// Returns the record that this document opened or amended, or nil if this node does not have it.
     func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord?
+    /// Returns the refusal of any amendment while an act blocks a person in the record of this document, or nil.
+    func problemOfBlock(on document: RecordID) throws(NodeError) -> Problem?
     /// Returns the identity of the sender's first document in the record with this number; nil if there is none.
     func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID?
     /// Returns a drafter for the law that is in force now: the given one, or another if the law has changed.
@@ -164,11 +166,16 @@ package actor IntakeStream: Intake {
                 try await settle()
                 batch.add(try await store.takePart(document, role: role))
             case .amendment(let document):
-                switch try store.target(of: document) {
-                case nil: batch.add(.refused([.unknownRecord]))
-                case let target? where document.act == .cancellation:
+                guard let target = try store.target(of: document) else {
+                    batch.add(.refused([.unknownRecord]))
+                    continue
+                }
+                if let problem = try store.problemOfBlock(on: target) {
+                    batch.add(try store.outcome(ofRefused: document, [problem]))
+                } else if document.act == .cancellation {
                     try batch.add(drafter.cancel(document, target: target), at: store)
-                case let target?: try await correct(document, target: target, &batch, of: lines, at: index)
+                } else {
+                    try await correct(document, target: target, &batch, of: lines, at: index)
                 }
             }
         }

@@ -14,6 +14,7 @@ struct StepForm {
     enum Control {
         static let step = "step~taken"
         static let after = "step~after"
+        static let seen = "step~seen"
         static let card = "step~card"
     }
 
@@ -82,8 +83,10 @@ struct StepForm {
         let making = CardDocument(kind: draft.kind, edition: draft.edition, day: visit.today)
         let state = next.field.map { JSONValue.Member($0, .string(next.state)) }
         let members = [state].compactMap(\.self) + making.members(of: draft.typed, fields: fields)
-        let after = visit.field(Control.after)
-        return StepRequest(fields: .object(members), kind: next.kind, after: after.isEmpty ? nil : after)
+        let (after, seen) = (visit.field(Control.after), visit.field(Control.seen))
+        return StepRequest(
+            fields: .object(members), kind: next.kind, after: after.isEmpty ? nil : after,
+            restsOn: seen.isEmpty ? nil : seen)
     }
 
     /// Returns the form with the problems of a refused step.
@@ -136,9 +139,10 @@ struct StepForm {
         let first: HTML = "<button class=\"hidden\" name=\"do\" value=\"take\" tabindex=\"-1\" aria-hidden=\"true\">"
         let step = LookForm.hidden(Control.step, Self.name(of: next))
         let after = LookForm.hidden(Control.after, found.lastStep)
+        let seen = found.restsOn.map { LookForm.hidden(Control.seen, $0) } ?? .empty
         let id = LookForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
         let shown = LookForm.hidden(Control.card, card)
-        return "\(first)\(act)</button>\(step)\(after)\(id)\(shown, if: !card.isEmpty)"
+        return "\(first)\(act)</button>\(step)\(after)\(seen)\(id)\(shown, if: !card.isEmpty)"
     }
 
     private var bar: HTML {

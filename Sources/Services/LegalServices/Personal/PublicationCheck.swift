@@ -18,7 +18,7 @@ struct PublicationDecision: Hashable {
         if let found, found.state.state.code == publication.state { return }
         // A cancelled card has no part in the proceeding. The public list keeps the number of its entry all the same.
         let steps = try Self.steps(after: opening, proceeding, cards)
-        let idle = Set(found?.state.idle.map(\.card.name) ?? [])
+        let idle = Set(found?.state.idle.filter { $0.reason != .outdated }.map(\.card.name) ?? [])
         let publishing = steps.filter { step in
             let values = step.values
             let card = ProceedingCard(
@@ -30,6 +30,8 @@ struct PublicationDecision: Hashable {
         guard let first = publishing.first else { return nil }
         if opening.merged.isCancelled {
             ended = opening.changedOn
+        } else if let found, found.state.steps.isEmpty, let reopened = found.reopened {
+            ended = max(found.changedOn, reopened.changedOn)
         } else if let last = found?.state.steps.last, !first.merged.isCancelled {
             ended = last.accepted
         } else {

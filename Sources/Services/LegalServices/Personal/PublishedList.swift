@@ -102,6 +102,8 @@ package struct PublishedList {
         }
         check.note(verdict?.record, publication)
         check.note(account?.entry, publication, changed: try account?.entry.flatMap(lastChange))
+        // The card states the name of another person, whose papers the convicted one had.
+        if let verdict, try NodeError.translated(store.subjects.isParted(verdict.anchor)) { check.withdraw(on: nil) }
         // Acts have blocked or destroyed data of the person.
         for restriction in verdict?.record.restrictionsOfPersons ?? [] {
             check.withdraw(on: Day(text: restriction.date))

@@ -21,8 +21,6 @@ package protocol DocumentService: DraftStore, ProceedingStore {
     func unmetNeed(
         of step: CheckedDocument, in found: FoundProceeding, by judgement: StepJudgement
     ) throws(NodeError) -> Problem?
-    /// Returns the record with this provisional or confirmed number; nil if the node does not hold it.
-    func record(numbered number: String) throws(NodeError) -> ReadRecord?
     /// Prepares an officer's amendment of the record with this number.
     func amendment(of number: String, _ caller: Caller) async throws(NodeError) -> Amendment
 }
@@ -44,6 +42,10 @@ extension DocumentService {
         let identity = Drafter.identity(sender: sender, document: own.entry.document)
         // Records of two territories can have one document id, and the id leads to only one of them.
         return try record(of: identity)?.documents[0].at == named.documents[0].at ? identity : nil
+    }
+
+    package func problemOfBlock(on document: RecordID) throws(NodeError) -> Problem? {
+        personalActs == 0 ? nil : try record(of: document)?.problemOfBlock
     }
 
     /// Returns true if a document says the same as the stored document with its id.
@@ -113,6 +115,9 @@ extension DocumentService {
     ///
     /// - Parameter target: identity of the superseded document.
     func store(_ document: CheckedDocument, amending target: RecordID) async throws(NodeError) -> SubmissionOutcome {
+        if let problem = try problemOfBlock(on: target) {
+            return try await store(.refused([problem]), correcting: document)
+        }
         guard document.act == .correction else {
             return try await store(drafters.using { $0.cancel(document, target: target) }) { document }
         }
@@ -146,6 +151,7 @@ extension DocumentService {
 extension DocumentService {
     package func correct(_ correction: Correction, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         let amendment = try await amendment(of: correction.number, caller)
+        if let problem = amendment.record.problemOfUnsignedCorrection { return .refused([problem]) }
         return try await amend(
             amendment, with: amendment.correction(reason: correction.reason, changes: correction.changes), caller)
     }
@@ -157,6 +163,10 @@ extension DocumentService {
 
     package func resolve(_ resolution: Resolution, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         let amendment = try await amendment(of: resolution.number, caller)
+        // The sender has signed each candidate.
+        if case .value = resolution.choice, let problem = amendment.record.problemOfUnsignedCorrection {
+            return .refused([problem])
+        }
         let changes = try amendment.record.changes(resolving: resolution)
         return try await amend(
             amendment, with: amendment.correction(reason: resolution.reason, changes: changes), caller)
@@ -166,6 +176,7 @@ extension DocumentService {
     private func amend(
         _ amendment: Amendment, with bytes: [UInt8], _ caller: Caller
     ) async throws(NodeError) -> SubmissionOutcome {
+        if let problem = amendment.record.problemOfBlock { return .refused([problem]) }
         if let problem = try problemOfChange(amendment.record, bySender: nil) { return .refused([problem]) }
         let now = now()
         let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))

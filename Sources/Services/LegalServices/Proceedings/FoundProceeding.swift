@@ -3,6 +3,7 @@ package import Law
 package import NodeBase
 package import Records
 import Reports
+import TerritoryShard
 
 /// Proceeding as a node reads it: the state, and the records behind it.
 package struct FoundProceeding {
@@ -13,6 +14,20 @@ package struct FoundProceeding {
     var steps: [String: ReadRecord]
     /// Address of the figures that the opening card asks for; nil if they are not published.
     var published: String?
+    /// Present versions of all cards on which a step can rest.
+    var basis: StepBasis
+    /// Day of the latest document of these cards.
+    var changedOn: Day
+
+    /// Returns the digest that a new step stores; nil if no correction reopens the step.
+    func basis(for step: Values, kind: CardKind, by judgement: StepJudgement) -> String? {
+        guard let rule = judgement.reopenableStep(of: step, kind: kind) else { return nil }
+        let namesOthers = !state.proceeding.namingFields(for: rule, in: edition).isEmpty
+        return (namesOthers ? basis : StepBasis(opening: opening.version)).text
+    }
+
+    /// Newest step that a correction has reopened.
+    var reopened: ReadRecord? { state.idle.last { $0.reason == .outdated }.map { record(of: $0.card) } }
 
     /// Record of a card that takes part in the proceeding.
     package func record(of card: ProceedingCard) -> ReadRecord { steps[card.name] ?? opening }
@@ -67,13 +82,21 @@ package struct FoundProceeding {
     }
 }
 
-/// Opening card of a proceeding with the last step.
-typealias DecidedCard = (card: ReadRecord, step: ReadRecord)
+/// Opening card of a proceeding on which officers have decided.
+struct DecidedCard {
+    var card: ReadRecord
+    /// Last step that counts; nil if a correction has reopened all steps.
+    var step: ReadRecord?
+    /// Last step that was taken, even if it was reopened.
+    var taken: ReadRecord
+}
 
 /// Node that finds the cards of proceedings among its records.
 package protocol ProceedingStore: Sendable {
     /// Returns the record that this document opened or amended; nil if the node does not hold it.
     func record(of document: RecordID) throws(NodeError) -> ReadRecord?
+    /// Returns the record with this provisional or confirmed number; nil if the node does not hold it.
+    func record(numbered number: String) throws(NodeError) -> ReadRecord?
     /// Returns the records of a kind whose key field at `path` has this text.
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord]
     var judgingNode: StepJudgement.Node { get }
@@ -95,6 +118,16 @@ extension ProceedingStore {
         guard let proceeding = edition.proceeding(openedBy: opening.kind.code),
             let card = ProceedingCard(named(opening), senderRegister)
         else { return nil }
+        var basis = StepBasis(opening: opening.version)
+        var changedOn = opening.changedOn
+        for field in proceeding.namingFields(in: edition) {
+            guard let other = try card.values.text(field.number).flatMap(record(named:)),
+                field.canName(other.kind.code),
+                let first = named(other).documents.first(where: \.entry.act.opens)?.entry
+            else { continue }
+            basis.add(other.version, name: first.sender + "/" + first.document, namedBy: field.number)
+            changedOn = max(changedOn, other.changedOn)
+        }
         var steps: [String: ReadRecord] = [:]
         var cards: [ProceedingCard] = []
         for kind in proceeding.stepKinds {
@@ -103,9 +136,10 @@ extension ProceedingStore {
             else { continue }
             for record in try records(kind: kind, path: path, text: card.name) {
                 // The index also keeps former values.
-                guard let step = ProceedingCard(named(record), senderRegister),
+                guard var step = ProceedingCard(named(record), senderRegister),
                     step.values.text(reference) == card.name
                 else { continue }
+                step.isOutdated = basis.outdates(step, own: record.version)
                 steps[step.name] = record
                 cards.append(step)
             }
@@ -113,7 +147,13 @@ extension ProceedingStore {
         guard let state = proceeding.state(of: card, after: cards, in: edition) else { return nil }
         return FoundProceeding(
             state: state, edition: edition, opening: opening, steps: steps,
-            published: proceeding.site.flatMap { address(of: opening, at: $0) })
+            published: proceeding.site.flatMap { address(of: opening, at: $0) }, basis: basis, changedOn: changedOn)
+    }
+
+    /// Returns the record that a reference means: `SENDER/DOCUMENT`, or a number.
+    private func record(named name: String) throws(NodeError) -> ReadRecord? {
+        if let identity = Drafter.identity(named: name), let found = try record(of: identity) { return found }
+        return ConfirmedNumber(name) == nil && ProvisionalNumber(name) == nil ? nil : try record(numbered: name)
     }
 
     /// Returns the address of the figures that a card asks for; nil unless their form is filed for the period.
@@ -144,8 +184,9 @@ extension ProceedingStore {
         for card in try records(kind: kind, path: path, text: wanted) {
             // The index also keeps former values.
             let present = card.kind.field(path: path).flatMap { card.kind.compared(card.values).text($0.number) }
-            guard present == wanted, let step = try lastStep(of: card) else { continue }
-            found.append((card, step))
+            guard present == wanted, let one = try proceeding(openedBy: card) else { continue }
+            let step = one.steps[one.state.last.name]
+            if let taken = step ?? one.reopened { found.append(DecidedCard(card: card, step: step, taken: taken)) }
         }
         return found
     }
@@ -185,6 +226,10 @@ extension ProceedingCard {
     }
 }
 
+extension ReadRecord {
+    fileprivate var version: StepBasis.Version { StepBasis.Version(of: unrestricted.documents) }
+}
+
 extension ReadDocument {
     fileprivate var rank: OpeningRank { OpeningRank(isSuspect: isSuspect, stamp: stamp, at: at) }
 }
@@ -200,5 +245,15 @@ extension FoundProceeding {
             "Another step was taken meanwhile: \(state.state.labels.en) (\(state.state.code)). Nothing was registered.",
             remedy: "Look at the proceeding again: `esep desk show`.", field: "after",
             words: .stepTaken(state.state.labels))
+    }
+
+    /// Throws if a card was corrected since an officer looked.
+    ///
+    /// - Parameter seen: digest of the cards that the officer saw; nil if the request has none.
+    func requireUnchanged(since seen: String?) throws(NodeError) {
+        guard let seen, basis.differs(from: seen) else { return }
+        throw NodeError(
+            .conflict, "A card of the proceeding was corrected meanwhile. Nothing was registered.",
+            remedy: "Read the cards again, and take the step again if it is still right.", field: "rests_on")
     }
 }

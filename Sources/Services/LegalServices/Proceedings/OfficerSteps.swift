@@ -2,6 +2,7 @@ package import Admin
 import Contract
 import Law
 package import NodeBase
+import TerritoryShard
 
 /// Steps that officers take in proceedings at the centre, some with the consent of a second officer.
 package struct OfficerSteps {
@@ -23,31 +24,30 @@ package struct OfficerSteps {
     private var today: Day { SystemClock.today }
 
     package func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
-        let (document, found) = try await stepDocument(call)
+        let (document, found, seen) = try await stepDocument(call)
         if let role = call.caller.role ?? (call.caller.sender == nil ? .operator : nil),
             try found.needsSecondOfficer(for: document, in: cards.catalogue)
         {
             // No officer is asked about a step that is not possible.
             let (problems, facts) = try judged(document, in: found, call.caller)
             guard problems.isEmpty else { return .refused(problems) }
+            try found.requireUnchanged(since: seen)
             var shown = call
+            shown.names[Self.seenName] = found.basis.text
             shown.names.merge(facts) { own, _ in own }
             try await approvals.requireSecondOfficer(for: shown, role: role)
         }
-        return try await cards.take(document, kind: nil, caller: call.caller)
+        return try await cards.take(step: document, seen: seen, caller: call.caller)
     }
+
+    /// Name under which a request for a second officer keeps the digest of the cards that the first one saw.
+    private static let seenName = "rests_on"
 
     /// Judges a step without taking it. Returns its problems, and the facts on which it rests.
     private func judged(
         _ document: [UInt8], in found: FoundProceeding, _ caller: Caller
     ) throws(NodeError) -> (problems: [Problem], facts: [String: String]) {
-        let now = cards.now()
-        let checked = cards.drafters.using { drafter in
-            document.withUnsafeBufferPointer {
-                drafter.check($0, kind: nil, sender: caller.sender, receivedMilliseconds: now)
-            }
-        }
-        switch checked {
+        switch cards.checked(document, caller) {
         case .failure(let refusal): return (refusal.problems, [:])
         case .success(let step):
             let judgement = found.judgement(of: caller.stepRole, at: cards.judgingNode, today: today)
@@ -64,19 +64,22 @@ package struct OfficerSteps {
         return try await cards.cancel(number: number, reason: reason, caller: caller)
     }
 
-    private func stepDocument(_ call: ServiceCall) async throws(NodeError) -> ([UInt8], FoundProceeding) {
+    private func stepDocument(
+        _ call: ServiceCall
+    ) async throws(NodeError) -> (document: [UInt8], found: FoundProceeding, seen: String?) {
         let request: StepRequest = try call.request()
         let found = try await proceedings.openProceeding(call.name("number"), call.caller)
         try found.requireLast(request.after)
         let document = StepDocument(
             found: found, request: try ClaimActs(queries: queries, claim: found).completed(request),
             body: AuthorName.centre.place, officer: call.caller.officer, today: today)
-        return (try document.bytes(), found)
+        return (try document.bytes(), found, call.names[Self.seenName] ?? request.restsOn)
     }
 
     /// Registers a step to which a second officer has agreed.
     package func takeApprovedStep(_ call: ServiceCall) async throws(NodeError) -> Answer {
-        switch try await cards.take(stepDocument(call).0, kind: nil, caller: call.caller) {
+        let (document, _, seen) = try await stepDocument(call)
+        switch try await cards.take(step: document, seen: seen, caller: call.caller) {
         case .registered(let number, _), .repeated(let number):
             return .value(AcknowledgementAnswer(number: number, isRepeat: false))
         case .refused(let problems):

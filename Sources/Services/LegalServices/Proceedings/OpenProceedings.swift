@@ -4,6 +4,7 @@ package import NodeBase
 package import Records
 package import Roles
 import Synchronization
+import TerritoryShard
 
 /// List of a territory's open proceedings, in memory. A page of the list then reads only the cards that it shows.
 ///
@@ -25,6 +26,8 @@ package final class OpenProceedings: Sendable {
     package struct Standing {
         package var opening: LogAddress
         var line: Line?
+        /// Opening cards of other proceedings whose steps rest on the card.
+        package var resting: [LogAddress] = []
 
         package init(opening: LogAddress, line: Line? = nil) {
             self.opening = opening
@@ -158,6 +161,11 @@ package final class OpenProceedings: Sendable {
     private func look(at record: LogAddress, _ cards: some Cards, _ read: inout Read) throws(NodeError) {
         // A cancelled card opens no proceeding any more.
         let standing = try cards.standing(of: record) ?? Standing(opening: record, line: nil)
+        for other in standing.resting { keep(try cards.standing(of: other) ?? Standing(opening: other), &read) }
+        keep(standing, &read)
+    }
+
+    private func keep(_ standing: Standing, _ read: inout Read) {
         guard read.lines[standing.opening] != standing.line else { return }
         read.lines[standing.opening] = standing.line
         read.ordered = nil
@@ -206,10 +214,11 @@ package final class OpenProceedings: Sendable {
 }
 
 extension Catalogue {
-    /// Returns true if a document opens a proceeding or is a step of one.
+    /// Returns true if a document opens a proceeding, is a step of one, or corrects a card on which steps rest.
     package func isInProceeding(_ document: DocumentEntry) -> Bool {
         let edition = edition(on: document.edition)
         return edition.opensProceeding(document.kind) || edition.isStep(document.kind)
+            || document.act == .correct && !edition.fieldsResting(on: document.kind).isEmpty
     }
 }
 

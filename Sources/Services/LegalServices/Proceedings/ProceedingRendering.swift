@@ -2,6 +2,7 @@ package import Contract
 package import Law
 package import NodeBase
 package import Records
+import TerritoryShard
 
 /// Answers of the API about proceedings, in the language of the request.
 package struct ProceedingRendering {
@@ -39,13 +40,23 @@ package struct ProceedingRendering {
     package func proceeding(_ found: FoundProceeding) -> ProceedingAnswer {
         let state = found.state
         var steps = state.steps.map { taken($0, "counted", found) }
-        steps += state.idle.map { taken($0.card, $0.reason == .forked ? "forked" : "out-of-order", found) }
+        steps += state.idle.map { taken($0.card, Self.word(for: $0.reason), found) }
         let grounds = state.grounds(
             in: found.edition, broken: Set(found.opening.findings.map(\.code)), isPublished: found.published != nil)
-        return ProceedingAnswer(
+        var answer = ProceedingAnswer(
             line: line(found), law: state.proceeding.law, isClosed: state.isClosed, steps: steps,
             grounds: state.steps.isEmpty ? grounds.map { ground($0, found) } : [],
             next: state.nextSteps(in: found.edition).map { next($0, found.edition) })
+        if found.edition.level >= 5 { answer.restsOn = found.basis.text }
+        return answer
+    }
+
+    private static func word(for reason: ProceedingState.Idle.Reason) -> String {
+        switch reason {
+        case .forked: "forked"
+        case .outOfOrder: "out-of-order"
+        case .outdated: "outdated"
+        }
     }
 
     private func taken(_ card: ProceedingCard, _ standing: String, _ found: FoundProceeding) -> ProceedingAnswer.Taken {

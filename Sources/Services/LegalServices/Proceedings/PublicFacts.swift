@@ -13,7 +13,9 @@ extension ProceedingStore {
         var cards: [ProceedingCheckAnswer.Card] = []
         for open in state.proceeding.openCards {
             for record in try records(of: open, in: found) {
-                guard let card = ProceedingCard(record, senderRegister) else { continue }
+                guard let card = ProceedingCard(named(record), senderRegister),
+                    !state.idle.contains(where: { $0.reason == .outdated && $0.card.name == card.name })
+                else { continue }
                 cards.append(
                     ProceedingCheckAnswer.Card(
                         name: record.kind.labels[language], day: card.accepted.text,

@@ -2,6 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import TerritoryShard
 
 /// Test of whether the answer of a proceeding may leave now, and to this caller. It reads the cards and the register of
 /// senders only.
@@ -42,6 +43,7 @@ struct ReleaseRight {
         try requireNoGround()
         if answer.content == .person {
             try requireSigned()
+            try requireOwnWords()
             try requireRights()
             try requireNeeds(step?.needs ?? [])
         }
@@ -93,7 +95,7 @@ struct ReleaseRight {
     private func requireRegistered(_ need: Proceeding.Need) throws(NodeError) {
         guard case .registered(let condition, let ending, let kind, let path) = need.test else { return }
         let cards = try decided(kind, path, asker).sorted {
-            $0.step.documents[0].stamp > $1.step.documents[0].stamp
+            $0.taken.documents[0].stamp > $1.taken.documents[0].stamp
         }
         // Two registrations can be in force at once. A suspension concerns all that were decided before it.
         let later = cards.prefix { !isMet(ending, by: $0.card, after: $0.step) }
@@ -148,6 +150,18 @@ struct ReleaseRight {
     private func name(of ground: Proceeding.Ground) -> Labels {
         let code = found.edition.codeList(ground.list)?.code(ground.code)
         return code?.labels ?? Labels(en: ground.code, kk: ground.code, ru: ground.code)
+    }
+
+    /// Throws if somebody else than the asker has corrected the question. An older node accepts such a correction.
+    private func requireOwnWords() throws(NodeError) {
+        let question = found.opening.unrestricted
+        let isChanged = question.documents.contains { document in
+            document.entry.changesValues && (document.entry.sender != asker || question.isSigned && !document.isSigned)
+        }
+        guard isChanged else { return }
+        throw NodeError(
+            .refused, "The question was corrected without the signature of \(asker). Nothing was released.",
+            remedy: "Hand in the question again, signed.")
     }
 
     /// Throws unless the certificate that the question names is valid today and was valid when the question arrived.

@@ -24,7 +24,8 @@ struct StepNeeds {
                 card = try self.card(namedBy: field)
                 let day = need.day(in: values, today: today)
                 holds = if let card { try isMet(condition, by: card, on: day) } else { false }
-            case .rule(let code): holds = !found.opening.findings.contains { $0.code == code }
+            case .rule(let code):
+                holds = try !isBarred(by: code) && !found.opening.findings.contains { $0.code == code }
             // About a sender who asks, so `ReleaseRight` judges it.
             case .registered: holds = true
             case .act(.expired): holds = isExpired
@@ -39,6 +40,22 @@ struct StepNeeds {
             }
         }
         return nil
+    }
+
+    /// Returns true if a rule would find a decided card, had no correction reopened it. A clerk must not lift a bar.
+    private func isBarred(by code: String) throws(NodeError) -> Bool {
+        let opening = found.opening
+        for test in opening.edition.nationalTests where test.code == code && test.kind == opening.kind.code {
+            guard case .found(let search) = test.probe, opening.edition.opensProceeding(search.kind),
+                let key = search.key, let text = opening.values.text(key.own),
+                opening.fulfils(test.condition, on: today)
+            else { continue }
+            let reopened = try cards.decided(search.kind, by: key.otherPath, text).filter { $0.step == nil }
+            if reopened.contains(where: { $0.card.fulfils(search.condition, after: $0.taken, on: today) }) {
+                return true
+            }
+        }
+        return false
     }
 
     /// Returns the need with the last day of the card that its rule misses, if such a card has ended.
@@ -59,8 +76,9 @@ struct StepNeeds {
             guard case .missing(let search) = test.probe, let key = search.key,
                 let text = opening.values.text(key.own)
             else { continue }
-            for (card, step) in try cards.decided(search.kind, by: key.otherPath, text) {
-                guard let last = card.lastDay, last < today, card.fulfils(search.condition, after: step, on: last)
+            for one in try cards.decided(search.kind, by: key.otherPath, text) {
+                guard let last = one.card.lastDay, last < today,
+                    one.card.fulfils(search.condition, after: one.step, on: last)
                 else { continue }
                 days.append(last)
             }

@@ -1,6 +1,7 @@
 package import Law
 package import NodeBase
 import Records
+import TerritoryShard
 
 /// Registration of documents that take part in a proceeding. The node judges each one by the steps before it, so they
 /// are registered one after another.
@@ -10,7 +11,34 @@ extension DocumentService {
         try await steps.runAlone { () async throws(NodeError) in try await takeInTurn(document, role: role) }
     }
 
-    private func takeInTurn(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
+    /// Registers the step of an officer.
+    ///
+    /// - Parameter seen: digest of the cards that the officer saw; nil if the request has none.
+    package func take(step: [UInt8], seen: String?, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
+        let outcome: SubmissionOutcome
+        switch checked(step, caller) {
+        case .failure(let refusal): outcome = .refused(refusal.problems)
+        case .success(let document):
+            outcome = try await steps.runAlone { () async throws(NodeError) in
+                try await takeInTurn(document, role: caller.stepRole, seen: seen)
+            }
+        }
+        try await awaitCopies(of: [outcome])
+        return outcome
+    }
+
+    func checked(_ step: [UInt8], _ caller: Caller) -> Result<CheckedDocument, Drafter.Refusal> {
+        let now = now()
+        return drafters.using { drafter in
+            step.withUnsafeBufferPointer {
+                drafter.check($0, kind: nil, sender: caller.sender, receivedMilliseconds: now)
+            }
+        }
+    }
+
+    private func takeInTurn(
+        _ document: CheckedDocument, role: String?, seen: String? = nil
+    ) async throws(NodeError) -> SubmissionOutcome {
         guard document.act == .new else { return try await change(document) }
         guard let proceeding = document.edition.proceeding(withStep: document.kind.code),
             let reference = proceeding.steps.first(where: { $0.kind == document.kind.code })?.reference,
@@ -20,10 +48,13 @@ extension DocumentService {
         guard let found = try self.proceeding(named: name) else {
             return .refused([.openingNotHeld(name, document.kind.field(reference)?.path ?? "")])
         }
+        try found.requireUnchanged(since: seen)
         let judgement = found.judgement(of: role, at: judgingNode, today: Day(milliseconds: now()))
         if let problem = try problem(of: document, in: found, by: judgement) { return .refused([problem]) }
+        let last = found.state.last.name
+        let basis = found.basis(for: document.valuesByField, kind: document.kind, by: judgement)
         return try await store(
-            drafters.using { $0.step(document, seen: found.state.last.name, isInTerm: judgement.isInTerm) })
+            drafters.using { $0.step(document, seen: last, basis: basis, isInTerm: judgement.isInTerm) })
     }
 
     /// Returns the reason for which a step cannot be taken now; nil if it can.
@@ -71,6 +102,10 @@ extension ProceedingStore {
         // Later steps would lose the one that they follow.
         if found.state.steps.dropLast().contains(where: { $0.name == card.name }) {
             return found.state.problemOfChange(in: found.edition)
+        }
+        // The correction would reopen the step, which is the same as its cancellation.
+        if card.basis != nil, found.state.restoresSharedDecision(without: card, in: found.edition) {
+            return .decisionRestored
         }
         // A territory could otherwise undo a decision that only the centre may take.
         let isOfCentre = found.state.proceeding.step(for: card, in: found.edition)?.place == .centre

@@ -118,7 +118,7 @@ extension TerritoryService {
         let document = StepDocument(
             found: found, request: request, body: node.seat.territory, officer: call.caller.officer,
             today: Day(milliseconds: now()))
-        return try await take(try document.bytes(), kind: nil, caller: call.caller)
+        return try await take(step: try document.bytes(), seen: request.restsOn, caller: call.caller)
     }
 
     func letter(_ number: String, language: Language, caller: Caller) async throws(NodeError) -> LetterAnswer {
@@ -142,11 +142,31 @@ extension TerritoryService: OpenProceedings.Cards {
     }
 
     func standing(of record: LogAddress) throws(NodeError) -> OpenProceedings.Standing? {
-        guard let record = try read(opening: record), let found = try proceeding(of: record) else { return nil }
-        let opening = found.opening.documents[0].at
-        guard !found.state.isClosed else { return .init(opening: opening, line: nil) }
-        let place = ProceedingCursor(until: found.state.until, opening: opening)
-        return .init(opening: opening, line: .init(place: place, code: found.state.proceeding.code))
+        guard let card = try read(opening: record) else { return nil }
+        var standing = OpenProceedings.Standing(opening: record)
+        if let found = try proceeding(of: card) {
+            let opening = found.opening.documents[0].at
+            let place = ProceedingCursor(until: found.state.until, opening: opening)
+            let line = OpenProceedings.Line(place: place, code: found.state.proceeding.code)
+            standing = .init(opening: opening, line: found.state.isClosed ? nil : line)
+        }
+        if card.documents.count > 1 { standing.resting = try openings(restingOn: card) }
+        return standing
+    }
+
+    private func openings(restingOn card: ReadRecord) throws(NodeError) -> [LogAddress] {
+        let first = card.documents[0]
+        let names =
+            [first.entry.sender + "/" + first.entry.document, card.provisional(of: first)]
+            + (card.confirmed.map { [ConfirmedNumber($0).text] } ?? [])
+        var found: [LogAddress] = []
+        for (kind, path) in card.edition.fieldsResting(on: card.kind.code) {
+            for name in names {
+                found += try openings(
+                    found: SearchTerm(domain: kind + "." + path, text: name), after: 0, limit: Self.stepLimit)
+            }
+        }
+        return found
     }
 }
 
