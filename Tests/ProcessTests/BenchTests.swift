@@ -25,6 +25,19 @@ extension ProcessTests {
             #expect(figures.allSatisfy { $0["ratios"].list.count == 5 && $0["values"].list.count == 5 }, "\(figures)")
         }
 
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func theGoalsOfPartnersAreJudgedByTheShownRatios() throws
+        {
+            let folder = try TemporaryFolder()
+            let file = folder.path("figures.json")
+            let run = try Program.run(["bench", "partner", "--count", "100", "--json", file], seconds: 600)
+            try #require([0, 2].contains(run.status), "\(run)")
+            let written = try JSONSerialization.jsonObject(with: Data(TestFile.bytes(file))) as? [String: Any]
+            let figures = try #require(written?["figures"] as? [[String: Any]])
+            let ratios = figures.compactMap { $0["ratio"] as? Double }
+            try #require(ratios.count == 2)
+            #expect(figures.map { $0["holds"] as? Bool } == [ratios[0] <= 2, ratios[1] >= 0.7], "\(figures)")
+        }
+
         @Test func aLaterRunContinuesAfterTheLastWholeYear() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")

@@ -68,10 +68,10 @@ struct Figure {
     ) {
         self.init(benchCase, name, unit, rounds: rounds)
         guard !others.isEmpty else { return }
-        let median = Samples(others).median
-        limit = Limit(name: other, value: median)
-        self.goal = goal(median)
+        limit = Limit(name: other, value: Samples(others).median)
         ratios = zip(rounds, others).map { $0 / $1 }
+        // The two medians can be of different rounds, in which the machine had other speeds. So the ratio decides.
+        self.goal = goal(value / Samples(ratios).median)
     }
 
     var holds: Bool? { goal.map { $0.holds(for: value) } }
