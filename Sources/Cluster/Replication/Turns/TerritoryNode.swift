@@ -11,6 +11,7 @@ package import TerritoryShard
 package import Uplink
 import Transport
 import Vault
+import Wire
 
 /// Node of a territory: carries out what `Roles.Territory` decides, with a real disk, a real connection and real time.
 ///
@@ -191,8 +192,11 @@ package actor TerritoryNode: TurnTaking {
         let begun = ContinuousClock.now
         var committed = Duration.zero
         do {
-            let turn = role.step(inputs, rows: try storing.rows(for: inputs, role), at: clock.moment)
-            if let commit = try storing.commit(turn, downlink: role.state.downlink) {
+            var turn = role.step(inputs, rows: try storing.rows(for: inputs, role), at: clock.moment)
+            // The partner stores the entries while this node indexes them.
+            let batch = turn.appended.isEmpty ? nil : turn.takeBatchForPartner()
+            let commit = try storing.commit(turn, downlink: role.state.downlink) { if let batch { release(batch) } }
+            if let commit {
                 (idleness, committed) = (Idleness(), commit.duration)
                 onCommit(commit.logs, role.state)
                 // The turn is committed, so a full disk must not undo it here.
@@ -358,6 +362,17 @@ extension Ticket {
     /// First ticket of access entries. Tickets of submissions start at 1.
     static let firstAccess: UInt64 = 1 << 63
     var isAccess: Bool { number >= Self.firstAccess }
+}
+
+extension TerritoryTurn {
+    /// Removes the effect that sends entries to the partner, and returns it.
+    fileprivate mutating func takeBatchForPartner() -> PartnerEffect? {
+        for case (let place, .partner(.send(let session, .entries(let batch)))) in effectsAfterCommit.enumerated() {
+            effectsAfterCommit.remove(at: place)
+            return .send(session, .entries(batch))
+        }
+        return nil
+    }
 }
 
 extension TerritoryInput {

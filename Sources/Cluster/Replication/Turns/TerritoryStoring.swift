@@ -53,14 +53,19 @@ package struct TerritoryStoring: Sendable {
 
     /// Returns nil if the turn stores nothing.
     ///
-    /// - Parameter downlink: position of the downlink after the turn.
-    package func commit(_ turn: TerritoryTurn, downlink: DownlinkPosition) throws(StorageError) -> Commit? {
+    /// - Parameters:
+    ///   - downlink: position of the downlink after the turn.
+    ///   - stored: called when the shard has the turn, before the index gets it.
+    package func commit(
+        _ turn: TerritoryTurn, downlink: DownlinkPosition, stored: () -> Void = {}
+    ) throws(StorageError) -> Commit? {
         try keepKeys(of: turn)
         if turn.storesNothing { return nil }
         let decisions = try newDecisions(of: turn)
         let decided = ContinuousClock.now
         try store.commit(turn)
         let duration = ContinuousClock.now - decided
+        stored()
         // The decisions come first: an entry of the same turn can need a new edition for its search terms.
         let marks = putInForce(decisions)
         let logs = [turn.appended, foreign(of: turn)] + (try formers(of: turn))
