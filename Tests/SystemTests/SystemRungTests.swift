@@ -44,10 +44,11 @@ struct SystemRungTests {
         let ranges: [UInt64] = [
             1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs, SystemWorld.withCases, SystemWorld.withLastActs,
             SystemWorld.withHostileTexts, SystemRung.restores.lowerBound, SystemWorld.withDials,
-            SystemWorld.withSecondSeats.lowerBound, .max,
+            SystemWorld.withSecondSeats.lowerBound, SystemWorld.withPartners.lowerBound,
+            SystemWorld.withSticks.lowerBound, SystemRung.restoresWithPartners.lowerBound, .max,
         ]
         let counts = zip(ranges, ranges.dropFirst()).map { range in seeds.count { $0 >= range.0 && $0 < range.1 } }
-        #expect(counts == [6, 27, 3, 3, 3, 3, 3, 3, 3])
+        #expect(counts == [6, 18, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3])
     }
 
     @Test func seedsThatOnceFailedStillPass() throws {

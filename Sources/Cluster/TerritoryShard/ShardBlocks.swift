@@ -1,6 +1,7 @@
 package import Records
 import Roles
 package import Storage
+import Vault
 import Wire
 
 /// Tells destroyed blocks of a territory's shard from damaged ones. A block that does not open is damaged, unless an
@@ -31,9 +32,19 @@ package struct ShardBlocks {
     ) throws(StorageError) -> UnreadCause? {
         for block in unopened {
             let cause = opener.cause(of: block, in: document, by: at.author, law.catalogue)
-            if try !isDestroyed(block, of: document, at: at, hasKey: cause != .missingKey) { return cause }
+            guard try !isDestroyed(block, of: document, at: at, hasKey: cause != .missingKey) else { continue }
+            let isCopy = store.formers.contains { $0.author == at.author && $0.kind != .continued }
+            return isCopy && hasLaterKey(block) ? .missingKey : cause
         }
         return nil
+    }
+
+    /// True if the block was sealed after a replacement of the authority that this node has not received, as a partner
+    /// can. The node's earlier tree then yields a key that is not the block's.
+    private func hasLaterKey(_ block: SealedBlock) -> Bool {
+        // Each replacement takes the upper half of the numbers that the one before it had.
+        let replacement = (~(block.leaf << UInt64(UInt64.bitWidth - KeyTree.depth))).leadingZeroBitCount
+        return replacement >= law.authority.next
     }
 
     private func isDestroyed(

@@ -1,14 +1,14 @@
 /// Endless sequence of seeds that alternates between the ranges of the system rung. Runs without a given seed take
 /// their seeds from here, so that they have all events. The same first place gives the same seeds.
 package struct DrawnSeeds: Sendable, CustomStringConvertible {
-    /// First seed of the range at each place of a turn. In every second seed, the centre can have programs of two
+    /// First seed of the range at each place of a turn. In a third of the seeds, the centre can have programs of two
     /// levels. Seeds from `withCases` on take three times as long as the others, so there are few of them.
     private static let turn: [UInt64] = [
         SystemWorld.withAllEvents, 1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs,
-        SystemWorld.withAllEvents, SystemWorld.withCases, SystemWorld.withAllEvents, 1,
-        SystemWorld.withAllEvents, SystemWorld.withLastActs, SystemWorld.withAllEvents, SystemWorld.withHostileTexts,
-        SystemWorld.withAllEvents, SystemRung.withKills, SystemWorld.withAllEvents, SystemWorld.withDials,
-        SystemWorld.withAllEvents, SystemWorld.withSecondSeats.lowerBound,
+        SystemWorld.withEarlyAmendments, SystemWorld.withCases, SystemWorld.withAllEvents, 1,
+        SystemWorld.withAllEvents, SystemWorld.withLastActs, SystemWorld.withSticks.lowerBound,
+        SystemWorld.withHostileTexts, SystemWorld.withAllEvents, SystemRung.withKills, SystemWorld.withAllEvents,
+        SystemWorld.withDials, SystemRung.restoresWithPartners.lowerBound, SystemWorld.withSecondSeats.lowerBound,
     ]
 
     /// Place of the first seed in the sequence.

@@ -1,11 +1,18 @@
 package import Simulation
 
-/// The system rung of the simulator. A seed runs in `SystemWorld`, or in `RestoreWorld` if it is among `restores`.
+/// The system rung of the simulator. A seed runs in `SystemWorld`, or in `RestoreWorld` if it is among `restores` or
+/// `restoresWithPartners`.
 package enum SystemRung {
     /// Seeds with editions, new authorities, backups and restores.
     package static let restores: Range<UInt64> = 10_000_000_000..<20_000_000_000
     /// The first of these seeds that also kills nodes.
     package static let withKills: UInt64 = 15_000_000_000
+    /// Seeds of the same world in which a territory has partners.
+    package static let restoresWithPartners: Range<UInt64> = 60_000_000_000..<70_000_000_000
+
+    private static func isOfRestores(_ seed: UInt64) -> Bool {
+        restores.contains(seed) || restoresWithPartners.contains(seed)
+    }
 
     /// Names of the values in `SeedReport.counts`.
     package static let counted =
@@ -20,7 +27,7 @@ package enum SystemRung {
     package static func report(
         _ seed: UInt64, _ reduction: Reduction = .none, planted: String? = nil, writeLine: ((String) -> Void)? = nil
     ) -> SeedReport {
-        guard restores.contains(seed) else {
+        guard isOfRestores(seed) else {
             let world = SystemWorld(seed: seed, reduction: reduction, planted: planted)
             world.writeLine = writeLine
             let violation = world.run()
@@ -42,7 +49,7 @@ package enum SystemRung {
 
     /// Returns the smallest run in which the same checker still fails, or nil if the seed passes.
     package static func shrink(_ seed: UInt64) -> Reduction? {
-        guard restores.contains(seed) else { return SystemWorld.shrink(seed) }
+        guard isOfRestores(seed) else { return SystemWorld.shrink(seed) }
         // Steps have no times, so `until` changes nothing.
         var shrinker = Shrinker(runsMax: 40) { report(seed, $0).violation.map { ($0.checker, 0) } }
         let steps = OperatorStep.draw(seed: seed).map { (number: $0.number, time: UInt64(0)) }

@@ -9,6 +9,7 @@ struct OperatorStep {
         case backUpCentre, backUpTerritory, rehearse, restoreCentre, restoreTerritory
         case joinTerritory, cutLine, restartCentre, restartTerritory
         case kill
+        case losePartner, newKeysAtOnePartner, losePartnerAndCentre
     }
 
     var number: Int
@@ -24,6 +25,7 @@ struct OperatorStep {
     /// Draws the steps of a seed, in any order. A seed leaves out some kinds and prefers others.
     static func draw(seed: UInt64) -> [OperatorStep] {
         var dice = SplitMix(seed: seed ^ 0xBAC)
+        if SystemRung.restoresWithPartners.contains(seed) { return drawForPartners(&dice) }
         var urn = weights.flatMap { kind, weight in
             Array(repeating: kind, count: weight * (kind == .register ? 1 : dice.pick([0, 1, 1, 2])))
         }
@@ -31,5 +33,18 @@ struct OperatorStep {
         return (0..<dice.next(in: 10...20)).map { number in
             OperatorStep(number: number, kind: dice.pick(urn), dice: SplitMix(seed: dice.next()))
         }
+    }
+
+    /// Draws a few steps around those two that only this world simulates for partners.
+    private static func drawForPartners(_ dice: inout SplitMix) -> [OperatorStep] {
+        let urn: [Kind] = [
+            .register, .register, .register, .destroy, .enactEdition, .replaceAuthority, .cutLine, .restartCentre,
+            .restartTerritory, .kill, .losePartner,
+        ]
+        var kinds = (0..<dice.next(in: 2...5)).map { _ in dice.pick(urn) }
+        for kind in [Kind.newKeysAtOnePartner, .losePartnerAndCentre] {
+            kinds.insert(kind, at: dice.next(in: 0...kinds.count))
+        }
+        return kinds.enumerated().map { OperatorStep(number: $0, kind: $1, dice: SplitMix(seed: dice.next())) }
     }
 }

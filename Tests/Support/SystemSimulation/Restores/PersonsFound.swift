@@ -57,10 +57,11 @@ struct PersonsFound {
         cards.append(Card(person: person, record: draft.record, kind: draft.kind, territory: territory))
     }
 
-    mutating func answered(_ ticket: Ticket, _ outcomes: [SubmitOutcome], by territory: TerritoryMachine) {
+    /// - Parameter machines: those whose disks the answer promises.
+    mutating func answered(_ ticket: Ticket, _ outcomes: [SubmitOutcome], on machines: [TerritoryMachine]) {
         guard let place = waiting.removeValue(forKey: ticket.number), case .registered? = outcomes.first else { return }
         cards[place].state = .acknowledged
-        territory.cards.insert(place)
+        for machine in machines { machine.cards.insert(place) }
         acknowledged += 1
     }
 
@@ -87,6 +88,11 @@ struct PersonsFound {
         return Set(cards.indices.filter { known[cards[$0].record] != nil })
     }
 
+    /// Returns the confirmed number of each card; nil for a card that the centre lacks.
+    func numbers(at store: CentreStore) throws -> [Serial?] {
+        try cards.map { try store.records.find($0.record)?.confirmed }
+    }
+
     /// Excuses the cards and destructions that only a lost disk had.
     ///
     /// - Parameter centreCards: cards of the backup from which the centre was just restored.
@@ -109,21 +115,21 @@ struct PersonsFound {
         let store = try centre.store
         for (place, card) in cards.enumerated() {
             let record = try store.records.find(card.record)
-            let territory = territories.first { $0.territory == card.territory }
+            let nodes = territories.filter { $0.territory == card.territory }
             let isShown = (
                 atCentre: Self.names(card.person, in: record?.documents.flatMap(\.openedWrites) ?? []),
-                atTerritory: Self.names(card.person, in: try territory.map { try writes(of: card, at: $0) } ?? [])
+                atNodes: try nodes.map { Self.names(card.person, in: try writes(of: card, at: $0)) }
             )
             switch card.state {
             case .acknowledged:
                 guard let record else { throw Violation("persons", "the centre lacks \(card.label)") }
                 try requireFound(card, anchor: record.anchor, store)
-                guard isShown.atCentre, isShown.atTerritory else {
+                guard isShown.atCentre, Set(isShown.atNodes) == [true] else {
                     let node = isShown.atCentre ? card.territory : "the centre"
                     throw Violation("persons", "\(node) shows \(card.label) without the person")
                 }
-                territory?.cards.insert(place)
-            case .destroyed where isShown.atCentre || isShown.atTerritory:
+                for node in nodes { node.cards.insert(place) }
+            case .destroyed where isShown.atCentre || isShown.atNodes.contains(true):
                 let node = isShown.atCentre ? "the centre" : card.territory
                 throw Violation("persons", "\(node) shows \(card.label), whose data were destroyed")
             default: break

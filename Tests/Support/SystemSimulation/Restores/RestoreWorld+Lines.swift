@@ -24,7 +24,7 @@ extension RestoreWorld {
         for effect in turn.effectsAfterCommit {
             switch effect {
             case .answer(let ticket, let given): outcomes[ticket.number] = given
-            case .send(let session, let message): send(message, on: session)
+            case .send(let session, let message): try send(message, on: session)
             case .opened: try centre.running.parts.leaves.advance(to: try centre.store.nextOwnLeaf())
             default: break
             }
@@ -42,7 +42,7 @@ extension RestoreWorld {
             centre.inbox.append(.digestRead(session, author: author, index: index, digest: digest))
         case .readFormer(let session, let ask): centre.inbox.append(.formerRead(session, try store.former(ask)))
         case .drawElectionTicks(let range): centre.inbox.append(.electionTicks(range.lowerBound))
-        case .send(let session, let message): send(message, on: session)
+        case .send(let session, let message): try send(message, on: session)
         case .close(let session, _): if let territory = territory(on: session) { close(territory) }
         case .reseat(let session, let peer, let request): reseats.append((session, peer, request))
         case .certify(let author, let name, let key):
@@ -91,7 +91,9 @@ extension RestoreWorld {
         let process = try territory.running
         let store = process.parts.store
         switch effect {
-        case .answer(let ticket, let given): persons.answered(ticket, given, by: territory)
+        case .answer(let ticket, let given):
+            let copy = process.role.pairing?.phase == .paired ? partner(of: territory) : nil
+            persons.answered(ticket, given, on: [territory, copy].compactMap(\.self))
         case .send(let session, let message):
             if territory.session == session { centre.inbox.append(.received(session, message)) }
         case .readLog(let session, let first, let maximumBytes):
@@ -104,7 +106,8 @@ extension RestoreWorld {
         case .close(let session, _): if territory.session == session { close(territory) }
         case .reseated(let answer): try process.reseating.reseat(answer, store)
         case .restartProcess: process.reseating.reopen()
-        case .recorded, .carried, .startDecided, .partner: break
+        case .partner(let effect): try release(effect, territory)
+        case .recorded, .carried, .startDecided: break
         }
     }
 
@@ -112,8 +115,12 @@ extension RestoreWorld {
 
     private func territory(on session: Session) -> TerritoryMachine? { territories.first { $0.session == session } }
 
-    private func send(_ message: UplinkMessage, on session: Session) {
+    private func send(_ message: UplinkMessage, on session: Session) throws {
         guard let territory = territory(on: session) else { return }
+        var message = message
+        if hasPartners, case .logs(let logs) = message {
+            message = .logs(try centre.running.parts.keys.addingKeys(to: logs))
+        }
         if case .welcome = message { territory.refusal = nil }
         if case .refused(let refusal) = message, refusal.code.isLasting { territory.refusal = refusal.reason }
         territory.inbox.append(.received(session, message))

@@ -32,12 +32,15 @@ extension RestoreWorld {
     }
 
     /// Writes the directory of a new node, as `Joining` and `esep node join` do. A territory that the centre knows
-    /// joins with `--rebuild`.
-    private func join(_ territory: String) throws -> TerritoryMachine {
+    /// joins with `--rebuild`, unless it has partners.
+    ///
+    /// - Parameter former: the partner that the node replaces.
+    func join(_ territory: String, replacing former: AuthorNumber? = nil) throws -> TerritoryMachine {
         let there = try centre.running
         let name = "\(territory.lowercased())-\(nextNumber())"
         let (hash, seed) = (Array(name.utf8), SystemRandom.secret())
-        let isRebuild = try there.parts.store.seats().contains { $0.territory == territory }
+        let isKnown = try there.parts.store.seats().contains { $0.territory == territory }
+        let isRebuild = hasPartners ? former != nil : isKnown
         let token = ControlEntry.tokenIssued(
             hash: hash, role: "territory", territory: territory, expires: Papers.noon * 2, officer: "operator")
         _ = try commit(.control(token))
@@ -45,7 +48,8 @@ extension RestoreWorld {
         let entry: ControlEntry =
             isRebuild
             ? .reseated(
-                secretHash: hash, name: name, territory: territory, former: none, cause: .rebuilt, author: none,
+                secretHash: hash, name: name, territory: territory, former: former ?? none, cause: .rebuilt,
+                author: none,
                 seat: number)
             : .seated(tokenHash: hash, name: name, role: "territory", territory: territory, author: none, seat: number)
         let outcome = try commit(.control(entry))
@@ -118,7 +122,7 @@ extension RestoreWorld {
     /// of the old one before its first start.
     func replaceRefusedNodes() throws {
         for (place, old) in territories.enumerated() {
-            guard let reason = old.refusal else {
+            guard let reason = old.refusal, !hasPartners else {
                 old.refusedSince = nil
                 continue
             }

@@ -19,6 +19,7 @@ import Wire
 /// The seed decides all events. The product draws keys and salts by itself, and no event depends on their values.
 final class RestoreWorld {
     let steps: [OperatorStep]
+    let hasPartners: Bool
     private let writeLine: ((String) -> Void)?
     private let disk: DiskImage
     let centre: CentreMachine
@@ -47,6 +48,7 @@ final class RestoreWorld {
 
     init(seed: UInt64, reduction: Reduction, writeLine: ((String) -> Void)?) throws {
         steps = OperatorStep.draw(seed: seed).filter { reduction.kept?.contains($0.number) ?? true }
+        hasPartners = SystemRung.restoresWithPartners.contains(seed)
         self.writeLine = writeLine
         disk = try DiskImage.make("cluster")
         centre = try CentreMachine(in: disk.path)
@@ -93,9 +95,9 @@ final class RestoreWorld {
     private func begin() throws {
         try makeBackupKey()
         try startCentre()
-        try joinTerritory()
+        try hasPartners ? joinPartners() : joinTerritory()
         try rest()
-        for machine in machines { try backUp(machine, withKeys: true, keep: nil) }
+        for machine in machines where !hasPartners { try backUp(machine, withKeys: true, keep: nil) }
     }
 
     private func take(_ step: OperatorStep) throws {
@@ -115,11 +117,12 @@ final class RestoreWorld {
         case .restoreCentre: try restore(centre, &dice)
         case .restoreTerritory: try restore(territory, &dice)
         case .joinTerritory: try joinTerritory()
-        case .cutLine:
-            territory.isCutOff = true
-            close(territory)
+        case .cutLine: cutLine(of: territory)
         case .restartCentre: try restartCentre()
         case .restartTerritory: try restart(territory)
+        case .losePartner: try losePartner(territory, &dice)
+        case .newKeysAtOnePartner: try giveNewKeys(to: territory, &dice)
+        case .losePartnerAndCentre: try losePartnerAndCentre(territory, &dice)
         case .kill:
             return kills.append(Kill(place: dice.next(below: machines.count), ticksLeft: dice.next(in: 1...25)))
         }
@@ -138,6 +141,7 @@ final class RestoreWorld {
         try runCentreTurn()
         for territory in territories {
             if now % 1_000_000 == 0 { territory.inbox.append(.tick) }
+            if hasPartners, now % 200_000 == 0 { territory.inbox.append(.partner(.tick)) }
             if let time = territory.dialAt, time <= now { try dial(territory) }
             try runTurn(of: territory)
         }
@@ -184,6 +188,7 @@ final class RestoreWorld {
                 let seat = role.seats[here.seat.author], state.frontier == state.last, seat.frontier == state.last,
                 state.downlink == seat.downlinkLast
             else { return "\(territory.label) has not settled, with \(state.aside) entries aside" }
+            if let lack = try missingToPairing(territory) { return lack }
         }
         return try centre.store.seats().filter(\.isAwaited).map(\.name).min().map { "the centre waits for \($0)" }
     }
@@ -204,6 +209,7 @@ final class RestoreWorld {
 
     func stop(_ machine: any Machine) throws {
         for territory in territories where machine === centre || machine === territory { close(territory) }
+        if let territory = machine as? TerritoryMachine { closePartnerLink(of: territory) }
         try machine.stop()
     }
 

@@ -41,6 +41,9 @@ final class TerritoryMachine: Machine {
     var refusedSince: UInt64?
     /// Cards that this directory has.
     var cards: Set<Int> = []
+    /// Nil in a territory with one node.
+    var partnerSettings: PartnerSettings?
+    var partnerSession: Session?
 
     init(_ name: String, of territory: String, in folder: String) {
         (label, self.territory, path) = (name, territory, "\(folder)/\(name)")
@@ -63,7 +66,8 @@ final class TerritoryMachine: Machine {
                 catalogue: Papers.catalogue, cluster: files.configuration.clusterBytes,
                 authorities: try NodeCertificates.firstAuthorityKeys(of: own.identity)))
         let salt = SystemRandom.number()
-        let parts = try TerritoryParts(files, law: law, level: LevelInForce(.newest), salt: salt, .silent)
+        let parts = try TerritoryParts(
+            files, law: law, level: LevelInForce(.newest), salt: salt, partner: partnerSettings, .silent)
         try parts.indexing.complete()
         process = Process(
             files: files, own: own,
