@@ -5,6 +5,8 @@ package struct JournalAnswer: PlainAnswer, DescribedValue {
     package static let hidden = "(hidden)"
 
     package var author: String
+    /// Seat of the node that wrote the line. Each seat has a log with indexes of its own. Absent for seat 1.
+    @OptionalMember package var seat: UInt64? = nil
     package var index: UInt64
     package var at: String
     package var officer: String

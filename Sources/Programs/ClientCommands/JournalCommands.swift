@@ -66,7 +66,8 @@ package struct JournalShow: NodeCommand {
         for line in lines {
             table.add(
                 LocalTime.text(line.at) + (line.isUnusual ? " !" : ""), line.officer, line.action,
-                few(line.subjects), few(line.records), line.basis, line.purpose, line.author, String(line.index))
+                few(line.subjects), few(line.records), line.basis, line.purpose,
+                line.author + (line.seat.map { " P\($0)" } ?? ""), String(line.index))
         }
         return table.text
     }

@@ -7,6 +7,7 @@ extension JournalLine {
         var answer = JournalAnswer(
             author: author, index: index, at: Moments.text(milliseconds: atMilliseconds), officer: officer,
             action: action, subjects: subjects.map { String($0) }, basis: basis, purpose: purpose, position: position)
+        answer.seat = seat > 1 ? UInt64(seat) : nil
         answer.records = records
         answer.isUnusual = isUnusual
         return answer

@@ -36,6 +36,8 @@ package struct JournalFilter: Hashable, Sendable {
 /// Access or control entry in the journal.
 package struct JournalLine: Hashable, Sendable {
     package var author: String
+    /// Seat of the node that wrote the line.
+    package var seat: UInt32 = 1
     package var index: UInt64
     package var atMilliseconds: UInt64
     package var officer: String

@@ -34,15 +34,16 @@ package struct TerritoryJournal: Sendable {
 
     private func add(_ read: JournalReader.Line, to scan: inout JournalScan) throws(NodeError) {
         let (address, salt) = (read.at, read.salt)
+        let seat = node.formers.first { $0.author == address.author }?.seat ?? node.seat.seat
         guard let entry = read.entry else {
             // Entries that cannot be read are always listed, because one of them may be the wanted entry.
-            scan.add(
-                JournalLine(
-                    author: node.seat.territory, index: address.index,
-                    atMilliseconds: scan.lastMilliseconds ?? SystemClock.wallMilliseconds,
-                    officer: "", action: JournalLine.unreadable, subjects: [], basis: "",
-                    purpose: "run `esep node verify`, or install the release that wrote it", position: 0))
-            return
+            var line = JournalLine(
+                author: node.seat.territory, index: address.index,
+                atMilliseconds: scan.lastMilliseconds ?? SystemClock.wallMilliseconds,
+                officer: "", action: JournalLine.unreadable, subjects: [], basis: "",
+                purpose: "run `esep node verify`, or install the release that wrote it", position: 0)
+            line.seat = seat
+            return scan.add(line)
         }
         guard scan.take(entry, in: node.seat.territory) else { return }
         var notes: [Write] = []
@@ -53,7 +54,9 @@ package struct TerritoryJournal: Sendable {
                 notes += damage == nil ? AccessNote.destroyedNotes : AccessNote.unreadNotes
             }
         }
-        if let line = JournalLine(entry, at: address, author: node.seat.territory, notes: notes) { scan.add(line) }
+        guard var line = JournalLine(entry, at: address, author: node.seat.territory, notes: notes) else { return }
+        line.seat = seat
+        scan.add(line)
     }
 
     // MARK: Writing

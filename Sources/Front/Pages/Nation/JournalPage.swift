@@ -124,7 +124,8 @@ struct JournalPage: LookPage {
         let unusual: HTML = "<br><span class=\"remark warn block\">\(visit(Self.unusual))</span>"
         let reasons = [line.basis, line.purpose].filter { !$0.isEmpty }
             .map { JournalTexts.text($0, of: line.action, words) }.joined(separator: " · ")
-        let log: HTML = "<span class=\"hint\">\(words.territory(line.author)), № \(String(line.index))</span>"
+        let seat = line.seat.map { " P\($0)" } ?? ""
+        let log: HTML = "<span class=\"hint\">\(words.territory(line.author))\(seat), № \(String(line.index))</span>"
         let officer: HTML = "<td>\(words.officer(line.officer))\(unusual, if: line.isUnusual)</td>"
         return """
             <tr><th scope="row">\(words.moment(line.at))<br>\(log)</th>\

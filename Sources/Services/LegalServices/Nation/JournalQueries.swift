@@ -128,6 +128,7 @@ extension JournalLine {
             basis: row.act?.basis ?? AccessNote.text(AccessNote.basis, in: notes),
             purpose: row.act.map { "act \($0.number) of \($0.date.text)" }
                 ?? row.leftOut ?? AccessNote.text(AccessNote.purpose, in: notes), position: row.position)
+        seat = row.author?.seat ?? 1
         records = AccessNote.records(of: row.action, in: row.opened)
         ground = AccessNote.text(AccessNote.ground, in: row.opened)
     }
