@@ -123,6 +123,7 @@ enum JournalTexts {
         ),
         ("officer.signed-in", Labels(en: "from {} at {}", kk: "мекенжайы {}, {}", ru: "адрес {}, {}")),
         ("officer.signed-in", Labels(en: "from {}", kk: "мекенжайы {}", ru: "адрес {}")),
+        ("officer.", Labels(en: "{}, act {} of {}", kk: "{}, акт {}, күні {}", ru: "{}, акт {} от {}")),
         ("node.seated", Labels(en: "{} at {}", kk: "{}, {}", ru: "{}, {}")),
         (
             "node.reseated",
