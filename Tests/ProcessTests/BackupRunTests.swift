@@ -86,6 +86,9 @@ extension ProcessTests {
             let find = ["person", "find", "--iin", iin, "--basis", "case 1", "--purpose", "test"]
             #expect(try centre.json(find)["subjects"].list.isEmpty)
             if age == .afterTheDestruction { _ = try house.backUp(centre) }
+            let status = try centre.json(["personal", "status", "1"])
+            let old = status["old_key_backups"].list.map { $0["node"].text }
+            #expect(old == (age == .afterTheDestruction ? [] : [centre.name]), "\(status)")
 
             let restored = try house.isLostAndRestored(centre)
             try RestoreHouse.isTakenForMoved(restored)
@@ -99,6 +102,7 @@ extension ProcessTests {
             try untilTrue("the destruction is back", tries: 600) {
                 let status = try restored.run(["personal", "status", "1", "--json"])
                 return try status.status == 0 && status.json["destroyed_at_centre"].flag == true
+                    && status.json["fingerprints_kept"].flag != true
             }
             try untilTrue("the centre answers") { try restored.run(find).status == 0 }
             #expect(try restored.json(find)["subjects"].list.isEmpty)

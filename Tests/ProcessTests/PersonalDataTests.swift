@@ -354,7 +354,7 @@ extension ProcessTests {
             #expect(try ready() == expired, "nothing is destroyed by one officer")
             let approved = try office.second.run(["approve", "1"], at: leader)
             #expect(approved.status == 0, "\(approved)")
-            #expect(try Set(office.status(1)["records"].list.compactMap(\.text)) == Set(expired))
+            #expect(try office.status(1)["destroyed_records"].integer == expired.count)
             try untilTrue("all have deleted the keys") { try office.status(1)["destroyed_everywhere"].flag == true }
             #expect(try ready().isEmpty)
             let shown = try office.seat.done(["record", "show", try #require(expired.first), "--json"]).output

@@ -140,9 +140,40 @@ final class StoredCluster {
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person" { moving.insert("same") }
+                moving.formUnion(leftOut(of: question, old, new))
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
             }
+        }
+    }
+
+    /// Checks and returns the members in which release 5 leaves out what leads to destroyed data.
+    private func leftOut(of question: Question, _ old: Reading, _ new: Reading) -> Set<String> {
+        func numbers(_ records: [Reading]) -> [String?] { records.map { $0.text ?? $0["number"].text } }
+        let matters = recorded.first { $0.words == ["personal", "status"] }?.answer.first?.list ?? []
+        let destroyed = Set(numbers(matters.filter { $0["state"].text == "destroyed" }.flatMap { $0["records"].list }))
+        switch question.words.prefix(2) {
+        case ["personal", "status"]:
+            for (was, now) in zip(old.list, new.list) {
+                let kept = was["state"].text == "destroyed" ? [] : numbers(was["records"].list)
+                #expect(numbers(now["records"].list) == kept, "\(file): \(now)")
+            }
+            return ["records", "follows", "later"]
+        case ["person", "find"]:
+            for (was, now) in zip(old["subjects"].list, new["subjects"].list) {
+                let kept = was["records"].list.filter { !["PD-1", "CN-1"].contains($0["kind"].text) }
+                #expect(numbers(now["records"].list) == numbers(kept), "\(file): \(now)")
+            }
+            return ["records"]
+        case ["record", "show"] where destroyed.contains(old["number"].text):
+            #expect(new["restrictions"].list.map { $0["matter"].integer } == [0], "\(file): \(new)")
+            #expect(new["fields"]["case_no"].exists == new["fields"]["person.surname"].exists, "\(file): \(new)")
+            return ["matter", "act", "date", "case_no"]
+        case ["record", "list"] where destroyed.contains(old["number"].text): return ["case_no"]
+        case ["record", "history"]:
+            let shown = recorded.first { $0.words.prefix(3) == ["record", "show", question.words[2]] }
+            return destroyed.contains(shown?.answer.first?["number"].text) ? ["case_no"] : []
+        default: return []
         }
     }
 

@@ -37,6 +37,27 @@ import Vault
         try check(again, upTo: count)
     }
 
+    /// The deleted terms fill whole blocks, and lie in memory, in runs and in a merge that has begun.
+    @Test(arguments: [0, 9, 17, 1_000]) func deletedTermsStayDeletedThroughMergesAndARestart(slices: Int) throws {
+        let scratch = try Scratch()
+        var limits = Self.small
+        (limits.stagedTerms, limits.blockBytes) = (64, 60)
+        let index = try open(scratch, limits)
+        let terms = (0..<530).map { NodeIndex.Term(token: Fixture.token($0 % 100), value: UInt64($0)) }
+        for term in terms { try index.insert([], terms: [term], upTo: []) }
+        for _ in 0..<slices { try index.work() }
+        let (gone, kept) = (terms.filter { $0.value % 3 > 0 }, terms.filter { $0.value % 3 == 0 })
+        try index.delete(gone)
+        func values(_ index: NodeIndex) throws -> [UInt64] {
+            try index.values(of: (0..<100).map(Fixture.token)).joined().sorted()
+        }
+        #expect(try values(index) == kept.map(\.value))
+        for _ in 0..<1_000 { try index.work() }
+        #expect(try values(index) == kept.map(\.value))
+        try index.close()
+        #expect(try values(open(scratch, limits)) == kept.map(\.value))
+    }
+
     /// Regression: the order of the runs decided. It changed with each merge and with each start.
     @Test(arguments: [1, 10, 400]) func theNewestRowOfADocumentWinsHoweverItsRunsAreMerged(pause: Int) throws {
         let scratch = try Scratch()

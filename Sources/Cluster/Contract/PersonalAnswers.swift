@@ -286,7 +286,7 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     /// True if earlier looks can still name the persons, because a destruction reaches only a limited number.
     @OptionalMember package var areLooksLeft: Bool = false
     /// True while the centre keeps keyed hashes of the destroyed persons, to recognise cards from before the act.
-    @OptionalMember package var hasFingerprints: Bool = false
+    @OptionalMember package var areFingerprintsKept: Bool = false
     /// Nodes that can still deliver such cards.
     @OptionalMember package var awaitedNodes: [String] = []
     /// Nodes in use with a backup of keys from before the destruction.

@@ -315,7 +315,7 @@ enum PersonalText {
     }
 
     private static func fingerprints(_ answer: PersonalMatterAnswer) -> String {
-        guard answer.hasFingerprints else { return "deleted" }
+        guard answer.areFingerprintsKept else { return "deleted" }
         let nodes = answer.awaitedNodes.joined(separator: ", ")
         return nodes.isEmpty ? "not deleted yet" : "kept for earlier cards of \(nodes)"
     }

@@ -11,27 +11,36 @@ extension CentrePersonalData {
         store.catalogue.editions.contains { $0.proceeding(openedBy: kind)?.isAboutOwnData == true }
     }
 
-    /// Returns the persons without these cards, and without those persons who have no others.
-    package func withoutOwnData(_ persons: [StoredSubject]) -> [StoredSubject] {
-        persons.compactMap { person in
-            var person = person
+    /// Returns found persons without these cards, each with those who are perhaps the same. A person without other cards
+    /// is left out, unless an open search may be about the person.
+    ///
+    /// - Parameter question: query whose facts count for those who are perhaps the same.
+    package func withoutOwnData(
+        _ persons: [StoredSubject], for question: SubjectQuery?
+    ) throws(StorageError) -> [(person: StoredSubject, perhaps: PossiblePersons)] {
+        var found: [(person: StoredSubject, perhaps: PossiblePersons)] = []
+        for var person in persons {
             person.records.removeAll { isOwnData($0.kind) }
-            return person.records.isEmpty ? nil : person
+            var perhaps = try store.subjects.perhaps(person.number, for: question)
+            perhaps.shown = try store.file.read { connection in
+                try perhaps.shown.filter { try hasOtherCards($0.members, connection) }
+            }
+            let mayBeSought = perhaps.searchesLeftOut > 0 || perhaps.shown.contains(where: \.hasOpenSearch)
+            if !person.records.isEmpty || mayBeSought { found.append((person, perhaps)) }
         }
+        return found
     }
 
-    package func withoutOwnData(_ persons: PossiblePersons) throws(StorageError) -> PossiblePersons {
-        try store.file.read { connection in
-            var persons = persons
-            persons.shown = try persons.shown.filter { person in
-                try person.members.contains { member in
-                    try !connection.rows(
-                        "SELECT DISTINCT kind FROM link CROSS JOIN record ON record.at = link.record WHERE subject = ?",
-                        Int64(member.number)
-                    ) { $0.text(0) }.allSatisfy(isOwnData)
-                }
+    private func hasOtherCards(_ subjects: [SubjectNumber], _ connection: Connection) throws -> Bool {
+        try subjects.contains { subject in
+            let select = try connection.statement(
+                "SELECT kind FROM link CROSS JOIN record ON record.at = link.record WHERE subject = ?")
+            select.bind(Int64(subject.number))
+            defer { select.reset() }
+            while try select.next() {
+                if !isOwnData(select.text(0)) { return true }
             }
-            return persons
+            return false
         }
     }
 }

@@ -94,22 +94,16 @@ package struct PersonOperations {
         let (position, term) = try await acts.leaderPosition()
         let asked = SubjectQuery(query)
         let percent = try derivedPercent()
-        let (found, perhaps) = try NodeError.translating { () throws(StorageError) in
-            var found = try store.subjects.search(asked, limit: FoundPerson.maxShown)
-            found.subjects = store.personalData.withoutOwnData(found.subjects)
-            let perhaps = try found.subjects.map { subject throws(StorageError) in
-                try store.personalData.withoutOwnData(
-                    store.subjects.perhaps(subject.number, for: showsSearches ? asked : nil))
-            }
-            return (found, perhaps)
-        }
+        let found = try NodeError.translated(store.subjects.search(asked, limit: FoundPerson.maxShown))
+        let persons = try NodeError.translated(
+            store.personalData.withoutOwnData(found.subjects, for: showsSearches ? asked : nil))
         // The journal names everybody who is shown.
-        let shown = found.subjects.flatMap(\.members) + perhaps.flatMap(\.shown).flatMap(\.members)
+        let shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
         try acts.requireLead(in: term)
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
         var subjects: [SubjectAnswer] = []
-        for (subject, others) in zip(found.subjects, perhaps) {
+        for (subject, others) in persons {
             var answer = try answer(about: subject, others, asked.party, showsSearches: showsSearches, on: day)
             answer.isOtherSpelling = asked.isOtherSpelling(of: subject)
             answer.foundBy = ComparedFacts(subject.facts)

@@ -49,7 +49,7 @@ package struct MatterActs {
         guard !parts.isEmpty else {
             throw NodeError(
                 .refused, "These data are destroyed already. Nothing was changed.",
-                remedy: "Check the numbers with `esep personal plan`.")
+                remedy: "Check the number with `esep personal plan`.")
         }
         guard parts.count <= Limits.personalParts else {
             throw NodeError(

@@ -68,7 +68,7 @@ package struct MatterAnswers {
             if withHolders { answer.holders = centre + territories }
             answer.oldKeyBackups = view.keyBackups(before: matter)
             let awaited = try NodeError.translated(store.erasures.nodesAwaited(forFingerprintsOf: matter.number))
-            (answer.hasFingerprints, answer.awaitedNodes) = (awaited != nil, awaited ?? [])
+            (answer.areFingerprintsKept, answer.awaitedNodes) = (awaited != nil, awaited ?? [])
         default: break
         }
         return answer

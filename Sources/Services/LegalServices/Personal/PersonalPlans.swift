@@ -172,8 +172,9 @@ struct PersonalPlans {
         }
         guard let person, request.records.isEmpty else { throw .strangeSearch }
         try person.requireOne()
+        let own = Set(try scope.lines(about: person, in: []).map(\.anchor))
         return try await PersonalTextSearch(store: store)
-            .find(texts.person ?? [], besides: Set(person.lines.map(\.anchor)), after: try Self.place(of: request))
+            .find(texts.person ?? [], besides: own, after: try Self.place(of: request))
     }
 }
 

@@ -136,7 +136,9 @@ struct PersonalScope {
         }
         let members = Set(found.flatMap(\.members)).sorted()
         let lines = try NodeError.translating { () throws(StorageError) in try store.personalData.lines(of: members) }
-        return NamedPerson(numbers: numbers, bearers: bearers, lines: lines)
+        // The subject that stands for a destroyed person leads to no record.
+        let existing = lines.filter { !$0.parts.allSatisfy(register.isDestroyed) }
+        return NamedPerson(numbers: numbers, bearers: bearers, lines: existing)
     }
 
     /// Returns those of several persons with one number whom a request means.

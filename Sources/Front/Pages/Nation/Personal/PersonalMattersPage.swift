@@ -38,7 +38,8 @@ struct PersonalMattersPage: Page {
                 <td>\(PersonalWords.state(of: matter, visit))\
                 \(PersonalWords.due(of: matter, visit))</td><td>\(words.day(matter.date))</td>\
                 <td>\(matter.act)</td><td>\(PersonalWords.ground(matter.ground, visit))</td>\
-                <td class="num">\(visit.number(matter.records.count + Int(matter.recordsLeftOut)))</td></tr>
+                <td class="num">\
+                \(visit.number(matter.records.count + Int(matter.recordsLeftOut + matter.destroyedRecords)))</td></tr>
                 """
         }
         let heads = [
