@@ -74,12 +74,7 @@ struct PersonalDataTests {
         try act(.destroy, number, in: fixture)
         let after = try Rest(fixture)
         #expect(after.figures == before.figures, "\(note)")
-        // The rules of account 10 ask whether a card has a BIN, also of its former versions, whose blocks are closed.
-        let changed = Set(after.accounts).symmetricDifference(before.accounts)
-        withKnownIssue("a corrected inspection loses the cancelled entry of its former subject", isIntermittent: true) {
-            #expect(changed.filter { $0.hasPrefix("10 ") } == [], "\(note)")
-        }
-        #expect(changed.filter { !$0.hasPrefix("10 ") } == [], "\(note)")
+        #expect(Set(after.accounts).symmetricDifference(before.accounts) == [], "\(note)")
         #expect(after.records == before.records && after.persons == before.persons, "\(note)")
         let anchors = Set(lines.map(\.anchor))
         for number in subject.identities.compactMap(\.iin) {
@@ -126,6 +121,21 @@ struct PersonalDataTests {
         for (left, right) in zip(own.tables, theirs.tables) {
             #expect(left.name == right.name && left.digest == right.digest, "\(left.name), seed \(seed)")
         }
+    }
+
+    @Test func aDestroyedInspectionKeepsTheCancelledEntryOfItsFormerSubject() throws {
+        let fixture = try CentreFixture()
+        let almaty = try fixture.seat("KZ-75")
+        let cards = ["940740000109", "050140000656"].map { bin -> [(String, Value)] in
+            [("registration_decision", .text("REG")), ("subject.bin", .text(bin))]
+        }
+        almaty.register("IN-1", "I1", cards[0])
+        almaty.correct("IN-1", "I1", as: "I1-c", at: almaty.last, from: cards[0], to: cards[1])
+        try fixture.send(almaty)
+        let before = try Rest(fixture)
+        #expect(before.accounts.count == 2)
+        try fixture.destroy(fixture.store.personalData.lines(of: [fixture.subject(of: "I1")]).flatMap(\.parts))
+        #expect(try Rest(fixture) == before && fixture.store.check.accounts().differences.isEmpty)
     }
 
     @Test func aLateCorrectionAndASecondCopyEndWithoutThePerson() throws {

@@ -200,7 +200,7 @@ package struct CentrePreparer: Sendable {
         }
         guard rules.kinds[record.kind.code] != nil else { return record }
         let former = formerVersions(of: record, documents)
-        record.claims = claims(of: record, record.parties.map(\.slot), former)
+        record.claims = claims(of: record, record.parties.map(\.slot), former, closure)
         // Accounts also rest on the cards that earlier versions named.
         for (field, domain) in plan.keys where references?.fields.contains(field) ?? false {
             record.keys += Set(former.compactMap { $0.values.text(field) }).sorted().map { blind.token(domain, $0) }

@@ -134,7 +134,7 @@ final class AccountsCheck {
             record.isCounted
         else { return [] }
         let former = preparer.formerVersions(of: record, documents)
-        let claims = preparer.claims(of: record, line.parties.map(\.slot), former)
+        let claims = preparer.claims(of: record, line.parties.map(\.slot), former, documents.first?.closure)
         let subjects = Dictionary(uniqueKeysWithValues: line.parties.map { ($0.slot, $0.subject) })
         let slots = try AccountRows(connection).slots(of: line.anchor, subjects, persons)
         return try accountEvents(

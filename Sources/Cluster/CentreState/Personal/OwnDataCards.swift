@@ -11,8 +11,8 @@ extension CentrePersonalData {
         store.catalogue.editions.contains { $0.proceeding(openedBy: kind)?.isAboutOwnData == true }
     }
 
-    /// Returns found persons without these cards, each with those who are perhaps the same. A person without other cards
-    /// is left out, unless an open search may be about the person.
+    /// Returns found persons without these cards, each with those who are perhaps the same. A person without other
+    /// cards is left out, unless an open search may be about the person.
     ///
     /// - Parameter question: query whose facts count for those who are perhaps the same.
     package func withoutOwnData(

@@ -60,6 +60,7 @@ struct PersonalWork: CentreDuty {
         guard let stored = try reading.record(anchor), let before = try reading.describe(stored, apply.preparer)
         else { return }
         let terms = try indexed.terms(of: anchor)
+        try keepPresence(in: parts, of: before, stored)
         try insert(RecordClosure(parts, of: stored.documents, before.kind).parts, of: anchor)
         store.hasClosures.withLock { $0 = true }
         guard let closed = try reading.record(anchor), var after = try reading.describe(closed, apply.preparer)

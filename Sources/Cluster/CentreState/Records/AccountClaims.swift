@@ -9,10 +9,19 @@ extension CentrePreparer {
     /// - Parameters:
     ///   - slots: slots of its persons and entities, ascending.
     ///   - former: its earlier versions.
-    func claims(of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion]) -> [AccountClaim] {
-        let own = AccountRecord(
+    func claims(of record: DescribedRecord, _ slots: [UInt16], _ former: [ReplacedVersion], _ closure: RecordClosure?)
+        -> [AccountClaim]
+    {
+        var own = AccountRecord(
             kind: record.kind.code, reference: record.name, accounted: record.accounted, values: record.values,
             slots: slots)
+        guard let closure else { return rules.claims(of: own, former: former) }
+        own.values = closure.withPresence(own.values, since: record.latest, record.kind)
+        let former = former.map { version in
+            var version = version
+            version.values = closure.withPresence(version.values, since: version.from, record.kind)
+            return version
+        }
         return rules.claims(of: own, former: former)
     }
 
