@@ -140,6 +140,7 @@ struct RoleViewTests {
 
     @Test func answersAboutABlockedPersonNameTheActAndNoNumberThatLeadsToACard() async throws {
         let decision = try await number("CR-3")
+        try await ask(.supervisor, .showRecord, of: ["number": decision])
         let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "claim 1")
         try await ask(
             .dpo, .changePersonal,
@@ -160,6 +161,7 @@ struct RoleViewTests {
                 try await ask(role, .planPersonal, plan), try await ask(role, .showPersonal, of: ["matter": "1"]),
                 try await ask(role, .planPersonal, PersonalPlanRequest(matter: 1, basis: "b", purpose: "p")),
                 try await ask(role, .holdPersonal, hold), try await ask(role, .listPersonal),
+                try await ask(role, .showJournal),
             ]
             for text in answers.map({ String(decoding: $0.bytes(), as: UTF8.self) }) {
                 #expect(text.contains("1-p") && text.contains(decision) == (role == .dpo), "\(role): \(text)")

@@ -28,17 +28,20 @@ package struct JournalQueries {
         let position = await node.readable(.journal)
         if let number = filter.iin { try await noteSearch(for: number, at: position?.number ?? 0, caller) }
         return try NodeError.translating { () throws(StorageError) in
+            let blocked = caller.decidesAboutBlockedData ? [] : try store.personalData.blockedSubjects()
             var lines: [JournalLine]
+            var isAboutBlocked = false
             if let number = filter.iin {
                 let found = try store.subjects.find(.iin(number)) + store.subjects.find(.bin(number))
                 lines = try journal(about: found, filter, part)
-                let isBlocked = try !store.personalData.blocks(of: found.flatMap(\.members)).isEmpty
-                if isBlocked, !caller.decidesAboutBlockedData {
-                    // A number such as KZ-39/2026/WN-1/000001-P tells that the person is wanted.
-                    for place in lines.indices { lines[place].records = [] }
-                }
+                isAboutBlocked = found.flatMap(\.members).contains(where: blocked.contains)
             } else {
                 lines = try rows(filter, part).map(JournalLine.init)
+            }
+            // A number such as KZ-39/2026/WN-1/000001-P tells that the person is wanted.
+            for (place, line) in lines.enumerated()
+            where isAboutBlocked || line.subjects.contains(where: { blocked.contains(SubjectNumber($0)) }) {
+                lines[place].records = []
             }
             let unusual = try unusualLooks(in: lines)
             return lines.marked { unusual[$1]?.contains($0) ?? false }

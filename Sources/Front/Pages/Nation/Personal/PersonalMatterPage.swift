@@ -69,7 +69,10 @@ struct PersonalMatterPage: Page {
             ),
             (PersonalWords.act, "\(matter.act), \(words.day(matter.date))"),
             (PersonalWords.ground, "\(PersonalWords.ground(matter.ground, visit))"),
-            (PersonalWords.records, words.records(matter.records)),
+            (
+                PersonalWords.records,
+                matter.recordsLeftOut > 0 ? "\(String(matter.recordsLeftOut))" : words.records(matter.records)
+            ),
             (PersonalWords.destroyedRecords, "\(matter.destroyedRecords > 0 ? String(matter.destroyedRecords) : "")"),
             (PersonalWords.awaitedNodes, "\(matter.awaitedNodes.joined(separator: ", "))"),
             (PersonalWords.kinds, "\(matter.kinds.joined(separator: ", "))"),

@@ -24,8 +24,10 @@ struct RestrictionForm {
 
     private var records: HTML {
         let cut: HTML = "<p class=\"remark warn\">\(visit(Self.textsCut))</p>"
+        let blocked: HTML = "<p class=\"remark\">\(words.blocked(by: plan.blocks))</p>"
         let parts: HTML = """
-            <section class="panel"><h2>\(visit(PersonalWords.records))</h2>\(table)\(cut, if: plan.areTextsCut)\
+            <section class="panel"><h2>\(visit(PersonalWords.records))</h2>\(blocked, if: !plan.blocks.isEmpty)\
+            \(table, if: !plan.records.isEmpty)\(cut, if: plan.areTextsCut)\
             </section>\(plan.records.map(texts))
             """
         if let outcome = kept.outcomes[Self.part] {
