@@ -16,11 +16,11 @@ struct PartnerSeedsTests {
         #expect(unmet == [])
     }
 
-    @Test func partnersSurviveNewKeysAtOneNodeAndTheLossOfTheCentre() {
+    @Test func partnersSurviveNewKeysAtOneNodeStepsAtBothAndTheLossOfTheCentre() {
         var story: [String] = []
         let report = SystemRung.report(SystemRung.restoresWithPartners.lowerBound + 1) { story.append($0) }
         #expect(report.violation == nil, "\(story.suffix(20))")
-        for event in ["has cards without their new keys", "has brought back the numbers of both logs"] {
+        for event in ["has cards without their new keys", "has brought back the numbers of both logs", "form a fork"] {
             #expect(story.contains { $0.hasSuffix(event) }, "\(event)")
         }
     }

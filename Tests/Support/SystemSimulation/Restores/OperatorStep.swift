@@ -9,7 +9,7 @@ struct OperatorStep {
         case backUpCentre, backUpTerritory, rehearse, restoreCentre, restoreTerritory
         case joinTerritory, cutLine, restartCentre, restartTerritory
         case kill
-        case losePartner, newKeysAtOnePartner, losePartnerAndCentre
+        case losePartner, newKeysAtOnePartner, losePartnerAndCentre, decideAtBoth
     }
 
     var number: Int
@@ -35,14 +35,14 @@ struct OperatorStep {
         }
     }
 
-    /// Draws a few steps around those two that only this world simulates for partners.
+    /// Draws a few steps around those three that only this world simulates for partners.
     private static func drawForPartners(_ dice: inout SplitMix) -> [OperatorStep] {
         let urn: [Kind] = [
             .register, .register, .register, .destroy, .enactEdition, .replaceAuthority, .cutLine, .restartCentre,
             .restartTerritory, .kill, .losePartner,
         ]
         var kinds = (0..<dice.next(in: 2...5)).map { _ in dice.pick(urn) }
-        for kind in [Kind.newKeysAtOnePartner, .losePartnerAndCentre] {
+        for kind in [Kind.newKeysAtOnePartner, .losePartnerAndCentre, .decideAtBoth] {
             kinds.insert(kind, at: dice.next(in: 0...kinds.count))
         }
         return kinds.enumerated().map { OperatorStep(number: $0, kind: $1, dice: SplitMix(seed: dice.next())) }

@@ -45,7 +45,7 @@ extension RestoreWorld {
     func release(_ effect: PartnerEffect, _ machine: TerritoryMachine) throws {
         switch effect {
         case .call:
-            guard let other = partner(of: machine), machine.partnerSession == nil else {
+            guard let other = partner(of: machine), machine.partnerSession == nil, !arePartnersCutOff else {
                 return machine.inbox.append(.partner(.callFailed("no answer")))
             }
             let session = Session(nextNumber())

@@ -31,6 +31,7 @@ final class RestoreWorld {
     private(set) var stepsTaken = 0
     var turns = 0
     var kills: [Kill] = []
+    var arePartnersCutOff = false
     /// Generation of the last restore of the centre.
     var lastGeneration: UInt32 = 0
     /// True if the centre has named a gap between editions since the cluster was last at rest.
@@ -123,6 +124,7 @@ final class RestoreWorld {
         case .losePartner: try losePartner(territory, &dice)
         case .newKeysAtOnePartner: try giveNewKeys(to: territory, &dice)
         case .losePartnerAndCentre: try losePartnerAndCentre(territory, &dice)
+        case .decideAtBoth: try decideAtBoth(territory, &dice)
         case .kill:
             return kills.append(Kill(place: dice.next(below: machines.count), ticksLeft: dice.next(in: 1...25)))
         }
