@@ -47,7 +47,7 @@ struct FeedLookTests {
         }
     }
 
-    /// A transfer abroad has its person, so it must not name the consent either.
+    /// A transfer abroad has its person, so a reference to the consent would lead to that person.
     @Test func claimsConsentsAndQuestionsKeepTheirColumnsAndLoseTheirPersons() async throws {
         let nodes = try await JoinedNodes()
         let facts = nodes.service.store.facts

@@ -16,8 +16,6 @@ struct FeedTable {
     private struct Fact {
         var form: FeedForm
         var isSet: Bool
-        /// True if the column stays empty.
-        var isWithheld: Bool
     }
 
     let kind: String
@@ -41,8 +39,7 @@ struct FeedTable {
         name = "esep." + table.feedName
         let kinds = Array(catalogue.editions.compactMap { $0.kind(table.kind) }.reversed())
         comment = ([table.kind] + (kinds.first.map { [$0.labels.all] } ?? [])).joined(separator: ": ")
-        let nameless = catalogue.kindsWithoutPersonsInFeed
-        isNameless = nameless.contains(table.kind)
+        isNameless = catalogue.kindsWithoutPersonsInFeed.contains(table.kind)
         for slot in table.slots {
             let path = kinds.lazy.flatMap(\.fields).first { $0.placement == .person(slot: slot) }?.path ?? ""
             let group = path.split(separator: ".").dropLast().joined(separator: ".")
@@ -56,18 +53,12 @@ struct FeedTable {
                 continue
             }
             let isSet = column.storage == .textSet
-            // The other card would lead to the person.
-            var isWithheld = false
-            if case .reference(let named) = field.type {
-                isWithheld = named.isEmpty ? isNameless : named.contains { nameless.contains($0) != isNameless }
-            }
-            facts.append(Fact(form: form, isSet: isSet, isWithheld: isWithheld))
-            let meaning = field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")
+            facts.append(Fact(form: form, isSet: isSet))
             let isTaken = columns.contains { $0.name == column.name } || ["page", "line"].contains(column.name)
             columns.append(
                 Column(
                     name: column.name + (isTaken ? "_" : ""), type: form.type + (isSet ? "[]" : ""),
-                    comment: isWithheld ? Self.empty : meaning))
+                    comment: field.labels.all + (field.codeList.map { ". List \($0) of esep.code" } ?? "")))
         }
     }
 
@@ -106,7 +97,6 @@ struct FeedTable {
             cells += card.persons.map { isNameless ? nil : $0.map { numbering.number(of: String($0.number)) } }
             for (fact, value) in zip(facts, card.facts) {
                 guard let fact else { continue }
-                let value = fact.isWithheld ? .absent : value
                 cells.append(fact.isSet ? fact.form.array(value, numbering) : fact.form.text(value, numbering))
             }
             rows.append(cells)
