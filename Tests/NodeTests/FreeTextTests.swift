@@ -165,6 +165,13 @@ struct FreeTextTests {
         _ = try await data.matters.go(on: .unblock, end, Self.officer)
         let restored = try await service.record(try #require(found.last).number, caller: Self.officer).bytes
         #expect(String(decoding: restored, as: UTF8.self).contains("Әбдірахманов Қайрат"))
+
+        var whole = block
+        whole.keptTexts = []
+        let second = try await data.matters.begin(.block, whole, Self.officer).matter
+        _ = try await data.matters.go(on: .destroy, .init(verb: "destroy", matter: second, act: act), Self.officer)
+        #expect(try await !shown().joined().contains("Әбдірахманов Қайрат"))
+        #expect(try await data.plans.plan(request, Self.officer).records.count == 1, "its bytes are still in the log")
         try await nodes.close()
     }
 }
