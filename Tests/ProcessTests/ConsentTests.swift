@@ -64,6 +64,34 @@ extension ProcessTests {
             #expect(try officers[0].run(step, at: centre.seat).status == 3)
             #expect(try officers[1].run(["approve", "2"], at: centre.seat).status == 0)
             try untilTrue("the list has the corrected person") { try list().contains("Серіков") }
+
+            let number = try #require(try centre.seat.json(["record", "show", verdict])["number"].text)
+            let find = ["person", "find", "--iin", "900101300017", "--basis", "case 1", "--purpose", "check"]
+            let subject = try #require(try centre.seat.json(find)["subjects"].list.first?["subject"].text)
+            _ = try centre.seat.done(["person", "part", number, "--of", subject, "--basis", "letter 1"])
+            try untilTrue("the list has lost the owner of the stolen papers") { try !list().contains("Серіков") }
+        }
+
+        @Test func aTransferIsAllowedOnlyToItsRecipientAndACorrectionLiftsNoBar() throws {
+            let transfer = try desk.open("XB-1", ["purpose": "Әбдірахманов Қайрат туралы сұрау"])
+            let bar = try desk.open("XS-1", ["status": "BARRED", "state": "TR"])
+            try wait(for: "PROPOSED", of: bar, at: centre)
+            try centre.done(bar, "outcome=CONFIRMED")
+            try centre.done(transfer, "outcome=ALLOWED")
+            let block = ["personal", "block", "--record", transfer, "--keep-text", transfer, "--ground", "94-V/24/1/4"]
+            for command in [block, ["personal", "unblock", "1"]] {
+                _ = try centre.seat.done(command + Self.act)
+                #expect(try centre.state(transfer) == "ALLOWED", "a cleaned text reopens nothing")
+            }
+            for (card, values) in [(transfer, ["state=TR", "recipient=Other"]), (bar, ["act_no=77"])] {
+                _ = try centre.seat.done(
+                    ["record", "correct", card, "--reason", "ERR"] + values.flatMap { ["--set", $0] })
+            }
+            try wait(for: "PROPOSED", of: bar, at: centre)
+            #expect(try centre.state(transfer) == "ASKED")
+            #expect(try centre.seat.run(["desk", "letter", transfer]).errors.contains("no letter"))
+            let barred = try centre.take(transfer, "outcome=ALLOWED")
+            #expect(barred.status == 1 && barred.errors.contains("a law prohibits"), "\(barred)")
         }
 
         @Test func aBlockedRecordIsNeitherCorrectedNorCancelled() throws {
