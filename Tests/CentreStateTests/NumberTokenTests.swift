@@ -5,6 +5,7 @@ import Law
 import Reports
 import Storage
 import Testing
+import Wire
 
 /// Numbers of cases in the rows that the centre derives.
 struct NumberTokenTests {
@@ -83,26 +84,44 @@ struct NumberTokenTests {
         #expect(changes.map { [$0.former?.state, $0.present?.state] } == (state == "OLD" ? [["OLD", "ACCU"]] : []))
     }
 
-    @Test func aPersonWhoWasDestroyedAtLevelThreeKeepsOneEntryAndIsCountedOnce() throws {
+    /// - Parameter isDivided: true if release 4 has raised the level, and has given each later card a new subject.
+    @Test(arguments: [false, true], [1, 2])
+    func aPersonWhoWasDestroyedAtLevelThreeHasOneEntryAndIsCountedOnce(isDivided: Bool, persons: Int) throws {
         let fixture = try CentreFixture()
         let almaty = try fixture.seat("KZ-75")
         accuse(almaty, in: Self.number)
         convict(almaty, in: Self.number)
-        for document in ["W1", "W2"] {
+        func want(_ document: String, _ person: [(String, Value)]) throws {
             almaty.register(
-                "WN-1", document, [("wanted_ground", .text("INQ")), ("started", .day(Day(20_490)))] + Self.accused)
+                "WN-1", document, [("wanted_ground", .text("INQ")), ("started", .day(Day(20_490)))] + person)
+            try fixture.send(almaty)
         }
-        try fixture.send(almaty)
-        let person = try #require(try fixture.store.subjects.find(.iin("850707100017")).first)
-        try fixture.destroy(fixture.parts(of: person))
-        let plan = CountPlan(
-            kind: "WN-1", test: .always, accounted: nil, joins: [], measure: .distinctSubjects(slot: 1), groups: [])
+        for document in ["W1", "W2"] { try want(document, Self.accused) }
+        try want("W3", person(iin: "900101300017", "Ким", "Олег"))
+        let destroyed = try ["850707100017", "900101300017"].prefix(persons).flatMap {
+            try fixture.store.subjects.find(.iin($0))
+        }
+        try fixture.destroy(destroyed.flatMap(fixture.parts))
+        try want("W4", person(iin: "780512300014", "Омаров", "Болат"))
+        func wanted() throws -> [Int64] {
+            let plan = CountPlan(
+                kind: "WN-1", test: .always, accounted: nil, joins: [], measure: .distinctSubjects(slot: 1), groups: [])
+            return try fixture.store.count([plan]).1[0].map(\.value)
+        }
         let before = try fixture.store.accounts.list(limit: 99)
         try fixture.rewindToLevelThree()
+        if isDivided {
+            try fixture.damage("DELETE FROM party WHERE record NOT IN (SELECT MIN(record) FROM party GROUP BY subject)")
+        }
+        try fixture.raise(to: .fourth)
+        try fixture.finishDeferredWork()
+        #expect(try wanted() == [isDivided ? 4 : 3] && states(fixture).count == (isDivided ? 2 : 1))
         try fixture.raise()
         try fixture.finishDeferredWork()
-        #expect(try states(fixture) == ["CONV"] && fixture.store.accounts.list(limit: 99) == before)
-        #expect(try fixture.store.count([plan]).1[0].map(\.value) == [1])
         #expect(try fixture.store.check.accounts().holds)
+        // Nothing tells to which of two persons a card belongs.
+        guard !isDivided || persons == 1 else { return #expect(try wanted() == [4]) }
+        #expect(try wanted() == [3] && states(fixture) == ["CONV"])
+        #expect(try fixture.store.accounts.list(limit: 99) == before)
     }
 }
