@@ -48,7 +48,8 @@ def find_person(stage):
 
 def wanted_first(stage):
     """On a telephone, the first screen says that a man is wanted and whom to call, also among 14 namesakes."""
-    iin, surname, body = "850707100017", "Байғабылов", "Қостанай қаласының полиция басқармасы"
+    # Other scenarios register the IIN of the catalogue's examples under another name, which would make it doubtful.
+    iin, surname, body = "850707304220", "Байғабылов", "Қостанай қаласының полиция басқармасы"
     known = {"surname": surname, "name": "Ерлан", "patronymic": "Серікұлы", "identity_kind": "EST", "sex": "M",
              "citizenship": "KZ", "birth_place": {"country": "KZ"}}
     man = known | {"iin": iin, "birth_date": "1985-07-07"}
