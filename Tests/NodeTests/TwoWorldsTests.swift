@@ -118,8 +118,8 @@ private struct Life {
         let start = String(format: "%02d%02d%02d3", year, month, day)
         let iins = (1_000...1_010).lazy.compactMap { serial -> String? in
             let eleven = start + String(serial)
-            let digits = eleven.utf8.map { $0 - UInt8(ascii: "0") }
-            return Identification.checkDigit(ofFirstEleven: digits).map { eleven + String($0) }
+            let check = Identification.checkDigit(ofFirstEleven: Array(eleven.utf8))
+            return check.map { eleven + String(UnicodeScalar($0)) }
         }
         return [
             "iin": iins.first ?? "", "surname": String(names[number]), "name": "Қайрат",
@@ -185,7 +185,7 @@ private struct World {
         }
         _ = try await service.persons.accounts(AccountFilter(type: "3", limit: 100), caller: officer)
         for (number, _, card) in numbers where card.kind == "AD-1" || card.kind == "WN-1" {
-            try await correct(number, nodes)
+            try await correct(card.kind == "AD-1" ? "body" : "initiator", of: number, nodes)
         }
         for life in lives where life.cards.contains(where: { !$0.isSecret }) {
             let act = ActFields(number: "1-p", date: SystemClock.today.text, basis: "claim 1")
@@ -224,8 +224,8 @@ private struct World {
         _ = try await service.ask(ServiceCall(.disclosePerson, body: request.bytes, caller: officer))
     }
 
-    private func correct(_ number: String, _ nodes: JoinedNodes) async throws {
-        let changes = Array(#"{"sender_unit":"Кеңсе"}"#.utf8)
+    private func correct(_ path: String, of number: String, _ nodes: JoinedNodes) async throws {
+        let changes = Array(#"{"\#(path)":"Кеңсе"}"#.utf8)
         let outcome = try await nodes.service.correct(
             Correction(number: number, reason: "ERR", changes: changes), caller: officer)
         guard case .registered(let correction, _) = outcome else {
