@@ -24,8 +24,10 @@ struct DestroyedChainTests {
 
     init() async throws { nodes = try await JoinedNodes() }
 
+    /// Returns the example of a card, moved to the region of the node.
     private func example(_ kind: String) throws -> String {
         try #require(nodes.node.catalogue.newest.kind(kind)).example
+            .replacing("KZ-75", with: "KZ-39").replacing("1526384", with: "1519928")
     }
 
     private static func request(_ verb: String, matter: UInt64? = nil) -> PersonalChangeRequest {
