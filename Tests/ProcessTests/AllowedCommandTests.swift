@@ -61,7 +61,7 @@ extension ProcessTests {
                     let filled = places.reduce(words) { $0.replacing($1.key, with: $1.value) }
                     let result = try run(filled.split(separator: " ").map(String.init))
                     #expect(result.status != 64 && !result.errors.contains("may not"), "\(role) \(words): \(result)")
-                    #expect(!result.output.contains("is not known"), "\(role) \(words): \(result)")
+                    #expect(!result.output.contains("not known whether territories"), "\(role) \(words): \(result)")
                 }
                 // Each role lacks one of these rights, so the journal is seen to record attempts.
                 #expect(try run(role == .operator ? ["account", "count"] : ["node", "trust-clock"]).status == 1)

@@ -103,8 +103,8 @@ package struct PersonalDataOperations {
         return try await matters.go(on: .destroy, request, caller)
     }
 
-    /// Returns answers without what tells of blocked persons, unless the caller decides about them. Such answers are not
-    /// journaled. A search for a blocked person names the matter, so the matter must not name the records.
+    /// Returns answers without what tells of blocked persons, unless the caller decides about them. Such answers are
+    /// not journaled. A search for a blocked person names the matter, so the matter must not name the records.
     private func shown(
         _ matters: [PersonalMatterAnswer], to caller: Caller
     ) throws(NodeError) -> [PersonalMatterAnswer] {
