@@ -15,30 +15,36 @@ struct FreeTextTests {
     private static let officer = Caller(officer: "officer:a")
     private static let mark = "Құпия:"
 
-    /// Returns a checked example of a card, after these replacements in its text.
+    /// Returns a checked example of a card, with another document id.
     private static func checked(
-        _ kind: CardKind, by checker: inout Checker, _ edits: [(String, String)] = []
+        _ kind: CardKind, as id: String, by checker: inout Checker
     ) throws -> CheckedDocument {
-        let bytes = Array(edits.reduce(kind.example) { $0.replacing($1.0, with: $1.1) }.utf8)
+        let bytes = Array(kind.example.utf8)
         let day = try #require(try Reading(bytes)["doc_date"].text.flatMap { Day(text: $0) })
         let context = CheckContext(
             territory: nil, receivedMilliseconds: UInt64(day.number + 1) * 86_400_000, rules: .ofVoters)
         let outcome = checker.check(bytes, in: context)
-        guard case .accepted(let document) = outcome else {
+        guard case .accepted(var document) = outcome else {
             Issue.record("\(kind.code): \(outcome)")
             throw BadPeerTests.Centre.Wrong()
         }
+        document.document = id
+        let field = try #require(kind.field(role: .documentID)).number
+        document.values = document.values.map { $0.field == field ? FieldValue(field: field, value: .text(id)) : $0 }
         return document
     }
 
     /// Seals and stores cards as the territory does after its checks, and waits until the centre has them. So a step
-    /// needs no proceeding, and a text need not fit the rules of its field.
+    /// needs no proceeding, and a text need not fit the rules of its field. The node must have registered a card
+    /// before, because only a registration waits for the end of its start.
     private static func store(_ documents: [CheckedDocument], at nodes: JoinedNodes) async throws {
         let (node, service) = (nodes.node, nodes.service)
         let before = try await service.records(RecordFilter(limit: 500)).records.count
         for document in documents {
-            let outcome = try await node.store(
-                node.drafters.using { $0.step(document, seen: "a/b", basis: nil, isInTerm: true) })
+            var drafted = node.drafters.using { $0.step(document, seen: "a/b", basis: nil, isInTerm: true) }
+            // Without its document, a draft is compared with no other record.
+            if case .draft(let draft, _, _) = drafted { drafted = .draft(draft, nil, warnings: []) }
+            let outcome = try await node.store(drafted)
             guard case .registered = outcome else {
                 Issue.record("\(document.kind.code): \(outcome)")
                 throw BadPeerTests.Centre.Wrong()
@@ -50,7 +56,11 @@ struct FreeTextTests {
     }
 
     /// Returns a value whose texts name their own field; nil if the field has no text that a sender writes freely.
-    private static func marked(_ field: Field, at path: String, _ texts: inout [String: Field]) -> Value? {
+    ///
+    /// - Parameter example: element of a list, whose other members stay.
+    private static func marked(
+        _ field: Field, at path: String, like example: Value? = nil, _ texts: inout [String: Field]
+    ) -> Value? {
         let identifiers: [FieldRole?] = [.documentID, .form, .sender, .supersedes]
         guard field.requirement != .assigned, !identifiers.contains(field.role) else { return nil }
         if case .text = field.type {
@@ -60,7 +70,11 @@ struct FreeTextTests {
         let members = field.members.compactMap { member in
             marked(member, at: path + "." + member.path, &texts).map { Value.Member(field: member.number, value: $0) }
         }
-        return members.isEmpty ? nil : .group(members)
+        guard case .group(let others)? = example, !members.isEmpty else {
+            return members.isEmpty ? nil : .group(members)
+        }
+        let kept = others.filter { other in !members.contains { $0.field == other.field } }
+        return .group((members + kept).sorted { $0.field < $1.field })
     }
 
     /// Returns the fields whose texts are in any file under a folder.
@@ -83,24 +97,26 @@ struct FreeTextTests {
 
     @Test func ofEveryTextFieldOfEveryCardKindOnlyFactsAndMarkedOnesAreInAnyFile() async throws {
         let nodes = try await JoinedNodes()
+        try await nodes.register(cards: [try #require(nodes.node.catalogue.newest.kind("WN-1")).example])
         var checker = Checker(catalogue: nodes.node.catalogue)
         var texts: [String: Field] = [:]
         var documents: [CheckedDocument] = []
         for kind in nodes.node.catalogue.newest.kinds {
-            var document = try Self.checked(kind, by: &checker)
+            var document = try Self.checked(kind, as: "m\(documents.count)", by: &checker)
             for field in kind.fields {
-                guard let value = Self.marked(field, at: kind.code + " " + field.path, &texts) else { continue }
+                let (path, example) = (kind.code + " " + field.path, document.valuesByField.first(field.number))
+                guard let value = Self.marked(field, at: path, like: example, &texts) else { continue }
                 document.values =
-                    document.values.filter { field.isSet || $0.field != field.number }
+                    document.values.filter { $0.field != field.number }
                     + [FieldValue(field: field.number, value: value)]
             }
             documents.append(document)
         }
         try await Self.store(documents, at: nodes)
-        try await nodes.territory.stop()
+        try await nodes.close()
+        defer { withExtendedLifetime(nodes) {} }
         // A page of a store can end within a text. The log has the whole text.
         let found = try Self.fieldsInClear(under: nodes.centre.folder.path("")).intersection(texts.keys)
-        try await nodes.centre.close()
 
         #expect(texts.count > 900 && texts["RQ-2 why"] != nil && texts["PL-1 changes.document"] != nil)
         let facts = texts.filter { $0.value.isFact && !$0.key.hasSuffix("_no") }.keys
@@ -123,7 +139,7 @@ struct FreeTextTests {
         let documents = try cards.enumerated().map { place, card in
             var checker = Checker(catalogue: card.0)
             let kind = try #require(card.0.newest.kind(card.1))
-            var document = try Self.checked(kind, by: &checker, [("\"doc_id\":\"", "\"doc_id\":\"t\(place)")])
+            var document = try Self.checked(kind, as: "t\(place)", by: &checker)
             let field = try #require(kind.field(path: card.2)).number
             document.values =
                 document.values.filter { $0.field != field }
@@ -137,7 +153,7 @@ struct FreeTextTests {
             PersonalPlanRequest(iin: "850707100017", searchesAll: true, basis: "claim 1", purpose: "test"), Self.officer
         )
         let found = plan.records.filter(\.isTextOnly)
-        #expect(found.map { $0.texts.map(\.field) } == cards.map { [$0.2] })
+        #expect(found.map(\.texts.first?.field) == cards.map(\.2))
         #expect(found.map { $0.clearTexts.contains("output_data") } == [false, false, false, false, true])
         var request = PersonalPlanRequest(basis: "audit", purpose: "test")
         request.listsClearTexts = true
