@@ -23,7 +23,8 @@ struct ManualRightsTests {
         let hasPurpose =
             operation.row.query.contains { $0.name == "purpose" } || operation.row.example?["purpose"] != nil
         // The whole journal has numbers of subjects only. Who looked at one person is another right.
-        return hasPurpose && operation != .showJournal
+        // The feed has no names either. The manual warns of its rows.
+        return hasPurpose && ![.showJournal, .feedFacts].contains(operation)
     }
 
     /// - Parameter seen: what the manual says under "sees persons".
