@@ -69,7 +69,9 @@ struct FingerprintWork: CentreDuty {
         let (destroyed, others) = try subjects(of: matter)
         let persons = try persons(beside: destroyed)
         let unused = try others.union(former).filter(isUnused)
-        for subject in destroyed.union(unused).sorted() { try erase(subject) }
+        try apply.matters().keepingMeanings(in: try scopes(of: matter)) {
+            for subject in destroyed.union(unused).sorted() { try erase(subject) }
+        }
         try deleteTermsOfLevelThree()
         for members in persons { try keepTogether(members) }
         try apply.personLinker.grouping.settle(persons.flatMap(\.self).sorted(), by: nil)
@@ -96,6 +98,12 @@ struct FingerprintWork: CentreDuty {
             }
         }
         return (destroyed, Set(others))
+    }
+
+    /// Returns the scopes in which the records of a matter have account events, as the tables name them.
+    private func scopes(of matter: PersonalRegister.Matter) throws -> Set<AccountScope> {
+        let records = try RestrictionWork(apply: apply).records(of: matter).compactMap { try apply.describe($0.anchor) }
+        return Set(records.flatMap(\.claims).map { apply.sealed($0.scope) })
     }
 
     /// True if only destroyed data have stated what a subject says.

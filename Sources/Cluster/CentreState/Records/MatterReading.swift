@@ -16,7 +16,7 @@ struct MatterReading {
     /// Set of the tables with the subjects.
     var personSet: TableSet = .present
 
-    private var connection: Connection { reading.connection }
+    var connection: Connection { reading.connection }
 
     /// A person whom decisions name, with the other persons whom they mean.
     typealias Reach = (person: SubjectNumber, meaning: MatterPersons.Meaning)
@@ -42,7 +42,8 @@ struct MatterReading {
         let matter = try persons(of: scope)
         var facts = Facts(matter: self, scope: scope)
         return try strangers.map { person in
-            (person, try matter.meaning(of: person, type: scope.type) { try facts.of($0) })
+            if let kept = try keptMeaning(of: person, in: events) { return (person, kept) }
+            return (person, try matter.meaning(of: person, type: scope.type) { try facts.of($0) })
         }
     }
 
@@ -64,6 +65,7 @@ struct MatterReading {
         var own = MatterPersons()
         own.add(events, type: type)
         if own.candidates(for: person, type: scope.type).isEmpty { return .nobody }
+        if let kept = try keptMeaning(of: person, in: events) { return kept }
         var facts = Facts(matter: self, scope: scope, asking: (person, subject))
         return try persons(of: scope).meaning(of: person, type: scope.type) { try facts.of($0) }
     }
@@ -102,7 +104,7 @@ struct MatterReading {
         events.min { $0.day < $1.day }.flatMap { law.rules.type($0.scope.type, on: $0.day) }
     }
 
-    private func types(of scope: AccountScope) -> [String] { scope.isOfRecord ? [scope.type] : law.caseTypes }
+    func types(of scope: AccountScope) -> [String] { scope.isOfRecord ? [scope.type] : law.caseTypes }
 
     private func persons(of scope: AccountScope) throws -> MatterPersons {
         var persons = MatterPersons()
@@ -156,7 +158,7 @@ struct MatterReading {
         }
     }
 
-    private func subjects(of person: SubjectNumber, in scope: AccountScope) throws -> [SubjectNumber] {
+    func subjects(of person: SubjectNumber, in scope: AccountScope) throws -> [SubjectNumber] {
         try connection.rows(
             """
             SELECT DISTINCT party.subject FROM \(set.name("account_event")) AS event
