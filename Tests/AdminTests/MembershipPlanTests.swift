@@ -143,6 +143,19 @@ struct MembershipPlanTests {
         #expect(leader.why.contains("centre-3 must catch up first"))
     }
 
+    /// Regression: `EsepLearnerBehind` fired for a learner with a slow store, and the check called it 0 entries behind.
+    @Test func theCheckNamesALearnerThatLacksEntriesOrHasNotAppliedThem() {
+        func warnings(behind: UInt64, unapplied: UInt64) -> [String] {
+            var check = ClusterCheckAnswer(Self.group(), leader: 1)
+            check.describeLearners(Self.group(), behind: [4: behind], unapplied: [3: 5_000, 4: unapplied])
+            return check.warnings
+        }
+        #expect(warnings(behind: 1_000, unapplied: 1_000).isEmpty)
+        #expect(warnings(behind: 1_001, unapplied: 1_200) == ["The learner centre-4 is 1001 entries behind."])
+        let slow = "The learner centre-4 has not applied 1001 entries yet. Check its disk."
+        #expect(warnings(behind: 0, unapplied: 1_001) == [slow])
+    }
+
     @Test func aMemberOnCopiedFilesIsNotRestarted() throws {
         var group = Self.group()
         group.troubles[4] = "two processes run as centre-4"

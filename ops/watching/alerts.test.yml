@@ -50,7 +50,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: A learner of the centre is 5000 entries behind. A recovery from it would lose them.
+              summary: A learner of the centre has not applied 5000 entries. A recovery loses those that it lacks.
               manual: Second site
       - alertname: EsepLearnerUnreachable
         eval_time: 15m

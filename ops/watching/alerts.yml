@@ -49,7 +49,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "A learner of the centre is {{ $value }} entries behind. A recovery from it would lose them."
+          summary: "A learner of the centre has not applied {{ $value }} entries. A recovery loses those that it lacks."
           manual: Second site
 
       - alert: EsepMemberInTrouble

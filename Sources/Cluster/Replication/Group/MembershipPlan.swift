@@ -225,7 +225,13 @@ extension ClusterCheckAnswer {
     private static let learnerLag: UInt64 = 1_000
 
     /// Adds how far each learner is behind. A recovery from a learner loses what it lacks.
-    package mutating func describeLearners(_ known: MembershipPlan.Knowledge, behind: [ReplicaID: UInt64]) {
+    ///
+    /// - Parameters:
+    ///   - behind: entries that each member lacks.
+    ///   - unapplied: entries that each member has not applied, as the alert counts them.
+    package mutating func describeLearners(
+        _ known: MembershipPlan.Knowledge, behind: [ReplicaID: UInt64], unapplied: [ReplicaID: UInt64]
+    ) {
         for (place, member) in known.membership.members.enumerated() where !known.membership.isVoter(member) {
             let (name, lag) = (known.name(member), behind[member] ?? 0)
             verdicts[place].why += "; it is \(lag) entries behind"
@@ -233,6 +239,8 @@ extension ClusterCheckAnswer {
                 warnings.append("The learner \(name) is not connected, and is up to \(lag) entries behind.")
             } else if lag > Self.learnerLag {
                 warnings.append("The learner \(name) is \(lag) entries behind.")
+            } else if let count = unapplied[member], count > Self.learnerLag {
+                warnings.append("The learner \(name) has not applied \(count) entries yet. Check its disk.")
             }
         }
     }

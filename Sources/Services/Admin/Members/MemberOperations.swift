@@ -319,7 +319,13 @@ package struct MemberOperations {
         }
         let published = node.published
         let behind = published.followers.map { ($0.id, published.last.number - min(published.last, $0.match).number) }
-        check.describeLearners(known, behind: Dictionary(uniqueKeysWithValues: behind))
+        let unapplied = published.followers.map { follower in
+            let applied = peers.lastState(of: follower.id)?.applied.number ?? published.applied.number
+            return (follower.id, published.applied.number - min(published.applied.number, applied))
+        }
+        check.describeLearners(
+            known, behind: Dictionary(uniqueKeysWithValues: behind),
+            unapplied: Dictionary(uniqueKeysWithValues: unapplied))
         let crowded = try NodeError.translating { () throws(StorageError) in try store.subjects.crowded() }
         if let number = crowded.map({ ConfirmedNumber($0).text }) {
             check.warnings.append(
