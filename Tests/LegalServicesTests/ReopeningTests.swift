@@ -21,12 +21,12 @@ struct ReopeningTests {
         let opening: String
         var named: [String] = []
 
-        init(_ code: String, _ edits: [(String, String)] = []) throws {
+        init(_ code: String, _ edits: [(String, String)] = [], without path: String = "") throws {
             var examples = ProceedingCards(try catalogue.get())
             let edition = examples.catalogue.newest
             let kind = try #require(edition.proceedings.first { $0.code == code }.flatMap { edition.kind($0.opening) })
             _ = try examples.addExample(kind.code, on: today, edits)
-            var values = examples.cards[0].values
+            var values = Values(examples.cards[0].values.all.filter { $0.field != kind.field(path: path)?.number })
             cards = ProceedingCards(examples.catalogue)
             for field in kind.fields {
                 guard case .reference(let kinds) = field.type, let other = kinds.first, other != kind.code else {
@@ -58,9 +58,12 @@ struct ReopeningTests {
 
     /// Returns the proceeding after a step to each state, by the shortest way.
     private static func ends(of code: String) throws -> [Matter] {
-        let openings: [[(String, String)]] =
-            [[]] + (code == "OUTCOME" ? ["OBJECTION", "BARRED"] : []).map { [("\"REQUIRED\"", "\"\($0)\"")] }
-        var left = try openings.map { try Matter(code, $0) }
+        var left = [try Matter(code)]
+        // These proceedings can begin in other states than their examples do.
+        if code == "CASEFILE" { left.append(try Matter(code, without: "archived_on")) }
+        if code == "OUTCOME" {
+            left += try ["OBJECTION", "BARRED"].map { try Matter(code, [("\"REQUIRED\"", "\"\($0)\"")]) }
+        }
         var ends: [String: Matter] = [:]
         while !left.isEmpty {
             let before = left.removeFirst()
@@ -86,13 +89,14 @@ struct ReopeningTests {
             let before = try end.found
             let (last, state) = (before.state.last, before.state.state.code)
             let stays = proceeding.neverReopened.contains(state)
+            let fixed = stays ? try Self.fixedFields(of: before.record(of: last), end.cards.catalogue) : []
             // Letters read the opening card and the step. Only needs and the public list read other cards.
             let readsOthers = proceeding.step(for: last, in: before.edition)?.needs.isEmpty == false
             for card in [end.opening, last.name] + end.named {
                 let kind = try end.kind(of: card)
                 let isCovered = !stays && (readsOthers || !end.named.contains(card))
                 for field in kind.fields where !field.isOfAct && field.isWritten {
-                    if stays, card == last.name, try Self.isRefused(field, of: card, in: end) { continue }
+                    if card == last.name, fixed.contains(field) { continue }
                     var changed = end
                     try changed.cards.correct(card, field, to: field.isSet ? nil : .unknown)
                     let after = try changed.found.state
@@ -109,12 +113,14 @@ struct ReopeningTests {
         }
     }
 
-    /// Returns true if intake refuses to clear or change a field of a step.
-    private static func isRefused(_ field: Field, of card: String, in matter: Matter) throws -> Bool {
-        let record = try #require(try Drafter.identity(named: card).flatMap { try matter.cards.record(of: $0) })
-        var document = try ProceedingCards.accepted(Array(record.kind.example.utf8), on: today, matter.cards.catalogue)
-        document.changes = [.set(field.number, .unknown)]
-        return document.fixedField(changedFrom: record.values.all) != nil
+    /// Returns the fields of a step that intake refuses to change.
+    private static func fixedFields(of step: ReadRecord, _ catalogue: Catalogue) throws -> [Field] {
+        var document = try ProceedingCards.accepted(Array(step.kind.example.utf8), on: today, catalogue)
+        let values = step.values.all
+        return step.kind.fields.filter { field in
+            document.changes = [.set(field.number, .unknown)]
+            return document.fixedField(changedFrom: values) != nil
+        }
     }
 
     /// Guards the list of the catalogue: these steps give a permission, or publish or destroy something.
