@@ -124,6 +124,18 @@ struct UnreadRecordTests {
         #expect(try fixture.store.unread.count() == 0 && fixture.store.unread.census().unread.count == 0)
     }
 
+    /// Regression: the warning ended, and the person stayed wanted.
+    @Test func aCancellationEndsTheSearchOfACardThatHasStoppedOpening() throws {
+        try Self.searchBegins(at: almaty, in: fixture)
+        #expect(try fixture.rows("SELECT 1 FROM account WHERE state = 'WANTED'").count == 1)
+        keys.lack([1])
+        try fixture.reopen()
+        almaty.amend(.cancel, "WN-1", record: ("MVD", "W1"), "W1-x", [Write(field: 0, place: 0, value: .flag(true))])
+        try fixture.send(almaty)
+        #expect(try fixture.rows("SELECT 1 FROM account WHERE state = 'WANTED'") == [])
+        #expect(try fixture.rows("SELECT 1 FROM account WHERE state = 'CANCELLED'").count == 1)
+    }
+
     @Test func belowTheFifthLevelTheCardIsNamedWithoutARow() throws {
         let old = try CentreFixture(at: .fourth, opening: keys)
         keys.lack([1])

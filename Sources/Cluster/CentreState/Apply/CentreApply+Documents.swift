@@ -5,6 +5,7 @@ import Roles
 import Storage
 import TerritoryShard
 import Vault
+import Wire
 
 /// Applies documents.
 extension CentreApply {
@@ -144,7 +145,7 @@ extension CentreApply {
         try PersonalWork(apply: self).closeRewritten(in: added, of: &record)
         added = added.closed(by: record.closure)
         try PersonalWork(apply: self).closeLate(added)
-        try unread.note(record.documents + [added], of: anchor)
+        let isUnread = try unread.note(record.documents + [added], of: anchor)
         try sharing.sendToHolders(added, opens: opens, author: author, to: record)
         var counted = (day: record.day, territory: record.territory)
         if opens, record.documents.allSatisfy({ !$0.entry.act.opens || added.rank < $0.rank }) {
@@ -162,10 +163,19 @@ extension CentreApply {
             findings += try settle(
                 changed, anchor: anchor, at: entry.at, number: number, territory: counted.territory,
                 previous: previous, place: record.documents.count)
+            if isUnread, changed.isCancelled, level >= .fifth { try cancelAccounts(ofUnread: changed, anchor, number) }
             try blocks.noteCorrected(
                 changed, anchor: anchor, id: place.id, former: persons, place: record.documents.count)
         }
         return DocumentReceipt(confirmed: serial, findings: findings)
+    }
+
+    /// Cancels the account entries that a record opened while it could still be read. Without its person, the previous
+    /// version has no claims, so `settle` does not know that these entries exist.
+    private func cancelAccounts(ofUnread record: DescribedRecord, _ anchor: Int64, _ number: Serial) throws {
+        try accounts.update(
+            record, anchor: anchor, number: number, subjects: try subjects(of: anchor),
+            formerScopes: record.claims.map(\.scope))
     }
 
     /// Gives a record the number of its opening. After a loss at the centre, a correction can arrive first. The record
