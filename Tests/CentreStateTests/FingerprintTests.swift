@@ -83,7 +83,7 @@ struct FingerprintTests {
         try Self.expectSound(fixture)
     }
 
-    /// One card has no IIN, and another one was corrected.
+    /// Cards of which one has no IIN, and another one was corrected.
     @Test func nothingIsLeftOfThePersonAndTheFiguresStay() throws {
         try register("W1")
         try register("W2", StatedPerson("Дәуренов Алан Бекзатұлы"))

@@ -4,7 +4,7 @@
 /// a number, which names the acts. Every caller gets their count in the header `Esep-Blocks`.
 package struct AccountListAnswer: ContractValue {
     package var entries: [AccountAnswer]
-    /// All acts in force that block persons. They are the same whatever the filter: a list must not tell in which
+    /// Acts in force that block persons. They are the same whatever the filter: a list must not tell in which
     /// account or state a blocked person is.
     package var blocks: [RestrictionAnswer]
     private var namesBlocks: Bool

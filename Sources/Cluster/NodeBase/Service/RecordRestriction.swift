@@ -31,8 +31,8 @@ extension ReadRecord {
         }
     }
 
-    /// True if the last person of a record is destroyed. Courts publish their acts under the numbers of case and act, so
-    /// these would name the person. A card that describes nobody and continues another one loses them with its text.
+    /// True if the last person of a record is destroyed. Courts publish their acts under the numbers of case and act,
+    /// so these would name the person. A card that describes nobody and continues another one loses them with its text.
     private static func isLeftByAll(
         _ documents: [ReadDocument], _ destroyed: [PersonalRegister.Matter], _ kind: CardKind
     ) -> Bool {
