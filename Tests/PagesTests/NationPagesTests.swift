@@ -107,7 +107,7 @@ struct NationPagesTests {
         let node = PreparedNode([.listAccounts: .values([changed])])
         let session = NationSession(node: node, language: .en, login: "upgrade")
         let list = try await session.send("accounts/{type}", Self.reasons, names: ["type": "changed"])
-        #expect(node.questions[0].query == Self.reasons.merging(["changed": "true"]) { $1 })
+        #expect(node.questions[0].query == Self.reasons.merging(["changed": "true", "blocks": "true"]) { $1 })
         #expect(list.html.contains("Ахметов Ержан") && list.html.contains("→"))
         let form = try await session.open("conflicts", "conflicts?divided=true").html
         #expect(form.contains("<option value=\"true\" selected>"))
