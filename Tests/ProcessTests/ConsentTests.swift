@@ -94,6 +94,18 @@ extension ProcessTests {
             #expect(barred.status == 1 && barred.errors.contains("a law prohibits"), "\(barred)")
         }
 
+        @Test func aRegistrarCannotFreeASuspendedUserByChangingTheCard() throws {
+            let card = try desk.open("IX-2", [:])
+            try wait(for: "ASKED", of: card, at: centre)
+            try centre.done(card, "outcome=ACTIVE")
+            try centre.done(card, "outcome=SUSPENDED", "why=Босатылды")
+            try wait(for: "SUSPENDED", of: card, at: desk)
+            let cancel = ["record", "cancel", card, "--reason", "ERR"]
+            for refused in [try correct(card, "user=MVD-KZ-75"), try desk.seat.run(cancel)] {
+                #expect(refused.status != 0 && refused.errors.contains("must stay"), "\(refused)")
+            }
+        }
+
         @Test func aBlockedRecordIsNeitherCorrectedNorCancelled() throws {
             let card = try desk.open("CT-1", ["doc_id": "verdict"])
             try untilTrue("the centre has the card") { try centre.seat.run(["record", "show", card]).status == 0 }

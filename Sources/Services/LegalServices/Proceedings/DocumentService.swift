@@ -181,9 +181,13 @@ extension DocumentService {
         let now = now()
         let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))
         let opening = amendment.record.documents[0].at
+        let keys = try fixedKeys(of: amendment.record)
         let drafted = drafters.using { drafter -> Drafter.Drafted in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check($0, kind: nil, sender: caller.sender, region: amendment.region, receivedMilliseconds: now)
+            }
+            if case .success(let document) = checked, let problem = document.problem(changing: keys) {
+                return .refused([problem])
             }
             switch checked {
             case .failure(let refusal): return .refused(refusal.problems)

@@ -11,11 +11,9 @@ extension ReadRecord {
         restrictionsOfPersons.first { $0.state == PersonalRegister.State.blocked.rawValue }.map(Problem.blocked)
     }
 
-    /// Refusal of an officer's correction of a card by which a sender has asked or declared something in a proceeding,
-    /// under a signature; nil for other records.
-    var problemOfUnsignedCorrection: Problem? {
-        isSigned && (edition.opensProceeding(kind.code) || edition.isStep(kind.code)) ? .signed : nil
-    }
+    /// Refusal of an officer's correction of a card that its sender has signed; nil for other records. An officer can
+    /// still cancel the card, because a wrong search must end while its sender is out of reach.
+    var problemOfUnsignedCorrection: Problem? { isSigned ? .signed : nil }
 
     /// True if a node has verified the sender's signature on the card that opened the record.
     var isSigned: Bool { unrestricted.documents.contains { $0.entry.act.opens && $0.isSigned } }
@@ -25,7 +23,41 @@ extension ReadDocument {
     var isSigned: Bool { opened.contains(where: \.isSigned) }
 }
 
+extension ProceedingStore {
+    /// Returns the fields by which checks find an opening card, if its last step is never reopened. With another value,
+    /// or without the card, a suspended user would pass the check again.
+    func fixedKeys(of record: ReadRecord) throws(NodeError) -> [Field] {
+        guard record.edition.opensProceeding(record.kind.code), let state = try proceeding(openedBy: record)?.state,
+            !state.steps.isEmpty, state.proceeding.neverReopened.contains(state.state.code)
+        else { return [] }
+        return record.kind.fields.filter { field in
+            if case .reference = field.type { return false }
+            return field.isKey && !record.kind.writtenNumbers.contains(field.number)
+        }
+    }
+}
+
+extension CheckedDocument {
+    /// Returns the refusal of an amendment that takes the value of one of these fields away.
+    func problem(changing keys: [Field]) -> Problem? {
+        keys.first { key in act == .cancellation || changes.contains { $0.field == key.number } }.map(Problem.fixed)
+    }
+}
+
 extension Problem {
+    fileprivate static func fixed(_ key: Field) -> Problem {
+        Problem(
+            code: "P001", path: key.path,
+            message: Labels(
+                en: "a decision of the proceeding depends on this card and this field, so they must stay",
+                kk: "шешім осы карточка мен осы өріске байланысты, сондықтан олар өзгеріссіз қалуы тиіс",
+                ru: "решение зависит от этой карточки и этого поля, поэтому они должны остаться"),
+            remedy: Labels(
+                en: "take a new step in the proceeding, or hand in a new card",
+                kk: "іс жүргізуде жаңа қадам жасаңыз не жаңа карточка тапсырыңыз",
+                ru: "сделайте новый шаг в производстве или передайте новую карточку"))
+    }
+
     fileprivate static func blocked(by block: RestrictionAnswer) -> Problem {
         Problem(
             code: "V011", path: "supersedes",
