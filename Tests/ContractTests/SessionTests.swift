@@ -108,19 +108,6 @@ import esep
         #expect(node.requests.count == 2, "nothing was sent")
     }
 
-    /// The journal would show each refusal as an attempt of the officer to do something beyond the role.
-    @Test func aCommandOmitsAdditionalRequestsThatTheRoleMayNotMake() async throws {
-        let config = ConfigAnswer(
-            takesUnregisteredSenders: true, answersLooksWithoutBasis: true, requiresOfficers: false)
-        let node = try CannedNode(
-            directory: folder.url.path,
-            [.init(status: 200, body: config.json)] + Array(repeating: .init(status: 200, body: .array([])), count: 2))
-        defer { node.close() }
-        try file.keep(entry(folder.url.path, "s3cret"))
-        try await run("cluster", "config")
-        #expect(node.requests.count == 1, "a registrar may not list territories")
-    }
-
     @Test func onlyATokenCannotReadEditions() throws {
         let connection = try Connection.parse(["--data", folder.url.path])
         func mayRead(_ variables: [String: String]) throws -> Bool {

@@ -160,8 +160,9 @@ struct PersonalActTests {
             PersonalPlanRequest(matter: blocked.matter, basis: "request 1", purpose: "test"),
         ] {
             let plan = try await data.plans.plan(request, caller)
-            #expect(plan.records.map(\.number) == blocked.records && plan.records.first?.restrictions.count == 1)
-            #expect(plan.records.map(\.kind) == [isShown ? "WN-1" : ""])
+            #expect(plan.records.map(\.number) == (isShown ? blocked.records : []))
+            #expect((isShown ? plan.records.first?.restrictions : plan.blocks)?.count == 1)
+            #expect(plan.records.map(\.kind) == (isShown ? ["WN-1"] : []))
             #expect(plan.persons.count == (isShown ? 1 : 0) && plan.records.flatMap(\.texts).isEmpty != isShown)
         }
         let call = ServiceCall(.showPersonal, names: ["matter": String(blocked.matter)], caller: caller)

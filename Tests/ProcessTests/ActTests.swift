@@ -26,7 +26,7 @@ extension ProcessTests {
             }
             #expect(try bench.codes(seat, bench.documents[0]) == ["V003"], "an unsigned document was taken")
             #expect(try bench.codes(seat, bench.signed(0)) == [])
-            let number = try #require(try seat.json(["record", "list"])["records"][0]["provisional"].text)
+            let number = try #require(try seat.done(["record", "list", "--json"]).lines.first?["provisional"].text)
             let changed = try seat.run(["record", "correct", number, "--set", "victims_count=2", "--reason", "ERR"])
             #expect(changed.status != 0 && changed.errors.contains("only a signed card"), "\(changed)")
             let tampered = bench.signed(1).replacing("\"unit\":\"OFFENCE\"", with: "\"unit\":\"CASE\"")
