@@ -84,7 +84,7 @@ struct DestroyedChainTests {
         _ = try await nodes.node.submit(Array(fine.utf8), kind: nil, caller: Self.officer)
         try await nodes.centre.until("the centre has the fine") { try await self.numbers()["AD-1"] != nil }
 
-        // Somebody may also know the numbers that the court has published.
+        // Start from the numbers that the court has published, too.
         let chain = Chain(nodes, roles: OfficerRole.allCases)
         let answers = try await chain.answers(from: [Self.iin] + Self.values.prefix(2))
         #expect(answers.contains("Тәуелсіздік") && answers.contains("AC-592") && answers.contains("\"destroyed\""))
