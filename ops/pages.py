@@ -3,6 +3,7 @@
 usage: pages.py [--short | --list | SCENARIO...]    ESEP_PROGRAM names the program. `ops/pages` prepares the rest.
 """
 
+import importlib
 import os
 import pathlib
 import signal
@@ -13,6 +14,13 @@ import traceback
 
 from browser import clerk, jobs, looks, nation
 from browser.stage import Stage
+
+# A file `browser/job_case_file.py` with a function `scenario` is the scenario `case-file`. It counts its clicks with
+# `Stage.job`.
+JOBS = {
+    file.stem.removeprefix("job_").replace("_", "-"): importlib.import_module("browser." + file.stem).scenario
+    for file in sorted((pathlib.Path(__file__).parent / "browser").glob("job_*.py"))
+}
 
 SCENARIOS = {
     "1": clerk.by_keyboard,
@@ -37,6 +45,7 @@ SCENARIOS = {
     "20": jobs.known_number,
     "21": jobs.report_forms,
     "22": nation.wanted_first,
+    **JOBS,
     "budgets": looks.budgets,
     "paper": clerk.paper,
     "pictures": looks.pictures,
@@ -47,30 +56,33 @@ SHORT = ["1", "4", "9", "budgets", "paper"]
 def run(stage, name):
     """Runs one scenario. Returns true if it holds. After a failure, the page and its picture stay in the folder."""
     scenario, begun = SCENARIOS[name], time.monotonic()
+    stage.jobs.clear()
     try:
         note = scenario(stage)
-        print(f"{name:>8}  holds in {time.monotonic() - begun:.0f} s  {scenario.__doc__}", flush=True)
+        print(f"{name:>11}  holds in {time.monotonic() - begun:.0f} s  {scenario.__doc__}", flush=True)
+        if stage.jobs:
+            print(f"{'':>13}clicks: {', '.join(stage.jobs)}", flush=True)
         if note:
-            print(f"{'':>10}{note}", flush=True)
+            print(f"{'':>13}{note}", flush=True)
         return True
     except Exception as error:
-        print(f"{name:>8}  FAILS  {scenario.__doc__}\n{'':>10}{error}", flush=True)
+        print(f"{name:>11}  FAILS  {scenario.__doc__}\n{'':>13}{error}", flush=True)
         if not isinstance(error, AssertionError):
             traceback.print_exc()
     try:
         window, path = stage.current, f"{stage.folder}/scenario-{name}"
         window.picture(path + ".png")
         pathlib.Path(path + ".html").write_text(window.driver.page_source)
-        print(f"{'':>10}the page: {window.address}, {path}.png and .html", flush=True)
+        print(f"{'':>13}the page: {window.address}, {path}.png and .html", flush=True)
     except Exception as error:  # The browser itself may be what failed.
-        print(f"{'':>10}no picture: {error}", flush=True)
+        print(f"{'':>13}no picture: {error}", flush=True)
     return False
 
 
 def main(names):
     if names == ["--list"]:
         for name, scenario in SCENARIOS.items():
-            print(f"{name:>8}  {scenario.__doc__}")
+            print(f"{name:>11}  {scenario.__doc__}")
         return 0
     if names == ["--short"]:
         names = SHORT

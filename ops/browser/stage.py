@@ -1,10 +1,12 @@
 """Centre and territory with training accounts, and the browser in which the officers sign in."""
 
+import contextlib
 import itertools
 import json
 import shutil
 import time
 import urllib.parse
+from collections.abc import Iterator
 
 from browser.window import Window
 from nodes import TODAY, Cluster, one_time_code, wait_until
@@ -37,6 +39,8 @@ class Stage:
         self.cookies, self.windows, self.periods = {}, {}, {}
         self.seeds = itertools.count(100)
         self.officer = self.current = None
+        # Clicks of the jobs in the present scenario, such as "registrar 5".
+        self.jobs: list[str] = []
         self.month = str(TODAY)[:7]
 
     def add(self, login, role, territory=None):
@@ -79,6 +83,25 @@ class Stage:
             self.sign_in(window, officer)
             self.cookies[officer] = window.driver.get_cookies()
         return window
+
+    @contextlib.contextmanager
+    def job(self, officer: str | None, clicks: int, start: str | None = None) -> Iterator[Window]:
+        """Begins at an officer's desk, and demands that the block takes exactly so many clicks on links and buttons.
+
+        Answers in fields are no clicks. Without an officer, a visitor begins at the address `start`.
+        """
+        window = self.become(officer) if officer else self.window()
+        if not officer:
+            window.driver.delete_all_cookies()
+            self.officer = None
+        window.open(start or self.address())
+        window.clicks = made = []
+        try:
+            yield window
+        finally:
+            window.clicks = None
+        assert len(made) == clicks, f"the job takes {len(made)} clicks, not {clicks}: {' > '.join(made)}"
+        self.jobs.append(f"{officer or 'visitor'} {clicks}")
 
     def sign_in(self, window, officer):
         """Fills in the sign-in form of the present page, and sends it."""

@@ -75,6 +75,8 @@ class Window:
         service = webdriver.ChromeService(os.environ.get("CHROMEDRIVER", "/usr/bin/chromedriver"), env=environment)
         self.driver = webdriver.Chrome(options, service)
         self.driver.set_page_load_timeout(60)
+        # Texts of the links and buttons that were clicked in the present job; None outside a job.
+        self.clicks: list[str] | None = None
         self.resize(1280)
 
     def close(self):
@@ -92,6 +94,7 @@ class Window:
     # Pages
 
     def open(self, address):
+        assert self.clicks is None, f"an officer types no address in a job, but needs a link to {address}"
         self.driver.get(address)
 
     @property
@@ -137,9 +140,25 @@ class Window:
 
     def press(self, selector):
         """Clicks a link or button that loads a page."""
+        self.leave(lambda: self.click(selector))
+
+    def click(self, selector: str) -> None:
+        """Clicks a link, a button or the title of a folded part. A job counts the click."""
         button = self.one(selector)
-        self.script("arguments[0].scrollIntoView({block: 'center'})", button)
-        self.leave(button.click)
+        name = self.script("arguments[0].scrollIntoView({block: 'center'}); return arguments[0].textContent", button)
+        if self.clicks is not None:
+            self.clicks.append(" ".join(name.split())[:40])
+        button.click()
+
+    def reload_until(self, selector: str) -> None:
+        """Reloads the page until it has an element, because another node needs a moment. A job counts no click."""
+
+        def has_element() -> bool:
+            if not self.all(selector):
+                self.leave(self.driver.refresh)
+            return bool(self.all(selector))
+
+        self.until(f"the page has {selector}", has_element, 60)
 
     def type(self, selector, text):
         field = self.one(selector)
