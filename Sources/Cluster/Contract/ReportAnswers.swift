@@ -125,6 +125,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
         package var note: String
         /// Differences from the filing before; absent if there are none.
         @OptionalMember package var changes: [Change]
+        /// Position of the log at which the filed figures were counted.
+        @OptionalMember package var position: UInt64? = nil
 
         package init(revision: UInt64, act: String, date: String, note: String, changes: [Change] = []) {
             self.revision = revision
@@ -180,6 +182,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var sections: [String] = []
     /// The section that was asked for.
     @OptionalMember package var section: ReportSection? = nil
+    /// Difference to today; absent unless the request names a position. All other members describe that position.
+    @OptionalMember package var recount: ReportRecount? = nil
 
     package init(
         form: String, name: String, period: String, edition: String, position: UInt64, moment: String,
