@@ -46,6 +46,31 @@ import Testing
         #expect(try part("xl/styles.xml").contains("numFmtId=\"49\""))
     }
 
+    @Test func aSheetHasItsPageSetupAndATabThatSpreadsheetsAccept() throws {
+        var format = WrittenSheet.Format()
+        (format.hasBorders, format.decimals) = (true, 1)
+        var sheet = WrittenSheet(name: "Разрез: статьи / части [все], которые есть")
+        sheet.rows = [
+            .init([.init(.text("Итого"), width: 2), .init(.text("в %"))], height: 500),
+            .init([.init(.number("1234.5"), format)]),
+        ]
+        sheet.rows[1].beginsPage = true
+        (sheet.repeatedRows, sheet.footnote, sheet.pageNumber) = (0..<1, "1 & 2", "Page {page} of {pages}")
+        let file = try ZipFile(WorkbookWriter.bytes(of: [sheet, sheet]))
+        let read = try #require(try Workbook(file)).sheets
+        #expect(read.map(\.name) == ["Разрез  статьи   части  все , к", "2 Разрез  статьи   части  все ,"])
+        #expect(read[0].rows[0].texts == ["Итого", "", "в %"])
+        let parts = try ["xl/worksheets/sheet1.xml", "xl/workbook.xml", "xl/styles.xml"].map {
+            String(decoding: try #require(try file.part($0, limit: 1 << 20)), as: UTF8.self)
+        }.joined()
+        for markup in [
+            "<mergeCell ref=\"A1:B1\"/>", "ht=\"409\"", "<brk id=\"1\"", "'!$1:$1<", "formatCode=\"#,##0.0\"",
+            "1 &amp;&amp; 2&amp;R&amp;8 Page &amp;P of &amp;N", "paperSize=\"9\"",
+        ] {
+            #expect(parts.contains(markup), "\(markup)")
+        }
+    }
+
     @Test func textIsReadFromSharedAndInlineStringsAndFormulas() throws {
         let row = #"<row r="1"><c r="A1" t="s"><v>1</v></c><c r="C1" t="inlineStr"><is><t>Ә &amp; Б</t></is></c>"#
         let formula = #"<c r="D1" t="str"><f>A1</f><v>in_x000A_two</v></c></row>"#

@@ -1,8 +1,8 @@
 package import Law
 import Sheets
 
-/// Workbook to fill in with cards of one kind. The columns that every card needs come first, and one row is an example.
-/// The reader of tables takes the saved workbook as it is.
+/// Workbook to fill in with cards of one kind. The columns that every card needs come first and are shaded, and one
+/// row is an example. The reader of tables takes the saved workbook as it is.
 package struct CardWorkbook {
     private struct Column {
         var path: String
@@ -46,12 +46,13 @@ package struct CardWorkbook {
             if !column.field.isSet { lists[column.field.type] = offered }
             return offered
         }
+        writer.shadedColumns = columns.count { kind.field(path: $0.path)?.requirement == .required }
         writer.add(columns.map { .text($0.heading) })
         writer.add(columns.map { .text($0.path == id ? mark : $0.example) })
         return writer.bytes(sheet: kind.code)
     }
 
-    /// The kind of the card is no column: a person chooses it beside the file.
+    /// The kind of the card is no column: the name of the sheet says it.
     private func columns() -> [Column] {
         var columns: [Column] = []
         for field in kind.fields where Self.isWritable(field) && field.role != .form {

@@ -29,19 +29,39 @@ package struct WorkbookDocuments: Sendable {
             // The clerk does not see hidden sheets and columns, and so does not mean to submit them.
             let rows = sheet.isHidden ? [] : sheet.rows.prefix(TableHead.searchedRows).map(sheet.shown)
             if firstRows.isEmpty { firstRows = rows }
+            var kind = tables.kind
             let head: TableHead?
-            do throws(FileProblem) { head = try TableHead(in: rows, known) } catch { throw error.inSheet(sheet.name) }
+            do throws(FileProblem) {
+                if kind == nil, Self.namesKind(sheet, above: rows, known, in: tables.catalogue) { kind = sheet.name }
+                let own = kind == tables.kind ? known : Headings(catalogue: tables.catalogue, kind: kind)
+                head = try TableHead(in: rows, own)
+            } catch {
+                throw error.inSheet(sheet.name)
+            }
             guard let head else {
                 passedOver.append(sheet.name)
                 continue
             }
-            let reader = TableReader(head: head, kind: tables.kind, leavesOutEmptyCells: true)
+            let reader = TableReader(head: head, kind: kind, leavesOutEmptyCells: true)
             var documents = TableDocuments(reader: reader, sheet: sheet.name, tables, language: language)
             documents.hiddenColumns = sheet.hiddenHeadings(inLine: head.line)
             self.tables.append((sheet, documents))
         }
         guard !self.tables.isEmpty else {
             throw passedOver.isEmpty ? FileProblem.noCards : .noHeader(kind: tables.kind, in: firstRows)
+        }
+    }
+
+    /// True if the name of a sheet is a card kind, as in `CardWorkbook`, and its rows do not name their own kinds.
+    private static func namesKind(
+        _ sheet: Workbook.Sheet, above rows: [SheetRow], _ known: Headings, in catalogue: Catalogue
+    ) -> Bool {
+        guard catalogue.findLast({ $0.kind(sheet.name) }) != nil else { return false }
+        do throws(FileProblem) {
+            _ = try TableHead(in: rows, known)
+            return false
+        } catch {
+            return error.remedy == FileProblem.noKindColumn.remedy
         }
     }
 

@@ -49,10 +49,14 @@ package struct OfficialPaper: Sendable {
 
     private static let name = Labels(en: "Name and post", kk: "Аты-жөні, лауазымы", ru: "Ф. И. О., должность")
     private static let ownSignature = Labels(en: "Signature", kk: "Қолы", ru: "Подпись")
-    private static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
-    private static let day = Labels(en: "Date", kk: "Күні", ru: "Дата")
-    private static let from = Labels(en: "From", kk: "Кімнен", ru: "От кого")
-    private static let to = Labels(en: "To", kk: "Кімге", ru: "Кому")
+    package static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
+    package static let day = Labels(en: "Date", kk: "Күні", ru: "Дата")
+    package static let from = Labels(en: "From", kk: "Кімнен", ru: "От кого")
+    package static let to = Labels(en: "To", kk: "Кімге", ru: "Кому")
+    /// Names of the same lines on a certificate or an answer sheet.
+    package static let moment = Labels(en: "Date and time", kk: "Күні мен уақыты", ru: "Дата и время")
+    package static let issuedBy = Labels(en: "Issued by", kk: "Кім берді", ru: "Кем выдана")
+    package static let issuedTo = Labels(en: "Issued to", kk: "Кімге берілді", ru: "Выдана")
     /// Stands for the body of an officer who has none.
     package static let anyOffice = Labels(
         en: "authorised body for legal statistics and special accounts",

@@ -7,10 +7,10 @@ extension AnswerSheet {
             en: "Data about a person in the special accounts",
             kk: "Арнайы есепке алудағы адамға қатысты мәліметтер туралы анықтама",
             ru: "Справка о сведениях о лице в специальных учётах")
-        static let person = Labels(en: "Issued to", kk: "Кімге берілді", ru: "Выдана")
-        static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
-        static let office = Labels(en: "Issued by", kk: "Кім берді", ru: "Кем выдана")
-        static let day = Labels(en: "Date and time", kk: "Күні мен уақыты", ru: "Дата и время")
+        static let person = OfficialPaper.issuedTo
+        static let number = OfficialPaper.number
+        static let office = OfficialPaper.issuedBy
+        static let day = OfficialPaper.moment
         static let law = Labels(
             en: """
                 Everyone has the right to see the data held about him or her, free of charge (Law No. 510, Art. 9(4); \
