@@ -125,9 +125,11 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var facts: JSONValue = .null
     /// Digest of the cards as they are now, for the request of a step. Null below level 5.
     @OptionalMember package var restsOn: String? = nil
+    /// How the matter stands after cards that are no steps, as the public check says it.
+    @OptionalMember package var heading: HeadingAnswer? = nil
 
     private enum CodingKeys: String, CodingKey {
-        case line, law, isClosed, steps, grounds, next = "next_steps", facts, restsOn
+        case line, law, isClosed, steps, grounds, next = "next_steps", facts, restsOn, heading
     }
 
     package init(
@@ -139,6 +141,23 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
         self.steps = steps
         self.grounds = grounds
         self.next = next
+    }
+}
+
+/// Answer to the question how a matter stands, such as that an inspection is cancelled.
+package struct HeadingAnswer: PlainAnswer {
+    package var code: String
+    package var name: String
+    /// Day from which the answer holds.
+    package var since: String
+    /// True if the paper with the number of the proceeding is in force.
+    package var isValid: Bool
+
+    package init(code: String, name: String, since: String, isValid: Bool) {
+        self.code = code
+        self.name = name
+        self.since = since
+        self.isValid = isValid
     }
 }
 
@@ -168,6 +187,13 @@ package struct ProceedingCheckAnswer: PlainAnswer, DescribedValue {
     /// Day of the step that led to the state.
     package var since: String
     package var cards: [Card]
+    /// How the matter stands after all its cards. `stateName` knows only the steps.
+    @OptionalMember package var heading: HeadingAnswer? = nil
+    /// `same` or `other`: how the `bin` of the request compares with that of the proceeding. `unknown` if the proceeding
+    /// has none that can be compared. Absent without `bin`.
+    @OptionalMember package var firm: String? = nil
+    /// True if the proceeding is about a firm whose BIN can be compared.
+    @OptionalMember package var takesBin: Bool = false
 
     package init(number: String, name: String, stateName: String, since: String, cards: [Card]) {
         self.number = number

@@ -29,6 +29,20 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unreadDocuments: UInt64? = nil
     /// Number of the card's persons whom a requester has not searched for. `fields` lacks them and the free text.
     @OptionalMember package var personsLeftOut: UInt64 = 0
+    /// Records that the references in `fields` mean, as far as this node holds them.
+    @OptionalMember package var references: [Reference] = []
+
+    package struct Reference: PlainAnswer {
+        /// Dotted path of the field.
+        package var field: String
+        /// Confirmed number of the record, or else its provisional one.
+        package var number: String
+
+        package init(field: String, number: String) {
+            self.field = field
+            self.number = number
+        }
+    }
 
     package init(
         number: String?, provisional: String, kind: String, territory: String, state: String, fields: JSONValue,

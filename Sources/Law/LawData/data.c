@@ -433,6 +433,15 @@ static const unsigned char o_4_cr_2[] = {
 static const unsigned char o_4_ct_1[] = {
 #embed "Released/4/CT-1.json"
 };
+static const unsigned char o_4_ad_1[] = {
+#embed "Released/4/AD-1.json"
+};
+static const unsigned char o_4_inspection[] = {
+#embed "Released/4/INSPECTION.json"
+};
+static const unsigned char o_4_ra_2[] = {
+#embed "Released/4/RA-2.json"
+};
 static const unsigned char o_4_envelope[] = {
 #embed "Released/4/envelope.json"
 };
@@ -451,6 +460,9 @@ static const struct esep_law_file released[] = {
     {"4", "CR-1.json", o_4_cr_1, sizeof o_4_cr_1},
     {"4", "CR-2.json", o_4_cr_2, sizeof o_4_cr_2},
     {"4", "CT-1.json", o_4_ct_1, sizeof o_4_ct_1},
+    {"4", "AD-1.json", o_4_ad_1, sizeof o_4_ad_1},
+    {"4", "INSPECTION.json", o_4_inspection, sizeof o_4_inspection},
+    {"4", "RA-2.json", o_4_ra_2, sizeof o_4_ra_2},
     {"4", "envelope.json", o_4_envelope, sizeof o_4_envelope},
     {"4", "forms.json", o_4_forms, sizeof o_4_forms},
     {"4", "rules.json", o_4_rules, sizeof o_4_rules},

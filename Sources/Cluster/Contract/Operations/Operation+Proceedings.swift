@@ -39,7 +39,9 @@ extension Operation {
         .get(
             "/v1/checks/{number}", .centre,
             "Show what everybody may know of a proceeding, such as an inspection, under its exact number.",
-            traits: [.isPublic], query: [.language], answer: .one(ProceedingCheckAnswer.self)))
+            traits: [.isPublic],
+            query: [.optional("bin", "BIN of a firm, to learn whether the proceeding is about it."), .language],
+            answer: .one(ProceedingCheckAnswer.self)))
     package static let openBox = Operation(
         "openBox",
         .get(

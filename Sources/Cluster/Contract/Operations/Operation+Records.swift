@@ -205,7 +205,9 @@ extension Operation {
         "listFindings",
         .get(
             "/v1/findings", .centre, "List records that break a rule, with open and withdrawn findings.",
-            query: findingFilter, answer: .list(FindingAnswer.self)))
+            query: findingFilter + [
+                .optional("held", "true: the open findings that this territory has received. Needs no line.")
+            ], answer: .list(FindingAnswer.self)))
     package static let listReconciliation = Operation(
         "listReconciliation",
         .get(

@@ -162,6 +162,10 @@ package struct Proceeding: Hashable, Sendable {
         package var reference: FieldNumber?
         /// Clear fields that everybody may read.
         package var shown: [FieldPath]
+        /// Field with the last day for which the card makes the matter valid.
+        package var until: FieldNumber?
+        /// Field with a BIN that is never shown, but compared with one that the asker states.
+        package var confirmed: FieldNumber?
     }
 
     /// Officials who regularly get a list of the opening cards, so that each body can check its own.
@@ -190,6 +194,8 @@ package struct Proceeding: Hashable, Sendable {
     package var publication: Publication?
     /// Empty if only officers may read about the proceeding.
     package var openCards: [OpenCard]
+    /// Answers to the question how the matter stands. The first one that holds counts.
+    package var headings: [Heading]
     /// True if the opening card is a claim or a consent of a person about their own data. A block of these data leaves
     /// the card readable: officers must decide on a claim and answer the person, and a consent is evidence.
     package var isAboutOwnData: Bool

@@ -283,7 +283,8 @@ struct ValueReader {
             text[0] != UInt8(ascii: "/"), text[text.count - 1] != UInt8(ascii: "/")
         else { throw ValueProblem(.outOfLimits, damage(text, .number)) }
         let string = String(decoding: text, as: UTF8.self)
-        if slashes > 1 { return .text(string.uppercased()) }
+        // Numbers have capitals, except for the place in those that the centre gives to its own cards.
+        if slashes > 1 { return .text(string.uppercased().replacing("CENTRE/", with: "centre/", maxReplacements: 1)) }
         return .text(slashes == 1 ? string : sender + "/" + string)
     }
 

@@ -26,15 +26,24 @@ extension Edition {
                 ru: "укажите не больше \(most) элементов")
         }
         guard let value = found.value else { return problem }
-        let message = problem.message
+        var message = problem.message
+        var meant: Labels?
+        if case .settlement = value.form, value.doubt == nil, value.seen.contains(where: \.isLetter) {
+            let isUnknown = settlements(named: value.seen).isEmpty
+            if found.code == "D002" { message = isUnknown ? .unknownSettlement : .severalSettlements }
+            meant = isUnknown ? settlementQuestion(near: value.seen) : nil
+        }
         let early = found.code == "D003" ? Self.earlyDayWords(value.form) : nil
         let reason = value.doubt?.reason ?? early?.reason
         problem.message = Labels { language in
             let behind = reason.map { ", \($0[language])" } ?? ""
             return "\(message[language]): «\(value.seen)»\(behind)"
         }
-        guard found.code != Self.unlistedSettlementCode else { return problem }
-        problem.remedy = value.doubt?.remedy ?? early?.remedy ?? wanted(value, on: day) ?? problem.remedy
+        guard found.code != Self.unlistedSettlementCode else {
+            problem.remedy = meant ?? problem.remedy
+            return problem
+        }
+        problem.remedy = meant ?? value.doubt?.remedy ?? early?.remedy ?? wanted(value, on: day) ?? problem.remedy
         return problem
     }
 
@@ -170,14 +179,22 @@ extension Edition {
         }
     }
 
+    /// Asks whether the largest settlement with nearly this name is meant. Returns nil if there is none.
+    private func settlementQuestion(near name: String) -> Labels? {
+        let near = settlements.filter { one in Language.allCases.contains { LookAlikes.areNear(name, one.labels[$0]) } }
+        return near.max { $0.population < $1.population }.map {
+            Labels(
+                en: "did you mean \($0.labels.en)?", kk: "мүмкін, \($0.labels.kk)?", ru: "может быть, \($0.labels.ru)?")
+        }
+    }
+
     /// Names the settlements that have the same name. Without any, says what the field takes.
     private func settlementWords(named name: String) -> Labels {
         let found = settlements(named: name)
         guard !found.isEmpty else {
             return Labels(
-                en: "write the settlement's name or its GeoNames number, such as 1526384",
-                kk: "елді мекеннің атауын не GeoNames нөмірін жазыңыз, мысалы 1526384",
-                ru: "напишите название населённого пункта или его номер в GeoNames, например 1526384")
+                en: "write the name of a settlement from the list", kk: "тізімдегі елді мекеннің атауын жазыңыз",
+                ru: "напишите название населённого пункта из списка")
         }
         return Labels { language in
             let numbers = found.map { settlement in
@@ -216,6 +233,12 @@ extension Edition {
 }
 
 extension Labels {
+    fileprivate static let unknownSettlement = Labels(
+        en: "the list has no such settlement", kk: "тізімде мұндай елді мекен жоқ", ru: "в списке нет такого пункта")
+    fileprivate static let severalSettlements = Labels(
+        en: "it is not clear which settlement is meant", kk: "қай елді мекен екені белгісіз",
+        ru: "неясно, какой это пункт")
+
     fileprivate static let oneCardAtATime = Labels(
         en: "send each card with nothing around it: one in a request, or one on each line of a file or of a stream "
             + "(application/x-ndjson)",

@@ -27,7 +27,8 @@ struct ProceedingLoader {
             addressee: sent ?? handedOver, usesOutbox: sent != nil,
             publication: try file.member("publishes").map { cell throws(CatalogueDefect) in
                 try publication(cell, own, steps)
-            }, openCards: try openCards(of: file), isAboutOwnData: file.flag("own_data"),
+            }, openCards: try openCards(of: file), headings: try headings(of: file),
+            isAboutOwnData: file.flag("own_data"),
             site: try file.member("site").map { cell throws(CatalogueDefect) in try site(cell) },
             box: try file.member("box").map { cell throws(CatalogueDefect) in
                 _ = try own.field(cell)
@@ -64,7 +65,7 @@ struct ProceedingLoader {
         return resolver
     }
 
-    private func condition(_ cell: Cell, _ resolver: PathResolver) throws(CatalogueDefect) -> Condition {
+    func condition(_ cell: Cell, _ resolver: PathResolver) throws(CatalogueDefect) -> Condition {
         try cell.member("if").map { cell throws(CatalogueDefect) in try resolver.condition(cell) } ?? .always
     }
 

@@ -1,4 +1,4 @@
-/// Reads and checks the members `publishes` and `everybody` in the file of a proceeding.
+/// Reads and checks the members `publishes`, `everybody` and `headings` in the file of a proceeding.
 extension ProceedingLoader {
     /// - Parameter steps: steps of the proceeding. Without `if`, the list asks for what the publishing step needs.
     func publication(
@@ -28,13 +28,39 @@ extension ProceedingLoader {
             let own = try resolver(try kind.text(), kind)
             var shown: [FieldPath] = []
             for path in try cell.elements("show") { shown.append(try own.path(path)) }
+            func field(_ name: StaticString) throws(CatalogueDefect) -> FieldNumber? {
+                try cell.member(name).map { cell throws(CatalogueDefect) in try own.field(cell) }
+            }
             cards.append(
                 Proceeding.OpenCard(
-                    kind: try kind.text(),
-                    reference: try cell.member("of").map { cell throws(CatalogueDefect) in try own.field(cell) },
-                    shown: shown))
+                    kind: try kind.text(), reference: try field("of"), shown: shown, until: try field("until"),
+                    confirmed: try field("confirm")))
         }
         return cards
+    }
+
+    func headings(of file: Cell) throws(CatalogueDefect) -> [Proceeding.Heading] {
+        var headings: [Proceeding.Heading] = []
+        for cell in try file.elements("headings") {
+            let test: Proceeding.Heading.Test
+            if cell.flag("past") {
+                test = .past
+            } else if let state = cell.member("state") {
+                test = .state(try state.text())
+            } else {
+                let kind = try cell.text("kind")
+                let own = try resolver(kind, cell)
+                let undoing = try cell.member("unless").map { cell throws(CatalogueDefect) in try own.condition(cell) }
+                test = .card(
+                    kind, try condition(cell, own), unless: undoing ?? .not(.always),
+                    on: try own.field(cell.required("on")))
+            }
+            headings.append(
+                Proceeding.Heading(
+                    code: try cell.text("code"), labels: try cell.labels("labels"), isValid: cell.flag("valid"),
+                    test: test))
+        }
+        return headings
     }
 }
 
@@ -63,8 +89,19 @@ extension ProceedingProof {
 
     /// Checks that everybody can read nothing sealed, and that later cards name the opening card.
     func requireOpenCards(of proceeding: Proceeding, _ file: Cell) throws(CatalogueDefect) {
+        for heading in proceeding.headings {
+            switch heading.test {
+            case .state(let code) where proceeding.state(code) == nil: throw file.defect("there is no state \(code)")
+            case .card(let kind, _, _, _) where !proceeding.openCards.contains { $0.kind == kind }:
+                throw file.defect("the heading \(heading.code) reads \(kind), which is not in `everybody`")
+            default: break
+            }
+        }
         for card in proceeding.openCards {
             guard let kind = edition.kind(card.kind) else { continue }
+            if let field = card.confirmed.flatMap(kind.field), field.type != .bin {
+                throw file.defect("everybody could guess \(kind.code) \(field.path): `confirm` takes only a BIN")
+            }
             if let sealed = card.shown.lazy.compactMap({ kind.field($0.field) }).first(where: {
                 $0.placement != .clear
             }) {

@@ -55,7 +55,7 @@ package struct StepJudgement {
             return problem(Code.role, Labels { _ in step.roles.joined(separator: ", ") })
         }
         if let path = step.same.first(where: { differs(at: $0, values, kind) }) {
-            return problem(Code.need, difference(at: path, kind), path: path)
+            return refusal(difference(at: path, kind), path: path)
         }
         return passedGround(by: values, kind)
     }
@@ -102,7 +102,7 @@ package struct StepJudgement {
     ///
     /// - Parameter card: card that the need is about; nil if the centre does not have it.
     package func problem(of need: Proceeding.Need, about card: (kind: CardKind, values: Values)?) -> Problem {
-        problem(Code.need, need.reason(about: card, in: edition))
+        refusal(need.reason(about: card, in: edition))
     }
 
     /// True if the step is taken in the term of the state before it.
@@ -119,32 +119,42 @@ package struct StepJudgement {
         let grounds = state.grounds(in: edition, broken: broken, isPublished: isPublished)
         let reasons = kind.fields.filter { one in grounds.contains { $0.list == one.codeList } }
         guard !grounds.isEmpty, !reasons.contains(where: { values.first($0.number) != nil }) else { return nil }
-        return problem(Code.ground, Labels { _ in grounds.map(\.code).joined(separator: ", ") }, path: field.path)
+        let names = Labels { language in
+            grounds.map { edition.codeList($0.list)?.code($0.code)?.labels[language] ?? $0.code }.joined(
+                separator: "; ")
+        }
+        return problem(Code.ground, names, path: field.path)
     }
 
-    /// Returns a problem that names the present state and the possible steps.
+    /// Returns the problem of a fact that forbids the step. The reason is the whole message.
+    private func refusal(_ reason: Labels, path: String = "") -> Problem {
+        Problem(code: Code.need, path: path, message: reason, remedy: Self.correct)
+    }
+
+    /// Returns a problem with the words of its rule. Only a step out of order or out of term needs the present state and
+    /// the possible steps.
     private func problem(_ code: String, _ detail: Labels? = nil, path: String = "") -> Problem {
-        let rule = edition.problem(code, path: path, severity: .error)
-        let next = state.nextSteps(in: edition)
-        return Problem(
-            code: code, severity: .error, path: path,
-            message: Labels { language in
-                let state = "\(state.state.labels[language]) (\(state.state.code))"
-                return rule.message[language] + (detail.map { ": " + $0[language] } ?? "") + ". "
-                    + Self.present[language] + state
-            },
-            remedy: Labels { language in
-                let steps = next.map { "\($0.state.code) – \($0.state.labels[language])" }
-                let possible = steps.isEmpty ? Self.none[language] : steps.joined(separator: "; ")
-                return rule.remedy[language] + ". " + Self.possible[language] + possible
-            })
+        var problem = edition.problem(code, path: path, severity: .error)
+        let (message, remedy) = (problem.message, problem.remedy)
+        if let detail { problem.message = Labels { message[$0] + ": " + detail[$0] } }
+        guard code == Code.order || code == Code.late else { return problem }
+        let next = state.nextSteps(in: edition).map(\.state.labels)
+        problem.message = Labels { message[$0] + ". " + Self.present[$0] + state.state.labels[$0] }
+        problem.remedy = Labels { language in
+            let steps = next.map { "«\($0[language])»" }.joined(separator: ", ")
+            return next.isEmpty ? Self.none[language] : remedy[language] + ": " + steps
+        }
+        return problem
     }
 
+    private static let correct = Labels(
+        en: "if this is wrong, have the card corrected", kk: "бұл қате болса, карточканы түзету керек",
+        ru: "если это неверно, нужно исправить карточку")
     private static let stated = Labels(
         en: " – the opening card says ", kk: " – ашатын карточкада ", ru: " – в исходной карточке ")
     private static let present = Labels(en: "Present state: ", kk: "Қазіргі күйі: ", ru: "Текущее состояние: ")
-    private static let possible = Labels(en: "Possible steps: ", kk: "Мүмкін қадамдар: ", ru: "Возможные шаги: ")
-    private static let none = Labels(en: "none", kk: "жоқ", ru: "нет")
+    private static let none = Labels(
+        en: "no further step is possible", kk: "бұдан әрі қадам жасалмайды", ru: "других шагов больше нет")
 }
 
 extension Proceeding.Need {

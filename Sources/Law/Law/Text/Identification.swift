@@ -93,7 +93,7 @@ package enum Identification {
     }
 
     /// True if the fifth digit is a known kind: 4 resident, 5 non-resident, 6 joint entrepreneurs.
-    static func hasKnownKind(bin: String) -> Bool {
+    package static func hasKnownKind(bin: String) -> Bool {
         bin.utf8.dropFirst(4).first.map { (52...54).contains($0) } ?? false
     }
 

@@ -10,7 +10,7 @@ extension Edition {
         case .decimal(let unscaled, let scale): return Decimals.text(unscaled: unscaled, scale: scale)
         case .day(let day): return day.words
         case .time(let milliseconds): return day(of: milliseconds, on: card).words
-        case .flag(let flag): return flag ? "+" : "−"
+        case .flag(let flag): return Labels.word(for: flag)[language]
         case .group(let members):
             return members.compactMap { member in
                 let known = field.members.first { $0.number == member.field }
