@@ -257,6 +257,9 @@ extension Operation {
                 .optional(
                     "complete", "true: refuse if a territory may still have documents of the period to send."),
                 .optional("language", "Language of names and labels: en, kk or ru. Default: en."),
+                .optional(
+                    "at", "Count at this earlier position of the log; filed is that of the newest filing."),
+                .optional("limit", "With at: maximum number of listed cards. Default: \(Limits.listLines)."),
             ], answer: .one(ReportRunAnswer.self)))
     package static let placeReport = Operation(
         "placeReport",
