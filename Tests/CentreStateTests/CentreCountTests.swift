@@ -105,30 +105,6 @@ struct CentreCountTests {
         #expect(frontier.acceptedMilliseconds == CentreFixture.noon + 40_000)
     }
 
-    /// Otherwise a month would take longer with each year of cards.
-    @Test func aDateByWhichFormsSelectHasAnIndex() throws {
-        let fixture = try CentreFixture()
-        let dates = [("fact_ad_1", "paid_voluntarily_until"), ("fact_ct_1", "court_in_force")]
-        for (table, date) in dates {
-            let plan = try fixture.rows(
-                "EXPLAIN QUERY PLAN SELECT territory FROM \(table) WHERE \"f_\(date)\" BETWEEN 20000 AND 20030")
-            #expect(plan.joined().joined().contains("USING INDEX \(table)_"), "\(plan)")
-        }
-    }
-
-    /// A figure with a single condition must find its date, too. Otherwise it would read the cards of all years.
-    @Test func eachFigureOfAMonthIsReadByADate() throws {
-        let edition = try Catalogue.embedded().newest
-        let period = try #require(ReportPeriod("2026-03"))
-        let form = try #require(edition.form("1-AD"))
-        let plans = try FormCounting(form: form, edition: edition, period: period).plans
-        for plan in plans {
-            let column = CountRange(plan.accounted, plan.test)?.column
-            #expect(["day", "\"f_paid_voluntarily_until\""].contains(column), "\(plan)")
-        }
-        #expect(!plans.isEmpty)
-    }
-
     @Test func aSumAboveTheLimitIsAnErrorThatNamesTheField() throws {
         let fixture = try CentreFixture()
         let territory = try fixture.seat("KZ-75")

@@ -48,7 +48,7 @@ struct PeriodTests {
         ("2026-03", 1, "2026-03"), ("2025-12..2026-11", 12, "2025-12..2026-11"),
         ("2025-Q4..2026-Q2", 3, "2025-Q4..2026-Q2"),
         ("2022..2026", 5, "2022..2026"), ("2024-9M..2026-9M", 3, "2024-9M..2026-9M"),
-        ("2026-03..2026-03", 1, "2026-03"),
+        ("2026-03..2026-03", 1, "2026-03"), ("2006-02..2026-01", 240, "2006-02..2026-01"),
     ])
     func aSeriesHasItsPeriodsInOrder(text: String, count: Int, spelt: String) throws {
         let series = try #require(ReportSeries(text))
@@ -79,10 +79,15 @@ struct PeriodTests {
 
     @Test(arguments: [
         "", "..", "2026-03..", "..2026-03", "2026-03..2026-02", "2026-01..2026-Q2", "2026-Q1..2026-06",
-        "2020-01..2026-01", "2026-01..2026-02..2026-03",
+        "2006-01..2026-01", "2026-01..2026-02..2026-03",
     ])
     func otherTextsAreNoSeries(text: String) {
         #expect(ReportSeries(text) == nil)
+    }
+
+    @Test func aSpanOfTooManyPeriodsIsToldApartFromOtherMistakes() {
+        #expect(["2006-01..2026-01", "1926-01..2025-12", "1900..2199"].allSatisfy(ReportSeries.isTooLong))
+        #expect(!["2006-02..2026-01", "2026-03..2026-02", "2026-03", "..2026"].contains(where: ReportSeries.isTooLong))
     }
 
     @Test func periodsFollowEachOtherWithoutAGap() throws {

@@ -33,8 +33,7 @@ package final class CentreStore: Sendable {
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
     let likeness = LikenessMemory()
-    /// Answers of the last readings of reports.
-    let counted = CountMemory()
+    let pendingNotes = PendingFactNotes()
     let searchPairs = SearchPairMemory()
     private let indexTrouble = Mutex<StorageError?>(nil)
     /// Last record whose names this process has folded again by the current rules.
@@ -86,6 +85,7 @@ package final class CentreStore: Sendable {
             try connection.execute("PRAGMA cache_size=-32000")
             for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
             if !isReadOnly {
+                try FactTable.dropIndexesOfDates(in: connection)
                 for index in CentreSchema.laterIndexes { try connection.execute(index) }
                 for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.makeIndexes(in: connection) }
             }

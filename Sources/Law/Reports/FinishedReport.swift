@@ -82,66 +82,91 @@ package struct Figure: Hashable, Sendable {
 }
 
 /// Sums the answers of plans to figures.
+///
+/// A form has thousands of figures with few different territories and values. These are numbered, so that each text is
+/// looked up and sorted once.
 struct Tally {
-    private struct Key: Hashable {
-        var indicator: Int
-        var cut: Int?
-        /// The territory; nil for the nation.
-        var territory: String?
-        var code: FactValue?
-    }
-
     private struct Amount {
         var whole: Int64 = 0
         var part: Int64 = 0
     }
 
+    /// Figures of one indicator in one cut, or without a cut.
+    private struct Block {
+        /// Number of each value of the cut.
+        var values: [FactValue: Int] = [:]
+        /// Amounts by the number of the territory in the upper 32 bits, and that of the value in the lower ones.
+        var amounts: [Int: Amount] = [:]
+
+        mutating func add(_ value: Int64, to part: PlanUse.Part, territory: Int, code: Int) {
+            switch part {
+            case .whole: amounts[territory << 32 | code, default: Amount()].whole += value
+            case .part: amounts[territory << 32 | code, default: Amount()].part += value
+            }
+        }
+    }
+
     private let heads: [IndicatorHead]
-    private var amounts: [Key: Amount] = [:]
+    /// Number of each territory, from 1. The nation has 0.
+    private var territories: [String: Int] = [:]
+    /// Blocks of each indicator: first the one without a cut, then one for each cut.
+    private var blocks: [[Block]]
 
     /// Starts every figure without a cut at zero, for the nation and these territories, so that all appear in the
     /// report.
     init(territories: [String], heads: [IndicatorHead]) {
         self.heads = heads
-        for indicator in heads.indices {
-            amounts[Key(indicator: indicator)] = Amount()
-            for territory in territories { amounts[Key(indicator: indicator, territory: territory)] = Amount() }
-        }
+        for territory in territories { _ = self.territories.number(of: territory, from: 1) }
+        var totals = Block(values: [.absent: 0])
+        for territory in 0...self.territories.count { totals.add(0, to: .whole, territory: territory, code: 0) }
+        blocks = heads.map { [totals] + $0.cuts.map { _ in Block() } }
     }
 
     mutating func take(_ rows: [CountRow], for use: PlanUse) {
+        let place = use.cut.map { $0 + 1 } ?? 0
+        var block = Block()
+        swap(&block, &blocks[use.indicator][place])
         for row in rows {
-            let code = use.code ?? (use.cut == nil ? nil : row.groups.last)
+            let code = use.cut == nil ? 0 : block.values.number(of: use.code ?? row.groups.last ?? .absent, from: 0)
             let value = row.value * use.sign
             if use.byTerritory, case .text(let territory) = row.groups[0] {
-                add(value, Key(indicator: use.indicator, cut: use.cut, territory: territory, code: code), use.part)
+                block.add(value, to: use.part, territory: territories.number(of: territory, from: 1), code: code)
             }
-            if use.feedsNation {
-                add(value, Key(indicator: use.indicator, cut: use.cut, territory: nil, code: code), use.part)
-            }
+            if use.feedsNation { block.add(value, to: use.part, territory: 0, code: code) }
         }
-    }
-
-    private mutating func add(_ value: Int64, _ key: Key, _ part: PlanUse.Part) {
-        switch part {
-        case .whole: amounts[key, default: Amount()].whole += value
-        case .part: amounts[key, default: Amount()].part += value
-        }
+        blocks[use.indicator][place] = block
     }
 
     /// Returns the figures in a fixed order, which does not depend on the order of a dictionary.
     func figures(edition: Edition) -> [Figure] {
-        amounts.map { key, amount in (Rank(key, head: heads[key.indicator], edition: edition), key, amount) }
-            .sorted { $0.0 < $1.0 }
-            .map { rank, key, amount in
-                let head = heads[key.indicator]
-                return Figure(
-                    indicator: head.code, unit: head.unit, territory: key.territory,
-                    cut: key.cut.map {
-                        Figure.CutValue(name: head.cuts[$0].name, code: rank.code, labels: rank.labels)
-                    },
-                    unscaled: Self.value(amount, nature: head.nature), scale: head.scale)
+        let sorted = territories.sorted { $0.key < $1.key }
+        let names: [String?] = [nil] + sorted.map(\.key)
+        let territoryRanks = Self.ranks(of: [0] + sorted.map(\.value))
+        var figures: [Figure] = []
+        for (head, blocks) in zip(heads, blocks) {
+            for (cut, block) in zip([nil] + head.cuts, blocks) {
+                let values = Self.ordered(block.values, of: cut, edition)
+                let valueRanks = Self.ranks(of: values.map(\.number))
+                let amounts = block.amounts.map { key, amount in
+                    (rank: territoryRanks[key >> 32] << 32 | valueRanks[key & 0xFFFF_FFFF], amount: amount)
+                }
+                for (rank, amount) in amounts.sorted(by: { $0.rank < $1.rank }) {
+                    figures.append(
+                        Figure(
+                            indicator: head.code, unit: head.unit, territory: names[rank >> 32],
+                            cut: values[rank & 0xFFFF_FFFF].value, unscaled: Self.value(amount, nature: head.nature),
+                            scale: head.scale))
+                }
             }
+        }
+        return figures
+    }
+
+    /// Returns the position of each of the numbers 0, 1, 2, … in a list of them.
+    private static func ranks(of numbers: [Int]) -> [Int] {
+        var ranks = numbers
+        for (rank, number) in numbers.enumerated() { ranks[number] = rank }
+        return ranks
     }
 
     private static func value(_ amount: Amount, nature: IndicatorHead.Nature) -> Int64? {
@@ -152,48 +177,49 @@ struct Tally {
         }
     }
 
-    /// The position of a figure in the report.
-    private struct Rank: Comparable {
-        let indicator: Int
-        let cut: Int
-        let territory: String
-        /// The position of the value in its code list. It is higher for values that the list lacks, and highest for the
-        /// missing value.
-        let position: Int
-        let code: String
-        let labels: Labels
-
-        init(_ key: Key, head: IndicatorHead, edition: Edition) {
-            indicator = key.indicator
-            cut = key.cut.map { $0 + 1 } ?? 0
-            territory = key.territory ?? ""
+    /// Returns the values of a cut in the order of their code list. Values that the list lacks follow, and the missing
+    /// value is the last one.
+    private static func ordered(
+        _ values: [FactValue: Int], of cut: IndicatorHead.Cut?, _ edition: Edition
+    ) -> [(number: Int, value: Figure.CutValue?)] {
+        guard let cut else { return [(0, nil)] }
+        guard !values.isEmpty else { return [] }
+        let codes = cut.codeList.flatMap(edition.codeList)?.codes ?? []
+        let places = Dictionary(codes.indices.lazy.map { (codes[$0].code, $0) }, uniquingKeysWith: min)
+        let placed = values.map { value, number in
             let text =
-                switch key.code {
-                case nil, .absent: ""
+                switch value {
+                case .absent: ""
                 case .text(let text): text
                 case .integer(let number): String(number)
                 }
-            code = text
             var found: (position: Int, labels: Labels)?
-            if let cut = key.cut, let list = head.cuts[cut].codeList.flatMap(edition.codeList),
-                let place = list.codes.firstIndex(where: { $0.code == text })
-            {
-                found = (place, list.codes[place].labels)
-            } else if let cut = key.cut, head.cuts[cut].isSettlement, let id = Int64(text),
-                let settlement = edition.settlement(id)
-            {
+            if let place = places[text] {
+                found = (place, codes[place].labels)
+            } else if cut.isSettlement, let id = Int64(text), let settlement = edition.settlement(id) {
                 found = (0, settlement.labels)
-            } else if let cut = key.cut, head.cuts[cut].isKind, let kind = edition.kind(text) {
+            } else if cut.isKind, let kind = edition.kind(text) {
                 found = (0, kind.labels)
             }
-            labels = found?.labels ?? (text.isEmpty ? FinishedReport.notStated : Labels(en: text, kk: text, ru: text))
-            position = found?.position ?? (text.isEmpty ? Int.max : Int.max - 1)
+            let unlisted = text.isEmpty ? FinishedReport.notStated : Labels(en: text, kk: text, ru: text)
+            return (
+                position: found?.position ?? (text.isEmpty ? Int.max : Int.max - 1), number: number,
+                value: Figure.CutValue(name: cut.name, code: text, labels: found?.labels ?? unlisted)
+            )
         }
+        return placed.indices
+            .sorted { (placed[$0].position, placed[$0].value.code) < (placed[$1].position, placed[$1].value.code) }
+            .map { (placed[$0].number, placed[$0].value) }
+    }
+}
 
-        static func < (left: Rank, right: Rank) -> Bool {
-            (left.indicator, left.cut, left.territory, left.position, left.code)
-                < (right.indicator, right.cut, right.territory, right.position, right.code)
-        }
+extension Dictionary where Value == Int {
+    /// Returns the number of a key. A new key gets the next one.
+    fileprivate mutating func number(of key: Key, from first: Int) -> Int {
+        if let known = self[key] { return known }
+        let number = first + count
+        self[key] = number
+        return number
     }
 }
 

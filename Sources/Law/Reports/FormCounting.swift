@@ -51,6 +51,19 @@ package struct FormCounting: Sendable {
     }
 }
 
+extension Form {
+    /// The form without the cuts that its totals do not need. A series and the year before show only totals. Figures that
+    /// bodies submit keep their cuts, which tell an unknown figure from zero.
+    package var withTotalsOnly: Form {
+        var form = self
+        for indicator in indicators.indices {
+            guard indicators[indicator].sources.allSatisfy({ $0.handedInBy == nil }) else { continue }
+            for source in indicators[indicator].sources.indices { form.indicators[indicator].sources[source].cuts = [] }
+        }
+        return form
+    }
+}
+
 /// The figure to which the answer of one plan is added.
 struct PlanUse: Hashable, Sendable {
     enum Part: Hashable, Sendable {

@@ -122,8 +122,8 @@ package struct ReportPeriod: Hashable, Sendable, Comparable {
 /// The periods of one request: a single one, consecutive periods of one length (`2025-12..2026-11`), or two to compare
 /// (`2025-11,2026-11`).
 package struct ReportSeries: Hashable, Sendable {
-    /// The largest number of periods: five years of months.
-    package static let most = 60
+    /// The largest number of periods: twenty years of months.
+    package static let most = 240
 
     /// The periods in ascending order; never empty.
     package let periods: [ReportPeriod]
@@ -134,6 +134,14 @@ package struct ReportSeries: Hashable, Sendable {
     package var text: String {
         let ends = [periods.first, periods.last].compactMap { $0?.text }
         return periods.count > 1 ? ends.joined(separator: isPair ? "," : "..") : ends.first ?? ""
+    }
+
+    /// Returns true for a span that has more than `most` periods.
+    package static func isTooLong(_ text: String) -> Bool {
+        guard let dots = text.firstRange(of: ".."), let first = ReportPeriod(String(text[..<dots.lowerBound])),
+            let last = ReportPeriod(String(text[dots.upperBound...]))
+        else { return false }
+        return (1..<most).reduce(first) { period, _ in period.next } < last
     }
 
     /// - Returns: nil if the text is no period, no pair, and no span of at most `most` periods.

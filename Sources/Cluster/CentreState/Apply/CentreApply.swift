@@ -40,8 +40,8 @@ final class CentreApply {
     let knownPersons = KnownPersons()
     /// Cards about the persons of the present card; nil while an entry can change them.
     var linkedCards: LinkedCards?
-    /// Changes after which figures must be counted again.
-    var changedFacts = ChangedFacts()
+    /// Rows that the columns of facts must read again.
+    var factNotes = FactNotes()
     var indexing: CentreIndexing
     var downlinks: Downlinks
     /// Closed bodies.
@@ -113,6 +113,8 @@ final class CentreApply {
     func raise(to level: Level) {
         raised = level
         law.raise(to: level)
+        // Rows can move to tables with other names.
+        factNotes.noteEverything()
         adoptLaw(hasNewRules: true)
     }
 
@@ -120,7 +122,7 @@ final class CentreApply {
     func change(persons: PersonRules) {
         law.persons = persons
         counters.set(CentreCounters.persons, persons.rawValue)
-        changedFacts.hasOtherTables = true
+        factNotes.noteEverything()
         adoptLaw(hasNewRules: false)
     }
 
@@ -159,7 +161,7 @@ final class CentreApply {
         }
         if let last = entries.last { try finish(last.mark.index) }
         // Readers must know of the changes before they see them.
-        if let last = entries.last, !isTrial { store.counted.note(changedFacts, at: last.mark.index) }
+        if let last = entries.last, !isTrial { store.pendingNotes.add(factNotes, at: last.mark.index) }
         let rows = CentreSeats(connection: connection)
         var seats: [CentreSeat] = []
         for (number, author) in authors.sorted(by: { $0.key < $1.key })

@@ -14,16 +14,8 @@ extension CentreStore {
         _ plans: [CountPlan]
     ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
         try file.readDerived { connection in
-            let index = try Self.applied(connection)
-            let law = self.law
-            let kept = counted.answers(to: plans, at: index, by: law)
-            let places = plans.indices.filter { kept[$0] == nil }
-            let missing = places.map { plans[$0] }
-            var run = try CountRun(plans: missing, tables: law.tables, connection: connection)
-            let found = try run.answers()
-            counted.keep(found, to: missing, at: index, by: law)
-            var answers = kept.map { $0 ?? [] }
-            for (place, rows) in zip(places, found) { answers[place] = rows }
+            var run = try CountRun(plans: plans, tables: law.tables, connection: connection)
+            var answers = try run.answers()
             try duties.answer(plans, connection, &answers)
             return (try position(connection), answers)
         }

@@ -111,7 +111,7 @@ struct Derivation: CentreDuty {
 
     private func replaceTables() throws {
         try NextTables(connection: connection).replacePresent()
-        apply.changedFacts.hasOtherTables = true
+        apply.factNotes.noteEverything()
         if law.persons == .deriving { try apply.personDerivation.end() }
         apply.counters.set(CentreCounters.rulesSince, Int64(apply.leaderMilliseconds))
         statements.sets = [.present]

@@ -31,10 +31,7 @@ struct PersonGrouping: CentreDuty {
                 if new != place { try rows.store(new, of: subject) }
                 if person != place.person {
                     former[subject] = place.person
-                    // Rows about a new subject are new, too, so their days are noted.
-                    if set == .present, !apply.knownPersons.isNew(subject) {
-                        try FactRows(apply: apply).noteOtherPerson(of: subject)
-                    }
+                    if set == .present { apply.factNotes.notePerson(of: subject) }
                     apply.knownPersons.forget()
                 }
             }

@@ -175,22 +175,12 @@ extension PersonNumbers {
 /// Persons that a transaction has looked up, by subject. Accounts and rules ask for the same ones many times.
 final class KnownPersons {
     fileprivate var members: [SubjectNumber: [SubjectNumber]] = [:]
-    /// Subjects that the transaction has created.
-    private var created: Set<SubjectNumber> = []
     /// Subjects that cards describe now, and that are compared with nobody who has died. `PersonGrouping` removes those
     /// that it compares, because both can change only there.
     var described: Set<SubjectNumber> = []
 
     /// Notes a subject that is a person of its own.
     func learn(_ subject: SubjectNumber) { members[subject] = [subject] }
-
-    /// Notes a subject that the transaction has created.
-    func create(_ subject: SubjectNumber) {
-        created.insert(subject)
-        learn(subject)
-    }
-
-    func isNew(_ subject: SubjectNumber) -> Bool { created.contains(subject) }
 
     /// Call this when a stored subject gets another person.
     func forget() { members = [:] }

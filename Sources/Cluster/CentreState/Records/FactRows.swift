@@ -18,17 +18,12 @@ struct FactRows: CentreDuty {
         let row = StoredFactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
         let isCounted = row.exists
         if !isCounted && isNew { return }
-        if statements.sets.contains(.present) {
-            if isCounted { apply.changedFacts.append(Int64(record.counted.number), of: table.kind) }
-            if !isNew { try noteFormerDays(of: anchor, in: table) }
-        }
+        if statements.sets.contains(.present) { apply.factNotes.noteRow(anchor, of: table) }
         for set in statements.sets {
             let statement = try statements.facts(table, in: set)
             if !isNew { try statement.deletion.run(anchor) }
             guard isCounted else { continue }
-            row.bind(to: statement.insertion, token: apply.numberToken) { day, column in
-                if set == .present { apply.changedFacts.append(day, of: table.kind, in: column) }
-            }
+            row.bind(to: statement.insertion, token: apply.numberToken)
             try statement.insertion.run()
         }
     }
@@ -44,32 +39,6 @@ struct FactRows: CentreDuty {
         if try row.isStored(connection, token: apply.numberToken) { return false }
         try write(record, anchor: stored.anchor, to: table, territory: territory, subjects: subjects, isNew: false)
         return true
-    }
-
-    /// Notes that the cards of a subject count for another person now.
-    func noteOtherPerson(of subject: SubjectNumber) throws {
-        let records = try apply.kindsOfRecords(of: subject)
-        // While cards are derived again, a present row can name a subject that its card no longer has.
-        guard statements.sets == [.present], records.count < CentreLimits.nationRecords else {
-            apply.changedFacts.hasOtherPersons = true
-            return
-        }
-        for record in records {
-            if let table = law.tables[record.kind] { try noteFormerDays(of: record.anchor, in: table) }
-        }
-    }
-
-    /// Notes the days in the row that an entry replaces.
-    private func noteFormerDays(of anchor: Int64, in table: FactTable) throws {
-        let select = try connection.statement(table.days)
-        select.bind(anchor)
-        defer { select.reset() }
-        guard try select.next() else { return }
-        apply.changedFacts.append(select.integer(0), of: table.kind)
-        for (place, column) in table.dayColumns.enumerated() {
-            guard let day = select.optionalInteger(Int32(place + 1)) else { continue }
-            apply.changedFacts.append(day, of: table.kind, in: column.name)
-        }
     }
 
     /// Replaces the discrepancies of a record.

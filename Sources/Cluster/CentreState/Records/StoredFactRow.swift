@@ -18,10 +18,8 @@ struct StoredFactRow {
 
     /// Binds the values to the parameters of `FactTable.row`.
     ///
-    /// - Parameters:
-    ///   - token: returns the token of a number of a case or an act.
-    ///   - noteDay: gets each day among the facts, with its column.
-    func bind(to row: Statement, token: (String) -> String, noteDay: (Int64, String) -> Void = { _, _ in }) {
+    /// - Parameter token: returns the token of a number of a case or an act.
+    func bind(to row: Statement, token: (String) -> String) {
         // A card states few of its facts. The others stay NULL.
         row.clear()
         row.bind(anchor, Int64(record.counted.number), territory, record.sender, record.name, record.isLate)
@@ -37,7 +35,6 @@ struct StoredFactRow {
             case .absent: break
             case .integer(let integer):
                 row.bind(at: parameter, integer)
-                if table.columns[position].storage == .day { noteDay(integer, table.columns[position].name) }
             case .text(let text):
                 row.bind(at: parameter, table.haveNumbers[position] ? token(text) : text)
             }
@@ -46,7 +43,7 @@ struct StoredFactRow {
 
     /// Returns true if the table has exactly this row, or no row for a record that does not count.
     func isStored(_ connection: Connection, token: (String) -> String) throws -> Bool {
-        guard exists else { return try !connection.holds(table.days, anchor) }
+        guard exists else { return try !connection.holds("SELECT 1 FROM \(table.name) WHERE record = ?", anchor) }
         let select = try connection.statement(table.comparison)
         bind(to: select, token: token)
         defer { select.reset() }

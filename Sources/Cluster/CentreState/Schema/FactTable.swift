@@ -20,15 +20,8 @@ package struct FactTable: Sendable {
     let row: String
     /// Query with the parameters of `row`. It returns 1 if the record's row has these values.
     let comparison: String
-    /// Columns with a day, apart from the accounting day.
-    let dayColumns: [FactColumn]
-    /// Those by which forms select cards.
-    private let datesOfForms: [FactColumn]
-    /// Query for the days of a record's row: the accounting day, then those of `dayColumns`.
-    let days: String
 
-    /// - Parameter dates: fields by whose days forms select cards of this kind.
-    private init(kind: String, editions: [CardKind], dates: Set<FieldNumber>, level: Level) {
+    private init(kind: String, editions: [CardKind], level: Level) {
         self.kind = kind
         name = SchemaNames.table(of: kind, at: level)
         feedName = SchemaNames.readableTable(of: kind)
@@ -52,10 +45,6 @@ package struct FactTable: Sendable {
         let marks = names.map { _ in "?" }.joined(separator: ", ")
         row = "(\(names.joined(separator: ", "))) VALUES(\(marks))"
         comparison = "SELECT (\(names.joined(separator: ", "))) IS (\(marks)) FROM \(name) WHERE record = ?1"
-        dayColumns = columns.filter { $0.storage == .day }
-        datesOfForms = dayColumns.filter { $0.path.member == nil && dates.contains($0.path.field) }
-        let days = ["day"] + dayColumns.map(\.quotedName)
-        self.days = "SELECT \(days.joined(separator: ", ")) FROM \(name) WHERE record = ?"
     }
 
     static func all(of catalogue: Catalogue, at level: Level) -> [FactTable] {
@@ -63,21 +52,9 @@ package struct FactTable: Sendable {
         for edition in catalogue.editions {
             for kind in edition.kinds where !codes.contains(kind.code) { codes.append(kind.code) }
         }
-        let dates = datesOfForms(in: catalogue)
         return codes.map { code in
-            FactTable(
-                kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, dates: dates[code] ?? [],
-                level: level)
+            FactTable(kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, level: level)
         }
-    }
-
-    /// Returns the fields by whose days forms select cards, by card kind.
-    private static func datesOfForms(in catalogue: Catalogue) -> [String: Set<FieldNumber>] {
-        var dates: [String: Set<FieldNumber>] = [:]
-        for source in catalogue.editions.flatMap(\.forms).flatMap(\.indicators).flatMap(\.sources) {
-            if let kind = source.kind, case .field(let number) = source.span { dates[kind, default: []].insert(number) }
-        }
-        return dates
     }
 
     /// Returns the position of a fact column among those of all editions; nil if the table does not have it.
@@ -136,15 +113,22 @@ package struct FactTable: Sendable {
         // With all that the list of late cards shows. A body with few of them would wait for a look at all cards.
         let late = "(record, is_late, territory, sender, day) WHERE is_late = 1"
         return [("day", "(day)"), ("late", late)]
-            + datesOfForms.map { column in
-                // Without the path of the field, which may contain any character.
-                ("\(column.path.field)", "(\(column.quotedName)) WHERE \(column.quotedName) IS NOT NULL")
-            }
     }
 
     /// Creates the indexes that the table lacks. An index keeps its name when its table takes the place of another one,
     /// so names do not tell what a table has.
     func makeIndexes(in connection: Connection) throws { try makeIndexes(of: name, in: connection) }
+
+    /// Deletes the indexes of dates by which earlier releases selected the cards of a form. Each one slows down every
+    /// new card. Voters compare rows only, and those releases create a missing index at their start.
+    static func dropIndexesOfDates(in connection: Connection) throws {
+        let names = try connection.texts(
+            """
+            SELECT name FROM sqlite_schema WHERE type = 'index' AND sql GLOB '*("f_*") WHERE "f_*" IS NOT NULL'
+            """)
+        connection.endReads()
+        for name in names { try connection.execute("DROP INDEX \(SQLText.name(name))") }
+    }
 
     private func makeIndexes(of table: String, in connection: Connection) throws {
         var have: Set<String> = []
