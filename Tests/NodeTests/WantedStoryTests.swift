@@ -69,6 +69,38 @@ struct WantedStoryTests {
         try await post.nodes.close()
     }
 
+    /// Both officers of a decision read this answer: before a link, to undo it, and while one person is blocked.
+    @Test func namedSubjectsAreComparedWithTheirOwnCardsInOneLook() async throws {
+        let post = try await Checkpoint()
+        try await post.add("AD-1", Self.citizen)
+        try await post.add("WN-1", Described(iin: Self.otherIIN, birth: "1985-07-07"))
+        let citizen = try #require(try await post.find(iin: Self.iin).subjects.first { $0.iin == Self.iin }).subject
+        let found = try await post.find(iin: Self.otherIIN).subjects
+        let wanted = try #require(found.first { $0.iin == Self.otherIIN }).subject
+        let both = citizen + "," + wanted
+        var pair = try #require(try await post.compare(both).first)
+        #expect(pair.sides.map { $0.cards.map(\.iin) } == [[Self.iin], [Self.otherIIN]] && !pair.isJoined)
+        #expect(pair.sides.map { $0.accounts.contains(where: \.isOpenSearch) } == [false, true])
+        #expect(pair.facts?.differs.contains("number") == true)
+        for wrong in ["", "0", "1,1", "1,x", "99999", String(UInt64.max)] {
+            await #expect(throws: NodeError.self, "\(wrong)") { try await post.compare(wrong) }
+        }
+
+        let numbers = [citizen, wanted].compactMap { UInt64($0) }
+        for isOne in [true, false] {
+            let decision = PersonDecision(first: numbers[0], second: numbers[1], isOne: isOne)
+            _ = try await post.nodes.service.persons.decide(decision, caller: Caller(officer: "officer:a"))
+            pair = try #require(try await post.compare(both).first)
+            #expect(pair.isJoined == isOne && pair.sides.map { $0.cards.map(\.kind) } == [["AD-1"], ["WN-1"]])
+        }
+
+        try await post.block(Self.otherIIN)
+        pair = try #require(try await post.compare(both).first)
+        #expect(!pair.json.line.contains(Self.otherIIN) && pair.facts == nil && pair.sides[1].name.isEmpty)
+        #expect(pair.sides[1].accounts.map(\.isOpenSearch) == [true] && pair.sides[1].blocks.count == 1)
+        try await post.nodes.close()
+    }
+
     @Test func theLastOfFourteenNamesakesIsWantedAndComesFirst() async throws {
         let post = try await Checkpoint()
         let fathers = "Асқар Серік Нұрлан Болат Дәулет Қайрат Марат Талғат Бақыт Жандос Олжас Тимур Әлихан Мұхтар"
@@ -272,6 +304,12 @@ private final class Checkpoint {
         try await untilAccounted()
         let call = ServiceCall(.findPersons, body: request.bytes, caller: officer)
         return try PersonFindAnswer(json: await nodes.service.ask(call))
+    }
+
+    func compare(_ subjects: String) async throws -> [ConflictAnswer] {
+        try await untilAccounted()
+        let call = ServiceCall(.listConflicts, query: ["subjects": subjects], caller: officer)
+        return try ConflictAnswer.list(await nodes.service.ask(call))
     }
 
     func entry(_ number: String) async throws -> AccountAnswer {

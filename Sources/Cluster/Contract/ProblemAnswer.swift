@@ -50,6 +50,8 @@ package struct ProblemAnswer: ContractValue, Error {
     package var words: ProblemWords?
     /// Officers of a list that waits for consent. Each `password` is a first half.
     package var firstHalves: [OfficerSecretsAnswer] = []
+    /// Number of the stored request that waits for a second officer.
+    package var approval: UInt64?
 
     package init(
         code: String, status: Int, title: String, detail: Sentence, remedy: Sentence = "", field: String = "",
@@ -94,6 +96,7 @@ package struct ProblemAnswer: ContractValue, Error {
         problems = try fields.values("problems")
         words = try fields.optionalValue("words")
         firstHalves = try fields.values("first_halves")
+        approval = try fields.optionalCount("approval")
     }
 
     package var json: JSONValue {
@@ -110,6 +113,7 @@ package struct ProblemAnswer: ContractValue, Error {
         if !problems.isEmpty { members.append(.init("problems", .values(problems))) }
         if let words { members.append(.init("words", words.json)) }
         if !firstHalves.isEmpty { members.append(.init("first_halves", .values(firstHalves))) }
+        if let approval { members.append(.init("approval", .count(approval))) }
         return .object(members)
     }
 }
@@ -125,6 +129,6 @@ extension ProblemAnswer: DescribedValue {
             optional: [
                 "field": .string, "problems": .list(.reference(DocumentProblemAnswer.self)),
                 "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
-                "first_halves": .list(.reference(OfficerSecretsAnswer.self)),
+                "first_halves": .list(.reference(OfficerSecretsAnswer.self)), "approval": .count,
             ]))
 }

@@ -123,6 +123,10 @@ package struct ConflictAnswer: PlainAnswer, DescribedValue {
 
         /// Newest cards with different descriptions of the person.
         @OptionalMember package var cards: [Card]
+        /// Open account entries.
+        @OptionalMember package var accounts: [SubjectAnswer.Account] = []
+        /// Acts that block the person. The side then has nothing else but open searches.
+        @OptionalMember package var blocks: [RestrictionAnswer] = []
 
         package init(subject: String, name: String, cards: [Card] = []) {
             self.subject = subject
@@ -157,16 +161,19 @@ package struct ConflictAnswer: PlainAnswer, DescribedValue {
         }
     }
 
-    /// Rule of the finding; empty for persons whose cards were one person below level 4.
+    /// Rule of the finding; empty for persons whose cards were one person below level 4, and for named subjects.
     package var code: String
     /// Always two subjects.
     package var sides: [Side]
+    /// Record that has raised the question; empty for named subjects.
     package var record: String
     package var day: String
     /// Equal for all pairs about which one decision is needed: the smallest subject in them.
     @OptionalMember package var question: String?
     /// Facts that both persons' cards state; nil while the centre works below level 4.
     @OptionalMember package var facts: ComparedFacts?
+    /// True if the subjects count as one person now. Each side then has its own cards, and the entries of both.
+    @OptionalMember package var isJoined: Bool = false
 
     package init(
         code: String, sides: [Side], record: String, day: String, question: String? = nil, facts: ComparedFacts? = nil

@@ -10,6 +10,7 @@ extension NodeError {
             code: code.rawValue, status: status, title: title, detail: sentence, remedy: remedy, field: field,
             isDefinite: isDefinite, words: words)
         problem.firstHalves = firstHalves
+        problem.approval = approval
         return problem
     }
 }

@@ -15,14 +15,19 @@ package struct PersonCard: Hashable, Sendable {
 /// Reads what officials compare before they decide who is who.
 extension CentreSubjects {
     /// Returns the newest cards of a person, one for each different description; at most `limit`.
-    package func cards(of person: SubjectNumber, limit: Int) throws(StorageError) -> [PersonCard] {
+    ///
+    /// - Parameter isAlone: true to leave out the cards of the person's other subjects.
+    package func cards(
+        of person: SubjectNumber, isAlone: Bool = false, limit: Int
+    ) throws(StorageError) -> [PersonCard] {
         let subject = try subject(person)
         return try store.file.read { connection in
+            let members = isAlone ? [try PersonNumbers.present(person, connection) ?? person] : subject.members
             let reading = CentreReading(store: store, connection: connection)
             var cards: [PersonCard] = []
             for line in subject.records.reversed().prefix(Self.comparedCards) where cards.count < limit {
                 let parties = try parties(
-                    of: line.anchor, subjects: subject.members, connection, showsBlocked: false)
+                    of: line.anchor, subjects: members, connection, showsBlocked: false)
                 guard !line.isCancelled, var identity = parties.first else { continue }
                 identity.slot = 0
                 guard !cards.contains(where: { $0.identity == identity }) else { continue }

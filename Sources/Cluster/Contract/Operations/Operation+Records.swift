@@ -110,8 +110,8 @@ extension Operation {
             "/v1/persons/conflicts", .operatorCentre,
             "List pairs of subjects that may be one person and need a decision. Journaled.", traits: [.isLong],
             query: [
-                .optional("divided", "true: persons whose cards were one person below level 4."), .limit, .basis,
-                .purpose,
+                .optional("divided", "true: persons whose cards were one person below level 4."),
+                .optional("subjects", "Compare these subjects instead, such as 17,204."), .limit, .basis, .purpose,
             ], answer: .list(ConflictAnswer.self)))
     package static let decidePersons = Operation(
         "decidePersons",

@@ -59,6 +59,8 @@ package struct NodeError: Error, Hashable, Sendable {
     package var words: ProblemWords?
     /// Officers of a list that waits for consent. Each `password` is a first half.
     package var firstHalves: [OfficerSecretsAnswer] = []
+    /// Number of the stored request that waits for a second officer.
+    package var approval: UInt64?
 
     package init(
         _ code: Code, _ sentence: Sentence, remedy: Sentence = "", field: String = "", isDefinite: Bool = true,

@@ -119,11 +119,11 @@ struct ApproveList: NodeCommand {
         }
         let isList = approval.known == .changeOfficers
         let lines = members.flatMap { member -> [String] in
-            guard isList, case .array(let officers) = member.value else {
+            guard isList || member.name == "changes", case .array(let elements) = member.value else {
                 return ["  \(member.name): \(DisplayText.printable(FieldText.text(member.value)))"]
             }
-            return ["  \(member.name): \(officers.count)"]
-                + officers.map { "    " + DisplayText.printable(FieldText.text($0)) }
+            return ["  \(member.name): \(elements.count)"]
+                + elements.map { "    " + DisplayText.printable(FieldText.text($0)) }
         }
         var note: [String] = []
         if isList || approval.known == .issueCertificate {

@@ -35,7 +35,7 @@ package struct ApprovalOperations {
     }
 
     package func add(to handlers: inout Handlers) {
-        handlers[.listApprovals] = { call throws(NodeError) in .list(try list(call.caller)) }
+        handlers[.listApprovals] = { call throws(NodeError) in .list(try await list(call.caller)) }
         handlers[.decideApproval] = { call throws(NodeError) in
             let request: ApprovalRequest = try call.request()
             let approval = try rules.waiting(call.name("approval"))
@@ -79,6 +79,7 @@ package struct ApprovalOperations {
         var error = NodeError.needsSecondOfficer(
             approval, firstHalf: isList ? nil : halves.first?.password, consentEnds: end)
         if isList { error.firstHalves = halves }
+        error.approval = UInt64(approval.number)
         return error
     }
 
@@ -182,7 +183,7 @@ package struct ApprovalOperations {
     private func withdraw(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> ApprovalAnswer {
         try rules.checkWithdrawer(caller, of: approval)
         try await decide(.withdrawn(number: approval.number), approval, caller)
-        return try answer(law.current.approvals.approvals[approval.number] ?? approval, caller)
+        return try await answer(law.current.approvals.approvals[approval.number] ?? approval, caller)
     }
 
     // MARK: Listing
@@ -226,18 +227,18 @@ package struct ApprovalOperations {
     }
 
     /// Returns the waiting requests and the latest others.
-    private func list(_ caller: Caller) throws(NodeError) -> [ApprovalAnswer] {
+    private func list(_ caller: Caller) async throws(NodeError) -> [ApprovalAnswer] {
         let rules = rules
         let oldest = Int(rules.approvals.next) - Limits.listLines
         var answers: [ApprovalAnswer] = []
         for approval in rules.approvals.list
         where Int(approval.number) >= oldest || rules.state(of: approval) == "waiting" {
-            answers.append(try answer(approval, caller))
+            answers.append(try await answer(approval, caller))
         }
         return answers
     }
 
-    private func answer(_ approval: Approval, _ caller: Caller) throws(NodeError) -> ApprovalAnswer {
+    private func answer(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> ApprovalAnswer {
         let rules = rules
         let decidedBy =
             switch approval.state {
@@ -247,12 +248,9 @@ package struct ApprovalOperations {
         let bytes = try rules.shows(approval, to: caller) ? secrets.request(approval.request) : nil
         let request = bytes.flatMap { StoredRequest(bytes: $0) }
         var shown = request?.shown ?? .null
-        if case .object(let members) = shown, request?.operation == .changePersonal,
-            rules.state(of: approval) == "waiting",
-            let change = try? PersonalChangeRequest(bytes: request?.body ?? [])
-        {
+        if case .object(let members) = shown, let request, rules.state(of: approval) == "waiting" {
             do throws(NodeError) {
-                shown = .object(members + (try concerned(change)))
+                shown = .object(members + (try await extent(of: request, caller)))
             } catch {
                 // A fault must not hide other requests. The second officer sees why its extent is unknown.
                 shown = .object(members + [.init("extent_unknown", .string(error.description))])
@@ -262,6 +260,18 @@ package struct ApprovalOperations {
             number: UInt64(approval.number), operation: approval.operation, role: approval.role,
             officer: approval.officer, until: approval.until.text, state: rules.state(of: approval),
             decidedBy: decidedBy, request: shown)
+    }
+
+    /// Returns what a request would change, if its own members do not say it.
+    private func extent(of request: StoredRequest, _ caller: Caller) async throws(NodeError) -> [JSONValue.Member] {
+        if request.operation == .changePersonal, let change = try? PersonalChangeRequest(bytes: request.body) {
+            return try concerned(change)
+        }
+        guard request.operation == .enactEdition, let edition = try? EditionEnactRequest(bytes: request.body),
+            case .value(let before as EditionFilesAnswer) = try await carryOut(
+                ServiceCall(.showEdition, query: ["at": edition.from], caller: caller))
+        else { return [] }
+        return EditionChanges(from: before.files, to: edition.files).members
     }
 }
 

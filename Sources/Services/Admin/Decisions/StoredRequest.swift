@@ -74,7 +74,9 @@ package struct StoredRequest: Hashable, Sendable {
     package var shown: JSONValue {
         guard let json = try? JSONReader.read(body) else { return Self.json(names) }
         guard case .object(let members) = json else { return Self.shortened(json) }
-        return Self.shortened(.object(Self.members(names) + members))
+        let whole = JSONValue.object(Self.members(names) + members)
+        // The officer must read the reasons of a step. The fields of its card limit their length.
+        return operation == .takeStep ? whole : Self.shortened(whole)
     }
 
     private static let shownBytes = 1 << 10

@@ -47,12 +47,68 @@ extension PersonOperations {
         }
     }
 
-    private func side(_ subject: SubjectNumber) throws(NodeError) -> ConflictAnswer.Side {
-        let cards = try NodeError.translating { () throws(StorageError) in
-            try store.subjects.cards(of: subject, limit: Self.shownCards)
+    /// Returns all pairs of some subjects, whether or not they wait for a decision. A single subject is paired with
+    /// itself.
+    ///
+    /// - Parameter list: numbers with commas between them.
+    func compare(_ list: String, caller: Caller) async throws(NodeError) -> [ConflictAnswer] {
+        let subjects = try Self.subjects(in: list)
+        let position = try await acts.vouched(.cards)
+        let persons = try subjects.map { subject throws(NodeError) in
+            let person = try NodeError.translated(store.subjects.subject(subject))
+            guard person.records.isEmpty else { return person.number }
+            throw NodeError(
+                .notFound, "No card describes subject \(subject.number).", remedy: "See `esep person find`.",
+                field: "subjects")
         }
-        return ConflictAnswer.Side(
-            subject: String(subject.number), name: try subjectLine(subject), cards: cards.map { .init($0) })
+        try await acts.journal(
+            "person.conflicts", Set(subjects + persons).sorted(), at: position, terms: "named subjects", caller)
+        let sides = try zip(subjects, persons).map { subject, person throws(NodeError) in
+            try side(subject, isAlone: persons.count { $0 == person } > 1)
+        }
+        var pairs: [ConflictAnswer] = []
+        for first in subjects.indices {
+            for second in subjects.indices where second > first || subjects.count == 1 {
+                var pair = ConflictAnswer(
+                    code: "", sides: [sides[first], sides[second]], record: "", day: SystemClock.today.text)
+                pair.isJoined = first != second && persons[first] == persons[second]
+                // Common facts would tell who a blocked person is.
+                if persons[first] != persons[second], pair.sides.allSatisfy(\.blocks.isEmpty) {
+                    let bond = SubjectBonds.Bond(persons[first], persons[second])
+                    pair.facts = try NodeError.translated(store.subjects.comparison(of: bond)).map { ComparedFacts($0) }
+                }
+                pairs.append(pair)
+            }
+        }
+        return pairs
+    }
+
+    private static func subjects(in list: String) throws(NodeError) -> [SubjectNumber] {
+        let parts = list.split(separator: ",", omittingEmptySubsequences: false)
+        let numbers = parts.compactMap { Int64($0) }.filter { $0 > 0 }
+        guard Set(numbers).count == parts.count, parts.count <= Limits.sortedSubjects else {
+            throw NodeError(
+                .invalid, "Give up to \(Limits.sortedSubjects) different numbers of subjects, such as 17,204.",
+                field: "subjects")
+        }
+        return numbers.map { SubjectNumber(UInt64($0)) }
+    }
+
+    /// - Parameter isAlone: true to leave out the cards of the person's other subjects.
+    private func side(_ subject: SubjectNumber, isAlone: Bool = false) throws(NodeError) -> ConflictAnswer.Side {
+        let person = try NodeError.translated(store.subjects.subject(subject))
+        let day = try NodeError.translated(store.day())
+        var side = ConflictAnswer.Side(subject: String(subject.number), name: "")
+        side.blocks = try blocks(of: person.members)
+        let isBlocked = !side.blocks.isEmpty
+        side.accounts = person.accounts.filter { isBlocked ? $0.isOpenSearch : !$0.isEnded(on: day) }
+            .map { view($0, on: day) }
+        guard !isBlocked else { return side }
+        let cards = try NodeError.translated(
+            store.subjects.cards(of: subject, isAlone: isAlone, limit: Self.shownCards))
+        side.cards = cards.map { .init($0) }
+        side.name = (isAlone ? cards.map(\.identity) : person.identities).nameAndNumber
+        return side
     }
 }
 

@@ -41,7 +41,8 @@ package struct PersonOperations {
             return .value(answer)
         }
         handlers[.listConflicts] = national { call throws(NodeError) in
-            .list(
+            if let subjects = call.query["subjects"] { return .list(try await compare(subjects, caller: call.caller)) }
+            return .list(
                 try await conflicts(
                     limit: try call.limit(), areDivided: call.query["divided"] == "true", caller: call.caller))
         }
@@ -349,7 +350,7 @@ package struct PersonOperations {
             accounts: subject.accounts.map { view($0, on: day) })
     }
 
-    private func view(_ account: StoredAccount, on day: Day) -> SubjectAnswer.Account {
+    func view(_ account: StoredAccount, on day: Day) -> SubjectAnswer.Account {
         var answer = SubjectAnswer.Account(
             type: account.scope.type, number: account.number.text,
             state: store.accounts.state(of: account, on: day), until: account.until?.text)
@@ -423,11 +424,6 @@ package struct PersonOperations {
         let line = [name ?? "", cards.nameAndNumber].filter { !$0.isEmpty }.joined(separator: ", ")
         guard !hasNumber, let number = known.lazy.compactMap({ $0.iin ?? $0.bin }).first else { return line }
         return WantedWords.subject(line, numberOfOtherCards: number)
-    }
-
-    /// Returns name and number of a person, from any of the person's cards.
-    func subjectLine(_ number: SubjectNumber) throws(NodeError) -> String {
-        try NodeError.translated(store.subjects.subject(number)).identities.nameAndNumber
     }
 }
 
