@@ -42,6 +42,18 @@ extension FakeNode {
         return Self.proceeding
     }
 
+    func clearValues(of numbers: [String], for caller: Caller) -> [JSONValue] {
+        numbers.map { .members(["letter_no": .string($0)]) }
+    }
+
+    func descriptions(of numbers: [String], caller: Caller) -> [RecordDescriptionAnswer] {
+        numbers.map { RecordDescriptionAnswer(number: $0, about: .members(["name": .string(caller.purpose)])) }
+    }
+
+    func openProceeding(_ call: ServiceCall) -> SubmissionOutcome {
+        .registered(number: Self.proceeding.line.provisional)
+    }
+
     func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
         let request: StepRequest = try call.request()
         let number = "KZ-75/2026/RQ-2/000004-P"

@@ -18,6 +18,8 @@ package struct ProceedingListAnswer: PlainAnswer, DescribedValue {
         package var term: String
         /// True if two steps were taken without knowledge of each other.
         package var isForked: Bool
+        /// Object with the values by which lists show the opening card, as far as they name nobody. Only on request.
+        @OptionalMember package var about: JSONValue = .null
 
         package init(
             number: String?, provisional: String, kind: String, proceeding: String, name: String, state: String,

@@ -62,6 +62,21 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     }
 }
 
+/// Element of `GET /v1/descriptions`.
+package struct RecordDescriptionAnswer: PlainAnswer, DescribedValue {
+    package static let schema = Schema("RecordDescription", Self.self)
+
+    /// Number of the record, as the request has it.
+    package var number: String
+    /// Object with the values by which lists show the card, by dotted path.
+    @ObjectMember package var about: JSONValue
+
+    package init(number: String, about: JSONValue) {
+        self.number = number
+        self.about = about
+    }
+}
+
 /// `GET /v1/records`.
 package struct RecordListAnswer: PlainAnswer, DescribedValue {
     package static let schema = Schema("RecordList", Self.self)
@@ -78,9 +93,11 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var sender: String?
         @OptionalMember package var document: String?
         @OptionalMember package var caseNumber: String?
+        /// Object with the values by which lists show the card, as far as they name nobody. Only on request.
+        @OptionalMember package var about: JSONValue = .null
 
         private enum CodingKeys: String, CodingKey {
-            case number, provisional, kind, territory, state, at, sender, document, caseNumber = "case_no"
+            case number, provisional, kind, territory, state, at, sender, document, caseNumber = "case_no", about
         }
 
         package init(

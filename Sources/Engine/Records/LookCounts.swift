@@ -6,7 +6,7 @@ package struct LookCounts: Hashable, Sendable {
     /// Actions of the journal that show persons or records.
     package static let actions: Set<String> = [
         "record.show", "record.history", "letter.show", "discrepancy.list", "discrepancy.show", "person.find",
-        "person.conflicts", "person.candidates", "person.disclose", "account.list", "account.show",
+        "person.conflicts", "person.candidates", "person.disclose", "account.list", "account.show", "record.list",
     ]
     /// Beginnings of the actions whose entries name the numbers of records.
     package static let recordActions = ["record.", "discrepancy.", "letter."]

@@ -220,6 +220,9 @@ static const unsigned char f_2024_01_01_examples[] = {
 static const unsigned char f_2024_01_01_forms[] = {
 #embed "Editions/2024-01-01/forms.json"
 };
+static const unsigned char f_2024_01_01_presentation[] = {
+#embed "Editions/2024-01-01/presentation.json"
+};
 static const unsigned char f_2024_01_01_regions[] = {
 #embed "Editions/2024-01-01/regions.json"
 };
@@ -303,6 +306,7 @@ static const struct esep_law_file files[] = {
     {"2024-01-01", "envelope.json", f_2024_01_01_envelope, sizeof f_2024_01_01_envelope},
     {"2024-01-01", "examples.json", f_2024_01_01_examples, sizeof f_2024_01_01_examples},
     {"2024-01-01", "forms.json", f_2024_01_01_forms, sizeof f_2024_01_01_forms},
+    {"2024-01-01", "presentation.json", f_2024_01_01_presentation, sizeof f_2024_01_01_presentation},
     {"2024-01-01", "regions.json", f_2024_01_01_regions, sizeof f_2024_01_01_regions},
     {"2024-01-01", "rules.json", f_2024_01_01_rules, sizeof f_2024_01_01_rules},
     {"2024-01-01", "settlements.json", f_2024_01_01_settlements, sizeof f_2024_01_01_settlements},
@@ -465,6 +469,7 @@ static const struct esep_law_file released[] = {
     {"4", "RA-2.json", o_4_ra_2, sizeof o_4_ra_2},
     {"4", "envelope.json", o_4_envelope, sizeof o_4_envelope},
     {"4", "forms.json", o_4_forms, sizeof o_4_forms},
+    {"4", "presentation.json", o_account_types, 0},
     {"4", "rules.json", o_4_rules, sizeof o_4_rules},
     {"3", "AD-1.json", o_ad_1, sizeof o_ad_1},
     {"3", "blocks.json", o_blocks, sizeof o_blocks},

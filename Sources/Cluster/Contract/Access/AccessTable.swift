@@ -7,6 +7,7 @@ package enum AccessTable {
         operation           registrar supervisor analyst requester dpo auditor operator anybody
         submitDocuments     T         -          -       -         -   -       -        -
         listRecords         T         N          -       -         N   N       -        -
+        describeRecords     Tp        Nb         -       -         Nb  -       -        -
         showRecord          Tp        Nb         -       Fb        Nb  -       -        -
         showHistory         Tp        Nb         -       Fb        Nb  -       -        -
         correctRecord       Tp        Nb         -       -         -   -       -        -
@@ -18,6 +19,7 @@ package enum AccessTable {
         joinRecords         -         Nb2        -       -         -   -       -        -
         listProceedings     T         N          N       -         N   N       -        -
         showProceeding      T         N          N       -         N   N       -        -
+        openProceeding      T         D          D       -         D   -       -        -
         takeStep            T         N          N       -         N   -       -        -
         showLetter          Tp        Nb         Dp      -         Nb  -       -        -
         answerProceeding    Tp        Nb         Dp      Fb        Nb  -       -        -

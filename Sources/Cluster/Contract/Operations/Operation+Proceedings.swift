@@ -9,8 +9,17 @@ extension Operation {
                     "proceeding",
                     "Only proceedings of this code, such as REQUEST. own: all that the caller's role decides."),
                 .optional("late", "true: only those whose last day has passed."),
-                .optional("after", "The value of next in the previous page."), .limit, .language,
+                .optional("after", "The value of next in the previous page."), .limit, .language, .about,
             ], answer: .one(ProceedingListAnswer.self)))
+    package static let openProceeding = Operation(
+        "openProceeding",
+        .post(
+            "/v1/proceedings", .here,
+            "Open a proceeding that the role decides. The request is its card, sent by the node's own body.",
+            query: [
+                .optional("check", "only: check the card as POST /v1/documents does, and store nothing."), .language,
+            ],
+            request: .anything, answer: .one(AcknowledgementAnswer.self)))
     package static let showProceeding = Operation(
         "showProceeding",
         .get(
@@ -53,6 +62,12 @@ extension Operation {
             ], answer: .one(BoxAnswer.self)))
 
     static let proceedings = [
-        listProceedings, showProceeding, takeStep, showLetter, answerProceeding, checkProceeding, openBox,
+        listProceedings, openProceeding, showProceeding, takeStep, showLetter, answerProceeding, checkProceeding,
+        openBox,
     ]
+}
+
+extension OperationRow.Parameter {
+    static let about = optional(
+        "about", "true: each line also has those values of its card that lists show and that name nobody.")
 }

@@ -25,8 +25,16 @@ extension Operation {
                 .optional("document", "Only records with a document of this id (doc_id)."),
                 .optional("number", "Only records with this registration number, or another number of the card."),
                 .optional("newest", "true: newest records first."),
-                .optional("after", "The value of next in the previous page."), .limit,
+                .optional("after", "The value of next in the previous page."), .limit, .about,
             ], answer: .one(RecordListAnswer.self)))
+    package static let describeRecords = Operation(
+        "describeRecords",
+        .get(
+            "/v1/descriptions", .here, "Show who or what the records of a list are about. Journaled.",
+            query: [
+                .required("numbers", "Numbers of up to \(Limits.listLines) records, with commas between them."), .basis,
+                .purpose,
+            ], answer: .list(RecordDescriptionAnswer.self)))
     package static let showRecord = Operation(
         "showRecord",
         .get(
@@ -92,7 +100,8 @@ extension Operation {
             answer: .one(DecisionAnswer.self)))
 
     static let records = [
-        submitDocuments, listRecords, showRecord, showHistory, correctRecord, cancelRecord, listDiscrepancies,
+        submitDocuments, listRecords, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
+        listDiscrepancies,
         showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords,
     ]
 

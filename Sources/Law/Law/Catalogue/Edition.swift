@@ -32,6 +32,7 @@ package final class Edition: Sendable {
     let proceedingsByStep: [String: Int]
     package let storage: StorageTerms
     package let collections: ElectronicCollections
+    package let presentation: Presentation
     let kindTable: ByteTable
     let listTable: ByteTable
     let ruleTable: ByteTable
@@ -50,8 +51,9 @@ package final class Edition: Sendable {
         nationalTests: [NationalTest] = [], likeness: LikenessRules = .none,
         laterDefect: CatalogueDefect? = nil, proceedings: [Proceeding] = [], storage: StorageTerms = .none,
         collections: ElectronicCollections = .none, terms: Calendar? = nil, level: Int? = nil,
-        endedKinds: [String: Day] = [:]
+        endedKinds: [String: Day] = [:], presentation: Presentation = Presentation()
     ) {
+        self.presentation = presentation
         self.endedKinds = endedKinds
         self.terms = terms ?? calendar
         self.storage = storage
@@ -97,7 +99,7 @@ package final class Edition: Sendable {
             forms: forms, rules: rules ?? self.rules, regions: regions, settlements: settlements, calendar: calendar,
             nationalTests: nationalTests ?? self.nationalTests, likeness: likeness, laterDefect: laterDefect,
             proceedings: proceedings, storage: storage, collections: collections, terms: terms ?? self.terms,
-            level: level, endedKinds: endedKinds)
+            level: level, endedKinds: endedKinds, presentation: presentation)
     }
 
     /// True if the limits of texts count letters. Editions of earlier releases count bytes.

@@ -78,7 +78,8 @@ struct EditionLoader {
             storage: StorageTermLoader(kinds: kinds, resolvers: resolvers).terms(files[StorageTermLoader.file]),
             collections: CollectionLoader(forms: forms).collections(files[CollectionLoader.file]),
             level: try statedLevel(),
-            endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }))
+            endedKinds: Dictionary(uniqueKeysWithValues: loaded.compactMap { kind in kind.to.map { (kind.code, $0) } }),
+            presentation: PresentationLoader.presentation(files[PresentationLoader.file]))
         try prove(edition)
         try ProceedingProof(edition: edition, files: proceedingFiles).require()
         try proveNation(edition)

@@ -42,6 +42,7 @@ struct EditionParts {
         add("the comparison", in: "likeness.json", edition.likeness)
         add("the storage terms", in: StorageTermLoader.file, edition.storage)
         add("the collections", in: CollectionLoader.file, edition.collections)
+        add("the presentation", in: PresentationLoader.file, edition.presentation)
     }
 
     private mutating func addKinds(of edition: Edition) {

@@ -45,7 +45,8 @@ package struct EditionProof {
                 found += try DuplicatesProof(loader: loader).defects()
                 var unread = try UnreadProof(loader: loader).members()
                 let edition = try loader.load()
-                for defect in [edition.storage.defect, edition.collections.defect].compactMap(\.self) {
+                let ofPages = PresentationLoader.defect(of: loader.files[PresentationLoader.file], in: edition)
+                for defect in [edition.storage.defect, edition.collections.defect, ofPages].compactMap(\.self) {
                     found.append(defect)
                     unread.removeAll { $0.file == defect.file }
                 }

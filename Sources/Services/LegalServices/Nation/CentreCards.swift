@@ -108,6 +108,22 @@ package struct CentreCards: DocumentService {
         return try await queries.numbered(answer, asked: number, caller)
     }
 
+    package func descriptions(
+        of numbers: [String], caller: Caller
+    ) async throws(NodeError) -> [RecordDescriptionAnswer] {
+        var records: [(number: String, record: ReadRecord)] = []
+        var anchors: [LogAddress: Int64] = [:]
+        for number in numbers {
+            let (record, stored) = try await queries.found(number, caller)
+            records.append((number, record))
+            anchors[record.documents[0].at] = stored.anchor
+        }
+        return try await described(records) { shown throws(NodeError) in
+            try await queries.journal(list: shown.compactMap { anchors[$0.documents[0].at] }, caller)
+            return shown
+        }
+    }
+
     package func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord? {
         let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(document) }
         guard let stored, let read = queries.read(stored) else { return nil }

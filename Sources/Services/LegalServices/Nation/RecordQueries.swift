@@ -66,6 +66,17 @@ package struct RecordQueries {
             action, subjects, at: position.number, terms: ConfirmedNumber(stored.confirmed).text, caller)
     }
 
+    /// Commits an access entry for a list that shows sealed values. It names the subjects of the records, but not their
+    /// numbers: the journal about one person would lead to the records of the others.
+    func journal(list anchors: [Int64], _ caller: Caller) async throws(NodeError) {
+        let (subjects, position) = try NodeError.translating { () throws(StorageError) in
+            var subjects: Set<SubjectNumber> = []
+            for anchor in anchors { subjects.formUnion(try store.records.subjects(of: anchor)) }
+            return (subjects, try store.applied())
+        }
+        try await acts.journal("record.list", subjects.sorted(), at: position.number, terms: "", caller)
+    }
+
     /// Returns the record with this number. A record that the caller may not see is answered like one that does not
     /// exist.
     func found(

@@ -124,8 +124,3 @@ package struct StepDocument {
         stepKinds.flatMap(\.fields).filter { $0.isOwn && $0.requirement != .assigned }.map(\.path)
     }
 }
-
-extension Field {
-    /// True for a field that the card kind adds to the envelope.
-    fileprivate var isOwn: Bool { number >= 100 }
-}

@@ -1,3 +1,4 @@
+import Contract
 package import Law
 package import NodeBase
 import Records
@@ -22,6 +23,37 @@ extension DocumentService {
             outcome = try await steps.runAlone { () async throws(NodeError) in
                 try await takeInTurn(document, role: caller.stepRole, seen: seen)
             }
+        }
+        try await awaitCopies(of: [outcome])
+        return outcome
+    }
+
+    /// Registers the card with which an officer opens a proceeding of the officer's role.
+    ///
+    /// - Parameter body: code of the node's territory, or `centre`. An officer cannot write in another sender's name.
+    package func open(
+        _ card: [UInt8], of body: String, isOnlyChecked: Bool, caller: Caller
+    ) async throws(NodeError) -> SubmissionOutcome {
+        var own = caller
+        own.sender = body
+        let document: CheckedDocument
+        switch checked(card, own) {
+        case .failure(let refusal): return .refused(refusal.problems)
+        case .success(let accepted): document = accepted
+        }
+        let (edition, kind) = (document.edition, document.kind.code)
+        guard document.act == .new,
+            caller.stepRole.map({ edition.isOpened(kind, by: $0) }) ?? edition.isOpenedByOfficers(kind)
+        else {
+            throw NodeError(
+                .forbidden, "This card opens no proceeding that your role decides. Nothing was registered.",
+                remedy: "Let a registrar submit the card at the territory's node.", field: "form_code")
+        }
+        if isOnlyChecked { return .sound(warnings: document.warnings) }
+        // The turn of the centre does not recognise repeats.
+        let outcome = try await steps.runAlone { () async throws(NodeError) in
+            if let known = try repeated(document) { return known }
+            return try await take(card, kind: nil, caller: caller)
         }
         try await awaitCopies(of: [outcome])
         return outcome

@@ -106,6 +106,14 @@ extension CentreService {
         try recordQueries.records(filter)
     }
 
+    func clearValues(of numbers: [String], for caller: Caller) throws(NodeError) -> [JSONValue] {
+        try cards.clearValues(of: numbers, for: caller)
+    }
+
+    func descriptions(of numbers: [String], caller: Caller) async throws(NodeError) -> [RecordDescriptionAnswer] {
+        try await cards.descriptions(of: numbers, caller: caller)
+    }
+
     func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer] {
         try await recordQueries.history(number, caller: caller)
     }
@@ -130,6 +138,12 @@ extension CentreService {
 
     func letter(_ number: String, language: Language, caller: Caller) async throws(NodeError) -> LetterAnswer {
         try await proceedingQueries.letter(number, language: language, caller: caller)
+    }
+
+    func openProceeding(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
+        if case .territory = call.caller.reach { throw CentreCards.onlyTerritoriesRegister }
+        return try await cards.open(
+            call.body, of: AuthorName.centre.place, isOnlyChecked: try call.isOnlyChecked(), caller: call.caller)
     }
 
     func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {

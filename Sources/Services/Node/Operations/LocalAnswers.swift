@@ -15,6 +15,10 @@ package protocol LocalAnswers: NodeService {
     /// Returns a page of records with numbers and states, in the order in which this node opened them. Contains no
     /// personal data.
     func records(_ filter: RecordFilter) async throws(NodeError) -> RecordListAnswer
+    /// Returns the values by which lists show these records, as far as they name nobody.
+    func clearValues(of numbers: [String], for caller: Caller) throws(NodeError) -> [JSONValue]
+    /// Returns all values by which lists show these records. Sealed ones are journaled first.
+    func descriptions(of numbers: [String], caller: Caller) async throws(NodeError) -> [RecordDescriptionAnswer]
     func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer]
     func discrepancies(_ filter: DiscrepancyFilter, caller: Caller) async throws(NodeError) -> DiscrepancyListAnswer
     func discrepancy(number: String, field: String, caller: Caller) async throws(NodeError) -> DiscrepancyAnswer
@@ -24,6 +28,8 @@ package protocol LocalAnswers: NodeService {
     /// Returns a page of open proceedings, the most urgent first.
     func proceedings(_ filter: ProceedingFilter) async throws(NodeError) -> ProceedingListAnswer
     func proceeding(_ number: String, language: Language, caller: Caller) async throws(NodeError) -> ProceedingAnswer
+    /// Registers the opening card of a proceeding for an officer.
+    func openProceeding(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome
     /// Registers the next step of a proceeding for an officer.
     func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome
     /// Returns the letter about the last step.

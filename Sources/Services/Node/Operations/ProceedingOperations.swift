@@ -14,7 +14,19 @@ struct ProceedingOperations {
             let filter = ProceedingFilter(
                 codes: codes, isLate: call.query["late"] == "true", after: call.query["after"],
                 limit: try call.limit(), language: try call.language(), reach: call.caller.reach)
-            return .value(try await node.proceedings(filter))
+            var list = try await node.proceedings(filter)
+            if call.query["about"] == "true" {
+                let numbers = list.proceedings.map { $0.number ?? $0.provisional }
+                for (place, about) in try node.clearValues(of: numbers, for: call.caller).enumerated() {
+                    list.proceedings[place].about = about
+                }
+            }
+            return .value(list)
+        }
+        handlers[.openProceeding] = { call throws(NodeError) in
+            let language = try call.language()
+            let outcome = try await node.openProceeding(call)
+            return try call.isOnlyChecked() ? .document(outcome, language) : .counted(outcome, language)
         }
         handlers[.showProceeding] = { call throws(NodeError) in
             .value(

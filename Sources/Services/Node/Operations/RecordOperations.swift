@@ -17,6 +17,7 @@ struct RecordOperations {
                 language)
         }
         handlers[.listRecords] = list
+        handlers[.describeRecords] = describe
         handlers[.showRecord] = { call throws(NodeError) in
             .value(try await node.record(call.name("number"), caller: call.caller))
         }
@@ -79,16 +80,30 @@ struct RecordOperations {
             caseNumber: call.query["case"], numbers: call.query["number"].map { [$0] } ?? [])
         filter.isNewestFirst = call.query["newest"] == "true"
         filter.reach = call.caller.reach
-        guard !call.caller.seesPersons else { return .value(try await node.records(filter)) }
         // Courts publish their acts under the numbers of cases, so such a number names a person.
-        if let field = ["case", "number"].first(where: { call.query[$0] != nil }) {
+        let seesPersons = call.caller.seesPersons
+        if !seesPersons, let field = ["case", "number"].first(where: { call.query[$0] != nil }) {
             throw NodeError(
                 .forbidden, "Your role sees no persons, so it cannot search by this number. Nothing was shown.",
                 remedy: "Search by day, sender or document id.", field: field)
         }
         var list = try await node.records(filter)
-        for place in list.records.indices { list.records[place].caseNumber = nil }
+        for place in list.records.indices where !seesPersons { list.records[place].caseNumber = nil }
+        if call.query["about"] == "true" {
+            let values = try node.clearValues(of: list.records.map { $0.number ?? $0.provisional }, for: call.caller)
+            for (place, about) in values.enumerated() { list.records[place].about = about }
+        }
         return .value(list)
+    }
+
+    private func describe(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let numbers = try call.required("numbers", "numbers of records with commas between them").split(separator: ",")
+        guard numbers.count <= Limits.listLines else {
+            throw NodeError(
+                .invalid, "The request has too many numbers. Nothing was shown.",
+                remedy: "Ask for at most \(Limits.listLines) records at once.", field: "numbers")
+        }
+        return .list(try await node.descriptions(of: numbers.map(String.init), caller: call.caller))
     }
 
     // MARK: Discrepancies

@@ -110,6 +110,12 @@ extension TerritoryService {
         return found
     }
 
+    func openProceeding(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
+        let isOnlyChecked = try call.isOnlyChecked()
+        if !isOnlyChecked { await settled() }
+        return try await open(call.body, of: node.seat.territory, isOnlyChecked: isOnlyChecked, caller: call.caller)
+    }
+
     func takeStep(_ call: ServiceCall) async throws(NodeError) -> SubmissionOutcome {
         await settled()
         let request: StepRequest = try call.request()

@@ -50,6 +50,15 @@ extension TerritoryService {
         return answer
     }
 
+    func descriptions(of numbers: [String], caller: Caller) async throws(NodeError) -> [RecordDescriptionAnswer] {
+        let records = try numbers.map { number throws(NodeError) in (number: number, record: try found(number, caller))
+        }
+        try await node.requireShowable(records.flatMap(\.record.documents).map(\.at))
+        return try await described(records) { shown throws(NodeError) in
+            try await ownJournal.shown(shown, as: "record.list", caller)
+        }
+    }
+
     func history(_ number: String, caller: Caller) async throws(NodeError) -> [HistoryAnswer] {
         let record = try found(number, caller)
         return try await ownJournal.shown(record, as: "record.history", caller).history(rendering)
