@@ -73,7 +73,7 @@ extension CentreApply {
                 at: entry.at, entry: document.entry, content: document.content, record: id, anchor: entry.at,
                 isFirstOpening: opens,
                 identity: opens ? id : try placing.identity(of: document, in: entry.at.packed, by: author)))
-        if opens { handed.add(document, accepted: accepted) }
+        if opens { try addHanded(document, accepted: accepted) }
         var findings: [Law.Finding] = []
         if !opens {
             findings.append(
@@ -139,7 +139,7 @@ extension CentreApply {
                 at: entry.at, entry: document.entry, content: document.content, record: place.id,
                 anchor: before.opening, isFirstOpening: isFirstOpening,
                 identity: opens ? place.id : try placing.identity(of: document, in: anchor, by: author)))
-        if isFirstOpening { handed.add(document, accepted: acceptedDay(entry)) }
+        if isFirstOpening { try addHanded(document, accepted: acceptedDay(entry)) }
         var added = CentreDocument(entry, document, confirmed: serial)
         added.numbered = try reading.cards(numberedIn: document.entry)
         try PersonalWork(apply: self).closeRewritten(in: added, of: &record)
@@ -217,7 +217,7 @@ extension CentreApply {
         if let table = law.tables[record.kind.code] {
             try rows.write(
                 record, anchor: anchor, to: table, territory: countedRegion(of: record, openedBy: territory),
-                subjects: subjects, isNew: previous == nil)
+                subjects: subjects, isNew: previous == nil && place == 0)
         }
         try rows.writeDiscrepancies(of: record, anchor: anchor, territory: territory, previous: previous)
         try placing.noteNumbers(in: record)

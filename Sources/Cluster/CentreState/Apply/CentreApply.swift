@@ -66,6 +66,8 @@ final class CentreApply {
     private var changedAuthors: Set<AuthorNumber> = []
     /// Log index of the proposal that is applied.
     private(set) var index: LogIndex = 0
+    /// Last subject that existed before this proposal.
+    private(set) var lastEarlierSubject = SubjectNumber(0)
     /// Sums over the derived tables that this transaction has computed.
     private(set) var sums: [StateSum] = []
 
@@ -146,7 +148,7 @@ final class CentreApply {
             case .proposal(let mark, let batch):
                 if !isTrial { store.applying.begin(mark) }
                 do {
-                    entries.append(.init(mark: mark, result: try apply(batch, at: mark.index)))
+                    entries.append(.init(mark: mark, result: try applyNotingPosition(batch, at: mark.index)))
                 } catch {
                     throw StorageError.naming(batch, at: mark.index, in: error)
                 }
@@ -182,6 +184,16 @@ final class CentreApply {
         guard case .proposal(_, let batch) = application else { return false }
         if case .batch = batch.content, raised < .fourth { return true }
         return law.persons == .deriving
+    }
+
+    private func applyNotingPosition(_ batch: PreparedBatch, at index: LogIndex) throws -> CentreApplied.Result {
+        lastEarlierSubject = try lastSubject()
+        let seated = authors.count
+        let result = try apply(batch, at: index)
+        let author =
+            if case .advanced(let frontier) = result { AuthorNumber(frontier.author) } else { AuthorNumber.centre }
+        try pastRows.notePosition(of: author, hasNewAuthors: authors.count != seated, milliseconds: latestMilliseconds)
+        return result
     }
 
     private func apply(_ batch: PreparedBatch, at index: LogIndex) throws -> CentreApplied.Result {

@@ -117,7 +117,7 @@ package struct CentreFacts {
 }
 
 /// Cards about persons whose data acts have blocked or destroyed.
-private struct ClosedCards {
+struct ClosedCards {
     private let register: PersonalRegister
     private let catalogue: Catalogue
     /// Common id of each record that shares its id with others.

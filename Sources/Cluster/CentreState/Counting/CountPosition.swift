@@ -48,9 +48,12 @@ package struct CountPosition: Hashable, Sendable {
 
 extension CentreStore {
     /// Returns the position of a snapshot.
-    func position(_ connection: Connection) throws -> CountPosition {
-        let leader = try Self.leaderMilliseconds(connection)
-        let seats = try CentreSeats(connection: connection).all()
+    ///
+    /// - Parameter past: an earlier position to describe instead. Its open questions are not known.
+    func position(_ connection: Connection, at past: PastFacts? = nil) throws -> CountPosition {
+        let leader = try past?.milliseconds ?? Self.leaderMilliseconds(connection)
+        var seats = try CentreSeats(connection: connection).all()
+        if let past { seats = past.seats(among: seats) }
         let closed = Set(try Self.bodies(connection).filter { $0.closedBy != nil }.map(\.code))
         let restored = Set(try connection.rows("SELECT author FROM reseat") { AuthorNumber(UInt32($0.integer(0))) })
         let firstAuthors = Dictionary(seats.filter { $0.frontier > 0 }.map { ($0.territory, $0.author) }) {
@@ -68,7 +71,7 @@ extension CentreStore {
         let questions = try connection.statement("SELECT COUNT(*) FROM question")
         defer { questions.reset() }
         return CountPosition(
-            index: try Self.applied(connection), milliseconds: leader == 0 ? nil : leader,
+            index: try past?.index ?? Self.applied(connection), milliseconds: leader == 0 ? nil : leader,
             frontiers: try frontiers.map { frontier in
                 guard frontier.last > 0 else { return frontier }
                 var frontier = frontier
@@ -81,6 +84,6 @@ extension CentreStore {
                 frontier.beganMilliseconds =
                     try reading.isSuspect(first) ? nil : reading.entry(first).stamp.milliseconds
                 return frontier
-            }, openQuestions: try questions.next() ? Int(questions.integer(0)) : 0)
+            }, openQuestions: try past == nil && questions.next() ? Int(questions.integer(0)) : 0)
     }
 }

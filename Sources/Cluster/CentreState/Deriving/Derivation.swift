@@ -111,6 +111,7 @@ struct Derivation: CentreDuty {
 
     private func replaceTables() throws {
         try NextTables(connection: connection).replacePresent()
+        try apply.pastRows.restart()
         apply.factNotes.noteEverything()
         if law.persons == .deriving { try apply.personDerivation.end() }
         apply.counters.set(CentreCounters.rulesSince, Int64(apply.leaderMilliseconds))

@@ -80,6 +80,7 @@ struct PersonalWork: CentreDuty {
                 after, anchor: anchor, to: table, territory: apply.countedRegion(of: after, openedBy: stored.territory),
                 subjects: subjects, isNew: false)
         }
+        try apply.pastRows.forgetPersons(of: stored, former: former, present: subjects)
         try rows.writeDiscrepancies(of: after, anchor: anchor, territory: stored.territory, previous: before)
         let formerScopes = before.claims.map(\.scope)
         try apply.accounts.update(

@@ -31,7 +31,10 @@ struct PersonGrouping: CentreDuty {
                 if new != place { try rows.store(new, of: subject) }
                 if person != place.person {
                     former[subject] = place.person
-                    if set == .present { apply.factNotes.notePerson(of: subject) }
+                    if set == .present {
+                        apply.factNotes.notePerson(of: subject)
+                        try apply.pastRows.keep(place.person, of: subject)
+                    }
                     apply.knownPersons.forget()
                 }
             }

@@ -33,15 +33,20 @@ package struct CentreDuties {
     }
 
     /// Answers count plans about duties (DI.02). A month that is not over by the leader's clock has no duties yet.
-    func answer(_ plans: [CountPlan], _ connection: Connection, _ answers: inout [[CountRow]]) throws {
+    ///
+    /// - Parameter past: an earlier position; nil for today.
+    func answer(
+        _ plans: [CountPlan], _ connection: Connection, _ answers: inout [[CountRow]], at past: PastFacts? = nil
+    ) throws {
         let days = plans.filter { $0.kind == CountPlan.duties }.compactMap(\.accounted)
         guard let first = days.map(\.lowerBound).min(), let last = days.map(\.upperBound).max() else { return }
-        let senders = try Self.senders(connection)
+        let senders = try Self.senders(connection, at: past)
         guard let began = senders.list.flatMap({ $0.duties.map(\.from) }).min() else { return }
         let from = SubmissionCounts.month(of: max(first, began))
-        let to = min(SubmissionCounts.month(of: last), SubmissionCounts.month(of: try CentreStore.day(connection)) - 1)
+        let today = try past.map { Day(milliseconds: $0.milliseconds) } ?? CentreStore.day(connection)
+        let to = min(SubmissionCounts.month(of: last), SubmissionCounts.month(of: today) - 1)
         guard from <= to else { return }
-        let rows = try duties(in: from...to, of: senders, connection)
+        let rows = try duties(in: from...to, of: senders, connection, at: past)
         for (place, plan) in plans.enumerated() where plan.kind == CountPlan.duties {
             answers[place] = DutyRow.answer(plan, from: rows)
         }
@@ -50,10 +55,10 @@ package struct CentreDuties {
     /// Returns the cards that each sender owed for these months and for quarters that end in them, by month, sender and
     /// kind.
     private func duties(
-        in months: ClosedRange<Int>, of senders: SenderRegister, _ connection: Connection
+        in months: ClosedRange<Int>, of senders: SenderRegister, _ connection: Connection, at past: PastFacts? = nil
     ) throws -> [DutyRow] {
         // A quarter that ends in the first month began two months earlier.
-        let handed = try handed(in: months.lowerBound - 2...months.upperBound, connection)
+        let handed = try handed(in: months.lowerBound - 2...months.upperBound, connection, at: past)
         var duties: [DutyRow] = []
         for number in months {
             guard let month = ReportPeriod(year: number / 12, length: .month, ordinal: number % 12 + 1) else {
@@ -89,11 +94,14 @@ package struct CentreDuties {
 
     /// Returns submissions by month. Documents count for the month in which they were accepted. A figure that the
     /// sender itself computed arrives after its period, so it counts for the last month of the period.
-    private func handed(in months: ClosedRange<Int>, _ connection: Connection) throws -> Set<Handed> {
+    private func handed(in months: ClosedRange<Int>, _ connection: Connection, at past: PastFacts?) throws -> Set<
+        Handed
+    > {
         let figures = law.nation.catalogue.allKinds.filter(\.isOwed)
+        let counts = past == nil ? "handed" : PastFacts.handed
         let select = try connection.statement(
-            "SELECT month, sender, kind, zeros FROM handed WHERE month BETWEEN ? AND ?")
-        select.bind(Int64(months.lowerBound), Int64(months.upperBound))
+            "SELECT month, sender, kind, zeros FROM \(counts) WHERE month BETWEEN ?2 AND ?3")
+        select.bind(past?.number, Int64(months.lowerBound), Int64(months.upperBound))
         var handed: Set<Handed> = []
         while try select.next() {
             let row = Handed(month: Int(select.integer(0)), sender: select.text(1), kind: select.text(2))
@@ -103,7 +111,9 @@ package struct CentreDuties {
             guard let table = law.tables[kind.code], let end = kind.field(path: "period_to"),
                 let column = kind.factColumns.first(where: { $0.path.field == end.number })
             else { continue }
-            let rows = try connection.statement("SELECT DISTINCT sender, \(column.quotedName) FROM \(table.name)")
+            let source = past?.rows(of: table) ?? table.name
+            let rows = try connection.statement("SELECT DISTINCT sender, \(column.quotedName) FROM \(source)")
+            if let past { rows.bind(past.number) }
             while try rows.next() {
                 let month = SubmissionCounts.month(of: Day(Int32(clamping: rows.integer(1))))
                 handed.insert(Handed(month: month, sender: rows.text(0), kind: kind.code))
@@ -113,9 +123,11 @@ package struct CentreDuties {
     }
 
     /// Returns the register of senders that results from the decisions in this snapshot.
-    private static func senders(_ connection: Connection) throws -> SenderRegister {
+    private static func senders(_ connection: Connection, at past: PastFacts? = nil) throws -> SenderRegister {
         var senders = SenderRegister()
-        for taken in try CentreStore.decisions(connection) { senders.apply(taken.decision) }
+        for taken in try CentreStore.decisions(connection) where past?.includes(taken.at) ?? true {
+            senders.apply(taken.decision)
+        }
         return senders
     }
 }

@@ -16,19 +16,27 @@ struct FactRows: CentreDuty {
         subjects: [UInt16: SubjectNumber], isNew: Bool
     ) throws {
         let row = StoredFactRow(record: record, anchor: anchor, table: table, territory: territory, subjects: subjects)
+        if !isNew, statements.sets == [.present], try apply.pastRows.isKept {
+            if try row.isStored(connection, token: apply.numberToken) { return }
+            try apply.pastRows.keepFacts(of: anchor, in: table)
+        }
+        try replace(row, isNew: isNew)
+    }
+
+    private func replace(_ row: StoredFactRow, isNew: Bool) throws {
         let isCounted = row.exists
         if !isCounted && isNew { return }
-        if statements.sets.contains(.present) { apply.factNotes.noteRow(anchor, of: table) }
+        if statements.sets.contains(.present) { apply.factNotes.noteRow(row.anchor, of: row.table) }
         for set in statements.sets {
-            let statement = try statements.facts(table, in: set)
-            if !isNew { try statement.deletion.run(anchor) }
+            let statement = try statements.facts(row.table, in: set)
+            if !isNew { try statement.deletion.run(row.anchor) }
             guard isCounted else { continue }
             row.bind(to: statement.insertion, token: apply.numberToken)
             try statement.insertion.run()
         }
     }
 
-    /// Replaces the facts of a stored record if they differ from those in the table. Returns true if they did.
+    /// Replaces the facts of a stored record if new rules give others than the table has. Returns true if they did.
     func correct(
         _ record: DescribedRecord, _ stored: CentreReading.Record, subjects: [UInt16: SubjectNumber]
     ) throws -> Bool {
@@ -37,7 +45,8 @@ struct FactRows: CentreDuty {
         let row = StoredFactRow(
             record: record, anchor: stored.anchor, table: table, territory: territory, subjects: subjects)
         if try row.isStored(connection, token: apply.numberToken) { return false }
-        try write(record, anchor: stored.anchor, to: table, territory: territory, subjects: subjects, isNew: false)
+        try replace(row, isNew: false)
+        try apply.pastRows.restart()
         return true
     }
 

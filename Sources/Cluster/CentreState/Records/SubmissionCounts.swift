@@ -1,3 +1,4 @@
+import Consensus
 import Law
 import Records
 import Reports
@@ -14,15 +15,22 @@ struct SubmissionCounts {
 
     private var documents: [Key: Int64] = [:]
     private var zeros: [Key: Int64] = [:]
+    /// Proposals with the first document and the first zero report of each key, for `PastRows`.
+    private var firstDocuments: [Key: Int64] = [:]
+    private var firstZeros: [Key: Int64] = [:]
 
-    mutating func add(_ document: PreparedDocument, accepted: Day) {
+    /// - Parameter index: index of the proposal; nil while no history is kept.
+    mutating func add(_ document: PreparedDocument, accepted: Day, by index: Int64?) {
         let entry = document.entry
         if entry.act == .register {
             let key = Key(month: Self.month(of: accepted), sender: entry.sender, kind: entry.kind)
             documents[key, default: 0] += 1
+            if documents[key] == 1 { firstDocuments[key] = index }
         } else if entry.act == .zero, let record = document.alone, let period = Self.period(of: record) {
             for month in Self.months(of: period) {
-                zeros[Key(month: month, sender: entry.sender, kind: entry.kind), default: 0] += 1
+                let key = Key(month: month, sender: entry.sender, kind: entry.kind)
+                zeros[key, default: 0] += 1
+                if zeros[key] == 1 { firstZeros[key] = index }
             }
         }
     }
@@ -35,6 +43,17 @@ struct SubmissionCounts {
     func save(_ connection: Connection) throws {
         let keys = Set(documents.keys).union(zeros.keys)
         guard !keys.isEmpty else { return }
+        for (isZero, firsts) in [(false, firstDocuments), (true, firstZeros)] {
+            for (key, index) in firsts {
+                try connection.statement(
+                    """
+                    INSERT INTO past_handed(month, sender, kind, is_zero, since) SELECT ?1, ?2, ?3, ?4, ?5
+                    WHERE NOT EXISTS(SELECT 1 FROM handed
+                        WHERE month = ?1 AND sender = ?2 AND kind = ?3 AND iif(?4, zeros, documents) > 0)
+                    """
+                ).run(Int64(key.month), key.sender, key.kind, isZero, index)
+            }
+        }
         let upsert = try connection.statement(
             """
             INSERT INTO handed(month, sender, kind, documents, zeros) VALUES(?, ?, ?, ?, ?)
@@ -55,5 +74,12 @@ struct SubmissionCounts {
 
     static func months(of period: ReportPeriod) -> ClosedRange<Int> {
         month(of: period.firstDay)...month(of: period.lastDay)
+    }
+}
+
+extension CentreApply {
+    func addHanded(_ document: PreparedDocument, accepted: Day) throws {
+        let index = try pastRows.isKept ? Int64(index.number) : nil
+        handed.add(document, accepted: accepted, by: index)
     }
 }

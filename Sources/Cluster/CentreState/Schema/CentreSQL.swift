@@ -14,6 +14,7 @@ enum CentreSQL: Int, CaseIterable {
     case insertEvent, deleteEvents, selectEvents, insertAccount, deleteAccounts
     case insertDownlink, updateDownlinkEnd
     case insertJournal, insertJournalSubject
+    case insertPosition
 
     /// Text for the tables that answer.
     var text: String { text(in: .present) }
@@ -117,6 +118,7 @@ enum CentreSQL: Int, CaseIterable {
             """
         case .insertJournal: "INSERT INTO journal(at, stamp, officer, action) VALUES(?, ?, ?, ?)"
         case .insertJournalSubject: "INSERT OR IGNORE INTO journal_subject(subject, at) VALUES(?, ?)"
+        case .insertPosition: "INSERT OR REPLACE INTO past_position(author, idx, last, leader) VALUES(?, ?, ?, ?)"
         }
     }
 }

@@ -89,18 +89,28 @@ package struct FactTable: Sendable {
     /// True if SQLite can create this table. An edition with more columns is refused when it is applied.
     var isPossible: Bool { wanted.count <= Self.columnsMost }
 
+    /// True if SQLite can also create the table of earlier facts, which has two more columns.
+    var hasRoomForPast: Bool { wanted.count + 2 <= Self.columnsMost }
+
     /// Creates the table, or adds the columns of a newer edition.
     func make(in connection: Connection, set: TableSet = .present) throws {
-        let name = set.name(name)
+        if try !addColumns(to: set.name(name), in: connection) {
+            try create(as: set.name(name), in: connection)
+        } else if set == .present, try hasPast(connection) {
+            _ = try addColumns(to: pastName, in: connection)
+        }
+    }
+
+    /// Adds the columns that a table lacks. Returns false if there is no such table.
+    private func addColumns(to table: String, in connection: Connection) throws -> Bool {
         var have: Set<String> = []
-        let info = try connection.statement("SELECT name FROM pragma_table_info('\(name)')")
+        let info = try connection.statement("SELECT name FROM pragma_table_info('\(table)')")
         while try info.next() { have.insert(info.text(0).asciiLowercased) }
-        if have.isEmpty {
-            return try create(as: name, in: connection)
-        }
+        guard !have.isEmpty else { return false }
         for column in wanted where !have.contains(column.name.asciiLowercased) {
-            try connection.execute("ALTER TABLE \(name) ADD COLUMN \(column.declaration)")
+            try connection.execute("ALTER TABLE \(table) ADD COLUMN \(column.declaration)")
         }
+        return true
     }
 
     private func create(as table: String, in connection: Connection) throws {
@@ -141,6 +151,33 @@ package struct FactTable: Sendable {
             let free = try SchemaNames.freeIndex("\(table)_\(index.suffix)", in: connection)
             try connection.execute("CREATE INDEX \(free) ON \(table)\(index.text)")
         }
+    }
+
+    // MARK: Earlier facts
+
+    /// Name of the table with the rows that later proposals have replaced (`PastRows`).
+    var pastName: String { "past_" + name }
+
+    /// Columns of both tables, apart from their keys.
+    var valueColumns: [String] {
+        Self.common.map(\.name) + slots.map { "subject_\($0)" } + columns.map(\.quotedName)
+    }
+
+    /// False until a row of this kind is replaced. Most kinds never need the table, and each one slows down a start.
+    func hasPast(_ connection: Connection) throws -> Bool {
+        try connection.holds("SELECT 1 FROM pragma_table_info(?)", pastName)
+    }
+
+    /// Creates the table of earlier facts. `until` is the proposal that has replaced the row, and `number` the record's
+    /// confirmed number, which stays if an official joins the record to another one.
+    func createPast(in connection: Connection) throws {
+        let common = Self.common.map { "\($0.name) \($0.type.replacing(" NOT NULL", with: ""))" }
+        let others = wanted.dropFirst(1 + common.count).map(\.declaration)
+        try connection.execute(
+            """
+            CREATE TABLE \(pastName)(record INTEGER NOT NULL, until INTEGER NOT NULL, number INTEGER,
+                \((common + others).joined(separator: ", ")), PRIMARY KEY(record, until)) WITHOUT ROWID
+            """)
     }
 
     // MARK: Raise of the level
