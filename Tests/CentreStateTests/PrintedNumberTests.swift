@@ -97,6 +97,27 @@ struct PrintedNumberTests {
         try expectEqualRowsElsewhere()
     }
 
+    /// Pages store the number that the clerk typed, so the card of the unpaid fine can name the decision by number, too.
+    @Test(arguments: [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]])
+    func aNumberLeadsThroughACardThatStatesANumberInAnyOrderOfArrival(order: [Int]) throws {
+        let (day, third) = (Day(20_515), try fixture.seat("KZ-39"))
+        var number = astana.register(
+            "AD-1", "A1",
+            [("outcome", .text("FINE")), ("in_force", .day(day)), ("person.iin", .text("850707100017"))])
+        for (territory, state) in [(almaty, "UNPAID"), (third, "PAID")] {
+            number = territory.register(
+                "AD-2", state,
+                [
+                    ("decision_ref", .text(number)), ("due", .day(day)), ("state", .text(state)),
+                    ("paid", .day(day.adding(days: 20))),
+                ])
+        }
+        for place in order { try fixture.send([astana, almaty, third][place]) }
+        #expect(try states("14") == ["PAID"])
+        #expect(try fixture.store.findings.list(FindingFilter(code: "R502", isOpen: true)).isEmpty)
+        try expectEqualRowsElsewhere()
+    }
+
     @Test func aSearchEndsIfItsCardArrivesAfterTheEndThatNamesItsNumber() throws {
         try end(almaty, search(astana))
         #expect(try states("3") == [])

@@ -44,7 +44,8 @@ package struct Answering: Sendable {
                 guard !isForwarded else { throw NodeError.movedLead.problem }
                 return try await forward(question)
             }
-            if row.scope == .centre, isTerritory { return try await forward(question) }
+            let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
+            if row.scope == .centre, isTerritory, !isHeld { return try await forward(question) }
             try await requireSecondOfficer(for: admitted)
             return try await answerHere(question)
         } catch {

@@ -36,8 +36,10 @@ struct FindingNarrowing: ParsableArguments {
     }
 
     func list(
-        _ operation: Contract.Operation, _ words: WordsOption, _ connection: Connection, json: Bool, none: Sentence
+        _ operation: Contract.Operation, _ words: WordsOption, _ connection: Connection, json: Bool, none: Sentence,
+        isHeld: Bool = false
     ) async throws {
+        let query = query + [("held", isHeld ? "true" : nil)]
         let found: [FindingAnswer] = try await connection.withClient { try await $0.list(operation, query: query) }
         guard !json else { return Console.say(.values(found)) }
         guard !found.isEmpty else { return Console.say(words.language.sentence(none)) }
@@ -76,17 +78,18 @@ struct FindingList: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "List findings with rule, record, state and the day they were raised.",
         discussion: """
-            The order is: damaged values, findings of national rules, warnings of accepted cards, late cards.
+            Errors come first, then warnings of national rules and of accepted cards, and late cards last.
 
               esep finding list --code D006 --data centre
             """)
 
     @OptionGroup var narrowing: FindingNarrowing
+    @Flag(help: "At a territory: the open findings that its node has received. Needs no line.") var held = false
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        try await narrowing.list(.listFindings, words, connection, json: json, none: "No findings.")
+        try await narrowing.list(.listFindings, words, connection, json: json, none: "No findings.", isHeld: held)
     }
 }
 

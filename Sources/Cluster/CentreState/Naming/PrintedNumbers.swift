@@ -1,28 +1,62 @@
 import Accounts
-import Law
-import Records
+package import Law
+package import Records
 import Storage
 import Vault
 
 /// Card that has a number which people read on a paper or a page. Other cards can name it by this number.
-struct NumberedCard: Sendable {
+package struct NumberedCard: Sendable {
     /// Entry that opened the card.
     var entry: DocumentEntry
     var author: AuthorNumber
+    /// Cards that this one names by number.
+    var numbered: [String: NumberedCard] = [:]
 
-    /// Returns sender and document id of the card that a field means: this one. If the field cannot name a card of this
-    /// kind, it means the one that this card names. So the number of an unpaid fine leads to the decision.
-    func name(for field: Field, in catalogue: Catalogue) -> (sender: String, document: String) {
-        let own = (entry.sender, entry.document)
+    package init(entry: DocumentEntry, author: AuthorNumber) {
+        self.entry = entry
+        self.author = author
+    }
+
+    /// Returns the card with a number that the program prints; nil for another text, or if the node lacks the card.
+    ///
+    /// - Parameter opening: finds the card with a confirmed or provisional number.
+    package static func find<Failure>(
+        _ text: String, by opening: (String) throws(Failure) -> NumberedCard?
+    ) throws(Failure) -> NumberedCard? {
+        func card(_ text: String) throws(Failure) -> NumberedCard? {
+            guard PrintedNumbers.isNumber(text) else { return nil }
+            // An account entry has the number of the record that opened it.
+            return try opening(AccountNumber(text).map { ConfirmedNumber($0.serial).text } ?? text)
+        }
+        guard var found = try card(text) else { return nil }
+        for write in found.entry.writes {
+            if case .text(let text)? = write.value { found.numbered[text] = try card(text) }
+        }
+        return found
+    }
+
+    /// Returns the card that a field means, by its name and the author in whose card the name stands: this card. If the
+    /// field cannot name a card of this kind, it means the one that this card names. So the number of an unpaid fine
+    /// leads to the decision, and that of a letter to the inspection.
+    ///
+    /// - Parameter followsNumbers: false to stop at this card if it names the other one by number. Voters below level 5
+    ///   always stop there.
+    package func name(
+        for field: Field, in catalogue: Catalogue, followsNumbers: Bool = true
+    ) -> (sender: String, document: String, author: AuthorNumber) {
+        let own = (entry.sender, entry.document, author)
         guard case .reference(let wanted) = field.type, !wanted.isEmpty, !wanted.contains(entry.kind) else {
             return own
         }
-        for field in catalogue.edition(on: entry.edition).kind(entry.kind)?.fields ?? [] {
-            guard case .reference(let kinds) = field.type, !kinds.isEmpty, kinds.allSatisfy({ wanted.contains($0) }),
-                case .text(let name)? = entry.writes.first(where: { $0.field == field.number })?.value,
-                !PrintedNumbers.isNumber(name), let slash = name.lastIndex(of: "/")
+        for next in catalogue.edition(on: entry.edition).kind(entry.kind)?.fields ?? [] {
+            guard case .reference(let kinds) = next.type, !kinds.isEmpty, kinds.allSatisfy({ wanted.contains($0) }),
+                case .text(let name)? = entry.writes.first(where: { $0.field == next.number })?.value
             else { continue }
-            return (String(name[..<slash]), String(name[slash...].dropFirst()))
+            if followsNumbers, catalogue.level >= 5, let card = numbered[name] {
+                return card.name(for: field, in: catalogue)
+            }
+            guard !PrintedNumbers.isNumber(name), let slash = name.lastIndex(of: "/") else { continue }
+            return (String(name[..<slash]), String(name[slash...].dropFirst()), author)
         }
         return own
     }
@@ -30,10 +64,10 @@ struct NumberedCard: Sendable {
 
 /// Numbers of records that cards state where the name of a record, `SENDER/DOCUMENT`, belongs.
 ///
-/// The entry keeps the number as it was written. The centre reads the name in its place whenever it merges the card.
-enum PrintedNumbers {
+/// The entry keeps the number as it was written. Every reader takes the name from `NumberedCard`.
+package enum PrintedNumbers {
     /// Returns true for the number of a record or of an account entry.
-    static func isNumber(_ text: String) -> Bool {
+    package static func isNumber(_ text: String) -> Bool {
         // The last part of a number begins with a digit, and that of most names with a letter.
         guard let slash = text.utf8.lastIndex(of: UInt8(ascii: "/")),
             let first = text.utf8[slash...].dropFirst().first, first < UInt8(ascii: "A")
@@ -48,10 +82,9 @@ extension CentreReading {
         var cards: [String: NumberedCard] = [:]
         for write in entry.writes {
             guard case .text(let text)? = write.value, PrintedNumbers.isNumber(text) else { continue }
-            // An account entry has the number of the record that opened it.
-            let number = AccountNumber(text).map { ConfirmedNumber($0.serial).text } ?? text
-            guard let anchor = try DocumentNumbers(connection: connection).anchor(of: number) else { continue }
-            cards[text] = try opening(of: anchor)
+            cards[text] = try NumberedCard.find(text) {
+                try DocumentNumbers(connection: connection).anchor(of: $0).flatMap(opening(of:))
+            }
         }
         return cards
     }
@@ -81,8 +114,8 @@ extension RecordNames {
         var named: [FieldValue] = []
         for field in kind.fields where !field.isSet && field.namesRecord {
             guard let card = values.text(field.number).flatMap({ cards[$0] }) else { continue }
-            let (sender, found) = card.name(for: field, in: catalogue)
-            let document = document(found, of: sender, in: card.author)
+            let (sender, found, author) = card.name(for: field, in: catalogue, followsNumbers: followsNumbers)
+            let document = document(found, of: sender, in: author)
             named.append(FieldValue(field: field.number, value: .text(sender + "/" + document)))
         }
         return values.replacing(by: named)
@@ -108,11 +141,25 @@ extension RecordAssignment {
         var before = apply.preparer
         before.names.readsNumbers = false
         let references = law.references[document.kind]
-        for domain in Set((references?.domains ?? []) + (references?.domainsOfNamed ?? [])).sorted() {
+        let domains = Set((references?.domains ?? []) + (references?.domainsOfNamed ?? [])).sorted()
+        for domain in domains {
             for number in [provisional.text, ConfirmedNumber(confirmed).text] {
                 for naming in try apply.values(of: store.blind.token(domain, number)) {
                     try deriveAgain(Int64(naming), before)
+                    if law.catalogue.level >= 5 { try followNumbers(through: Int64(naming), in: domains) }
                 }
+            }
+        }
+    }
+
+    /// Derives the cards again whose numbers ended at this record, because the card that it names was missing.
+    private func followNumbers(through anchor: Int64, in domains: [String]) throws {
+        guard let record = try apply.describe(anchor) else { return }
+        var before = apply.preparer
+        before.names.followsNumbers = false
+        for domain in domains {
+            for naming in try apply.values(of: store.blind.token(domain, record.sender + "/" + record.document)) {
+                try deriveAgain(Int64(naming), before)
             }
         }
     }

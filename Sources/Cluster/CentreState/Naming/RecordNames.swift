@@ -14,6 +14,8 @@ struct RecordNames: Sendable {
     var territories: [AuthorNumber: String] = [:]
     /// False to take the number of a record as it is written.
     var readsNumbers = true
+    /// False to stop at a card that names the meant one by number.
+    var followsNumbers = true
 
     /// Returns the id of the record that a territory means by an id.
     func id(_ named: RecordID, in territory: String) -> RecordID {

@@ -21,7 +21,9 @@ package struct CentreFindingList {
     let law: CentreLaw
 
     /// Returns findings by record, in the order in which the centre stored the records.
-    package func list(_ filter: FindingFilter) throws(StorageError) -> [FindingLine] {
+    ///
+    /// - Parameter severity: nil for errors and warnings.
+    package func list(_ filter: FindingFilter, severity: RuleSeverity? = nil) throws(StorageError) -> [FindingLine] {
         let reconciling = Set(
             law.catalogue.editions.flatMap { $0.nationalTests.filter(\.isOfAbsence).map { "\($0.code) \($0.path)" } })
         return try file.read { connection in
@@ -32,10 +34,12 @@ package struct CentreFindingList {
                 FROM finding JOIN record ON record.at = finding.record
                 WHERE (?1 IS NULL OR finding.code = ?1) AND (?2 IS NULL OR record.territory = ?2)
                     AND (?3 IS NULL OR finding.body = ?3) AND (?4 IS NULL OR record.kind = ?4)
-                    AND (?5 = 0 OR finding.withdrawn IS NULL)
+                    AND (?5 = 0 OR finding.withdrawn IS NULL) AND (?6 IS NULL OR finding.severity = ?6)
                 ORDER BY finding.record, finding.at, finding.code, finding.path, finding.other
                 """)
-            select.bind(filter.code, filter.territory, filter.body, filter.kind, filter.isOpen)
+            select.bind(
+                filter.code, filter.territory, filter.body, filter.kind, filter.isOpen,
+                severity.map { Int64($0.rawValue) })
             defer { select.reset() }
             var lines: [FindingLine] = []
             while lines.count < filter.limit, try select.next() {

@@ -1,12 +1,11 @@
 package import Law
-package import Records
 
 extension CheckedDocument {
-    /// Reference field that national rules check, and the record that it names.
+    /// Reference field that national rules check, and the name or number in it.
     package struct Reference {
         package var field: FieldNumber
         package var kinds: [String]
-        package var identity: RecordID
+        package var text: String
     }
 
     /// True if national rules check a reference field of this kind.
@@ -15,12 +14,10 @@ extension CheckedDocument {
     package var references: [Reference] {
         edition.nationPlan(of: kind.code).references.compactMap { field in
             // The description of the field is copied only if the card has a value there.
-            guard let name = valuesByField.text(field), let slash = name.firstIndex(of: "/"),
-                case .reference(let kinds)? = kind.field(field)?.type
-            else { return nil }
-            let identity = Drafter.identity(
-                sender: String(name[..<slash]), document: String(name[slash...].dropFirst()))
-            return Reference(field: field, kinds: kinds, identity: identity)
+            guard let text = valuesByField.text(field), case .reference(let kinds)? = kind.field(field)?.type else {
+                return nil
+            }
+            return Reference(field: field, kinds: kinds, text: text)
         }
     }
 }

@@ -104,6 +104,7 @@ package struct CentreCards: DocumentService {
     package func record(_ number: String, caller: Caller) async throws(NodeError) -> RecordAnswer {
         let look = try await queries.look(at: number, as: "record.show", caller)
         var answer = look.shown.answer(Rendering(catalogue: catalogue), after: try lastStep(of: look.record))
+        answer.references = try references(of: look.shown)
         answer.personsLeftOut = UInt64(look.personsLeftOut)
         return try await queries.numbered(answer, asked: number, caller)
     }

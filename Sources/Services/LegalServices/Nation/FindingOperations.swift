@@ -98,14 +98,16 @@ package struct FindingOperations {
         return .list(counts)
     }
 
-    /// Lists damaged values first, then findings of national rules, then warnings of accepted cards, and late cards
-    /// last.
+    /// Lists errors first: damaged values, then those of national rules. Warnings of national rules follow, then warnings
+    /// of accepted cards, and late cards last.
     private func ordered(_ filter: FindingFilter) throws(StorageError) -> [FindingLine] {
-        if filter.isReconciliation { return try store.findings.list(filter) }
         var rest = filter
-        var lines = try store.doubts.list(rest, isOfDamage: true)
-        rest.limit = filter.limit - lines.count
-        lines += try store.findings.list(rest)
+        var lines = filter.isReconciliation ? [] : try store.doubts.list(rest, isOfDamage: true)
+        for severity in [RuleSeverity.error, .warning] {
+            rest.limit = filter.limit - lines.count
+            lines += try store.findings.list(rest, severity: severity)
+        }
+        if filter.isReconciliation { return lines }
         rest.limit = filter.limit - lines.count
         lines += try store.doubts.list(rest, isOfDamage: false)
         let isNote = store.catalogue.edition(on: SystemClock.today).rule(Edition.lateCode)?.isNote == true

@@ -157,7 +157,8 @@ extension Outbox {
         let opening = found.opening
         let letter = LetterText(
             proceeding: proceeding, edition: found.edition, step: (record.kind, record.values),
-            opening: (opening.kind, opening.values), number: found.number(of: state.last), until: state.until)
+            opening: (opening.kind, opening.values), number: found.numberOfLetter(about: state.last), until: state.until
+        )
         let officer = queries.law.current.officers.officer(of: record)
         let texts = Draft.languages.compactMap {
             letter.paper(

@@ -95,7 +95,7 @@ package struct PublishedList {
         else { return nil }
         var check = PublicationCheck(today: today)
         check.note(decision)
-        let name = cards.named(opening).values.text(publication.reference)
+        let name = try cards.name(in: publication.reference, of: opening)
         let verdict = try name.flatMap { name throws(NodeError) in try queries.card(named: name) }
         let account = try verdict.flatMap { verdict throws(NodeError) in
             try Self.account(behind: verdict, publication.account, in: store)

@@ -38,6 +38,12 @@ package struct FoundProceeding {
         return record.provisional(of: record.documents[0])
     }
 
+    /// Number that a letter about the card has. The centre's provisional numbers begin with an English word.
+    func numberOfLetter(about card: ProceedingCard) -> String {
+        let record = record(of: card)
+        return record.documents[0].at.author == .centre ? record.number : number(of: card)
+    }
+
     /// Throws if the caller may read only letters and answers of the proceedings that the role decides, and this is
     /// another one. An analyst sees no person, and other proceedings can be about persons.
     package func requireDecided(by caller: Caller) throws(NodeError) {
@@ -100,6 +106,7 @@ package protocol ProceedingStore: Sendable {
     /// Returns the records of a kind whose key field at `path` has this text.
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord]
     var judgingNode: StepJudgement.Node { get }
+    var catalogue: Catalogue { get }
     /// Filed reports, as far as the node has received them.
     var placedReports: FiledReports { get }
     /// Senders of the nation, as far as the node knows them.
@@ -121,7 +128,7 @@ extension ProceedingStore {
         var basis = StepBasis(opening: opening.version)
         var changedOn = opening.changedOn
         for field in proceeding.namingFields(in: edition) {
-            guard let other = try card.values.text(field.number).flatMap(record(named:)),
+            guard let other = try record(in: field.number, of: opening),
                 field.canName(other.kind.code),
                 let first = named(other).documents.first(where: \.entry.act.opens)?.entry
             else { continue }
@@ -148,12 +155,6 @@ extension ProceedingStore {
         return FoundProceeding(
             state: state, edition: edition, opening: opening, steps: steps,
             published: proceeding.site.flatMap { address(of: opening, at: $0) }, basis: basis, changedOn: changedOn)
-    }
-
-    /// Returns the record that a reference means: `SENDER/DOCUMENT`, or a number.
-    private func record(named name: String) throws(NodeError) -> ReadRecord? {
-        if let identity = Drafter.identity(named: name), let found = try record(of: identity) { return found }
-        return ConfirmedNumber(name) == nil && ProvisionalNumber(name) == nil ? nil : try record(numbered: name)
     }
 
     /// Returns the address of the figures that a card asks for; nil unless their form is filed for the period.
@@ -207,6 +208,15 @@ extension ProceedingStore {
         return try named(record).values.text(reference).flatMap { name throws(NodeError) in
             try self.proceeding(named: name)
         }
+    }
+
+    /// Returns the proceeding that the number of a record names. Besides its own cards, these are the cards that change
+    /// the matter without being steps, such as the cancellation of an inspection.
+    package func proceeding(concerning record: ReadRecord) throws(NodeError) -> FoundProceeding? {
+        if let found = try proceeding(of: record) { return found }
+        let open = record.edition.proceedings.flatMap(\.openCards).first { $0.kind == record.kind.code }
+        guard let reference = open?.reference, let name = try name(in: reference, of: record) else { return nil }
+        return try proceeding(named: name)
     }
 }
 

@@ -53,12 +53,13 @@ package struct ProceedingQueries {
         let found = try await openProceeding(number, caller)
         var answer = ProceedingRendering(language: language, today: today).proceeding(found)
         answer.facts = found.facts(for: caller, Rendering(catalogue: law.catalogue))
+        answer.heading = try cards.heading(of: found, on: today, in: language)
         return answer
     }
 
     func openProceeding(_ number: String, _ caller: Caller) async throws(NodeError) -> FoundProceeding {
         let record = try await queries.found(number, caller).record
-        guard let found = try cards.proceeding(of: record) else { throw .noProceeding(number) }
+        guard let found = try cards.proceeding(concerning: record) else { throw .noProceeding(number) }
         return found
     }
 
@@ -76,9 +77,10 @@ package struct ProceedingQueries {
     /// number belongs to another card.
     package func check(_ call: ServiceCall) throws(NodeError) -> ProceedingCheckAnswer {
         let (number, language) = (call.name("number"), try call.language())
+        let bin = try call.query["bin"].map(FirmNumber.init)
         let stored = try NodeError.translating { () throws(StorageError) in try store.records.find(number) }
-        guard let record = stored.flatMap(queries.read), let found = try cards.proceeding(of: record),
-            let answer = try cards.publicFacts(of: found, in: language)
+        guard let record = stored.flatMap(queries.read), let found = try cards.proceeding(concerning: record),
+            let answer = try cards.publicFacts(of: found, bin: bin, on: today, in: language)
         else {
             throw NodeError(
                 .notFound, "Nothing public has the number \(number).", remedy: "Compare the number with the document.",

@@ -97,7 +97,7 @@ package struct ProceedingRendering {
         }
         let letter = LetterText(
             proceeding: found.state.proceeding, edition: found.edition, step: card(record),
-            opening: card(opening), number: found.number(of: found.state.last),
+            opening: card(opening), number: found.numberOfLetter(about: found.state.last),
             until: found.state.until, answer: answer)
         let paper = letter.paper(
             in: language, on: found.state.last.accepted, from: officer?.body ?? "",

@@ -1,43 +1,117 @@
-import Contract
-import Law
-import NodeBase
+package import Contract
+package import Law
+package import NodeBase
 import Records
 
 /// Facts that everybody may read under the exact number of a proceeding. The catalogue names the fields, and none of
 /// them is sealed.
 extension ProceedingStore {
     /// Returns nil if nothing about the proceeding is public.
-    func publicFacts(of found: FoundProceeding, in language: Language) throws(NodeError) -> ProceedingCheckAnswer? {
+    ///
+    /// - Parameter bin: number of a firm that the asker wants to have confirmed.
+    func publicFacts(
+        of found: FoundProceeding, bin: FirmNumber? = nil, on today: Day, in language: Language
+    ) throws(NodeError) -> ProceedingCheckAnswer? {
         let state = found.state
         guard !state.proceeding.openCards.isEmpty else { return nil }
-        var cards: [ProceedingCheckAnswer.Card] = []
-        for open in state.proceeding.openCards {
-            for record in try records(of: open, in: found) {
+        let cards = try openCards(of: found)
+        var answer = ProceedingCheckAnswer(
+            number: found.opening.number, name: state.proceeding.labels[language],
+            stateName: state.state.labels[language], since: state.last.accepted.text,
+            cards: cards.map {
+                ProceedingCheckAnswer.Card(
+                    name: $0.record.kind.labels[language], day: $0.card.accepted.text,
+                    facts: $0.record.publishedFacts($0.rule.shown, in: language))
+            })
+        answer.heading = Self.heading(of: found, among: cards, on: today, in: language)
+        answer.takesBin = state.proceeding.openCards.contains { $0.confirmed != nil }
+        if let bin {
+            let known = cards.compactMap { open in open.rule.confirmed.flatMap { open.card.values.text($0) } }
+            answer.firm = known.isEmpty ? "unknown" : known.contains(bin.text) ? "same" : "other"
+        }
+        return answer
+    }
+
+    /// Returns how a matter stands if its state does not tell it; nil otherwise.
+    package func heading(
+        of found: FoundProceeding, on today: Day, in language: Language
+    ) throws(NodeError) -> HeadingAnswer? {
+        let heading = Self.heading(of: found, among: try openCards(of: found), on: today, in: language)
+        return heading?.code == found.state.state.code ? nil : heading
+    }
+
+    private static func heading(
+        of found: FoundProceeding, among cards: [PublicCard], on today: Day, in language: Language
+    ) -> HeadingAnswer? {
+        found.state.heading(among: cards.map(\.card), on: today, in: found.edition).map { heading, since in
+            HeadingAnswer(
+                code: heading.code, name: heading.labels[language], since: since.text, isValid: heading.isValid)
+        }
+    }
+
+    /// Returns the cards of the matter that count, kind by kind.
+    private func openCards(of found: FoundProceeding) throws(NodeError) -> [PublicCard] {
+        let state = found.state
+        // A territory's index has references as they were written.
+        var spellings = [state.opening.name] + ([found.opening] + found.steps.values).flatMap(\.numbers)
+        var cards: [PublicCard] = []
+        for rule in state.proceeding.openCards {
+            let records = try records(of: rule, naming: spellings, in: found)
+            if rule.reference != nil { spellings += records.flatMap(\.numbers) }
+            cards += records.compactMap { record -> PublicCard? in
                 guard let card = ProceedingCard(named(record), senderRegister),
                     !state.idle.contains(where: { $0.reason == .outdated && $0.card.name == card.name })
-                else { continue }
-                cards.append(
-                    ProceedingCheckAnswer.Card(
-                        name: record.kind.labels[language], day: card.accepted.text,
-                        facts: record.publishedFacts(open.shown, in: language)))
-            }
+                else { return nil }
+                return PublicCard(rule: rule, record: record, card: card)
+            }.sorted { $0.card.order < $1.card.order }
         }
-        return ProceedingCheckAnswer(
-            number: found.opening.confirmed.map { ConfirmedNumber($0).text } ?? found.number(of: state.opening),
-            name: state.proceeding.labels[language], stateName: state.state.labels[language],
-            since: state.last.accepted.text, cards: cards)
+        return cards
     }
 
     private func records(
-        of open: Proceeding.OpenCard, in found: FoundProceeding
+        of rule: Proceeding.OpenCard, naming spellings: [String], in found: FoundProceeding
     ) throws(NodeError) -> [ReadRecord] {
-        guard let reference = open.reference else { return [found.opening] }
-        guard let path = found.edition.kind(open.kind)?.field(reference)?.path else { return [] }
-        let name = found.state.opening.name
-        // The index also keeps former values.
-        return try records(kind: open.kind, path: path, text: name).filter {
-            ProceedingCard(named($0), senderRegister)?.values.text(reference) == name
+        guard let reference = rule.reference else { return [found.opening] }
+        guard let path = found.edition.kind(rule.kind)?.field(reference)?.path else { return [] }
+        var naming: [ReadRecord] = []
+        var seen: Set<LogAddress> = []
+        for text in spellings.prefix(PublicCard.spellingsMost) {
+            for record in try records(kind: rule.kind, path: path, text: text)
+            where seen.insert(record.documents[0].at).inserted {
+                // The index also keeps former values.
+                if try name(in: reference, of: record) == found.state.opening.name { naming.append(record) }
+            }
         }
+        return naming
+    }
+}
+
+/// Card of a proceeding with the rule that makes some of its fields public.
+private struct PublicCard {
+    var rule: Proceeding.OpenCard
+    var record: ReadRecord
+    var card: ProceedingCard
+
+    /// Greatest number of names and numbers under which the cards of one matter are searched.
+    static let spellingsMost = 100
+}
+
+/// BIN that can belong to no person. A card can have the IIN of a sole trader in place of a BIN, and no stranger may
+/// learn that by trying it.
+struct FirmNumber {
+    let text: String
+
+    /// - Throws: for any other text, whatever the proceeding is about.
+    init(_ written: String) throws(NodeError) {
+        // The fifth digit of an IIN is the tens of a day, so it is at most 3.
+        guard let number = Identification.number(reading: written, isOfEntity: true),
+            Identification.hasKnownKind(bin: number)
+        else {
+            throw NodeError(
+                .invalid, "This is not the BIN of a firm. Nothing was compared.",
+                remedy: "Give the twelve digits of a BIN. The number of a person is never compared.", field: "bin")
+        }
+        text = number
     }
 }
 

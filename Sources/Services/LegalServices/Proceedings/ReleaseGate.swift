@@ -78,7 +78,7 @@ package struct ReleaseGate {
     private func card(
         namedBy field: FieldNumber, of found: FoundProceeding
     ) throws(NodeError) -> (card: ReadRecord, step: ReadRecord?)? {
-        guard let name = cards.named(found.opening).values.text(field),
+        guard let name = try cards.name(in: field, of: found.opening),
             let card = try queries.card(named: name)?.record,
             case .reference(let kinds)? = found.opening.kind.field(field)?.type, kinds.contains(card.kind.code)
         else { return nil }

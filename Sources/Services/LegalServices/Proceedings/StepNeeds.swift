@@ -117,7 +117,7 @@ struct StepNeeds {
     }
 
     private func named(by field: FieldNumber) throws(NodeError) -> (anchor: Int64, record: ReadRecord)? {
-        guard let name = cards.named(found.opening).values.text(field) else { return nil }
+        guard let name = try cards.name(in: field, of: found.opening) else { return nil }
         return try queries.card(named: name)
     }
 

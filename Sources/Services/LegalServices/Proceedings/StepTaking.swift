@@ -3,6 +3,7 @@ package import Law
 package import NodeBase
 import Records
 import TerritoryShard
+import Vault
 
 /// Registration of documents that take part in a proceeding. The node judges each one by the steps before it, so they
 /// are registered one after another.
@@ -74,11 +75,16 @@ extension DocumentService {
         guard document.act == .new else { return try await change(document) }
         guard let proceeding = document.edition.proceeding(withStep: document.kind.code),
             let reference = proceeding.steps.first(where: { $0.kind == document.kind.code })?.reference,
-            let name = document.valuesByField.text(reference)
+            let field = document.kind.field(reference), let written = document.valuesByField.text(reference)
         else { return .refused([.unknownRecord]) }
+        // A step stores the name, as it does for the step before it, so that every holder walks to the same state.
+        let name = try name(meantBy: written, in: field)
+        guard RecordName.plain(name) == name else { return .refused([.openingNotHeld(written, field.path)]) }
+        var document = document
+        document.valuesByField = document.valuesByField.replacing(by: [.init(field: reference, value: .text(name))])
         if let known = try repeated(document) { return known }
         guard let found = try self.proceeding(named: name) else {
-            return .refused([.openingNotHeld(name, document.kind.field(reference)?.path ?? "")])
+            return .refused([.openingNotHeld(written, field.path)])
         }
         try found.requireUnchanged(since: seen)
         let judgement = found.judgement(of: role, at: judgingNode, today: Day(milliseconds: now()))
@@ -183,8 +189,8 @@ extension Problem {
                 kk: "бұл торапта жарамды \(name) карточкасы жоқ, сондықтан қадамды бағалай алмайды",
                 ru: "на этом узле нет действующей карточки \(name), поэтому шаг нельзя проверить"),
             remedy: Labels(
-                en: "name the first document of the card, not a correction, or take the step at the centre",
-                kk: "түзетуді емес, карточканың бірінші құжатын көрсетіңіз немесе қадамды орталықта жасаңыз",
-                ru: "укажите первый документ карточки, а не исправление, или сделайте шаг в центре"))
+                en: "name the card by its number, or take the step at the centre",
+                kk: "карточканың нөмірін көрсетіңіз немесе қадамды орталықта жасаңыз",
+                ru: "укажите номер карточки или сделайте шаг в центре"))
     }
 }

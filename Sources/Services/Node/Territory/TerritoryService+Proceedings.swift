@@ -102,11 +102,12 @@ extension TerritoryService {
             [found.opening, found.record(of: found.state.last)].flatMap(\.documents).map(\.at))
         var answer = ProceedingRendering(language: language, today: Day(milliseconds: now())).proceeding(found)
         answer.facts = found.facts(for: caller, rendering)
+        answer.heading = try heading(of: found, on: Day(milliseconds: now()), in: language)
         return answer
     }
 
     private func openProceeding(_ number: String, _ caller: Caller) throws(NodeError) -> FoundProceeding {
-        guard let found = try proceeding(of: try found(number, caller)) else { throw .noProceeding(number) }
+        guard let found = try proceeding(concerning: try found(number, caller)) else { throw .noProceeding(number) }
         return found
     }
 
@@ -162,9 +163,7 @@ extension TerritoryService: OpenProceedings.Cards {
 
     private func openings(restingOn card: ReadRecord) throws(NodeError) -> [LogAddress] {
         let first = card.documents[0]
-        let names =
-            [first.entry.sender + "/" + first.entry.document, card.provisional(of: first)]
-            + (card.confirmed.map { [ConfirmedNumber($0).text] } ?? [])
+        let names = [first.entry.sender + "/" + first.entry.document] + card.numbers
         var found: [LogAddress] = []
         for (kind, path) in card.edition.fieldsResting(on: card.kind.code) {
             for name in names {

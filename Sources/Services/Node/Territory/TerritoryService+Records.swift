@@ -45,6 +45,7 @@ extension TerritoryService {
         let step = try lastStep(of: record)
         let shown = try await ownJournal.shown([record] + [step].compactMap(\.self), as: "record.show", caller)
         var answer = shown[0].answer(rendering, after: step == nil ? nil : shown.last)
+        answer.references = try references(of: shown[0])
         answer.formerNumbers = try NodeError.translated(
             node.store.formerNumbers(of: record.documents.map(\.at)).filter { $0 != answer.number })
         return answer

@@ -1,4 +1,6 @@
+import CentreState
 import Law
+import LegalServices
 import NodeBase
 import Records
 import Replication
@@ -10,20 +12,32 @@ import TerritoryShard
 /// does not hold the record, the node accepts the reference. The centre checks it when it applies the document.
 extension TerritoryService {
     func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]] {
-        let named = documents.map(\.references)
+        let named = try documents.map(identities)
         let identities = Set(named.flatMap { $0.map(\.identity) })
         let known = try NodeError.translated(
             node.index.known(identities.sorted { ($0.high, $0.low) < ($1.high, $1.low) }))
         var problems: [[Problem]] = []
         for (document, references) in zip(documents, named) {
             var found: [Problem] = []
-            for reference in references {
-                guard let held = known[reference.identity] else { continue }
+            for (reference, identity) in references {
+                guard let held = known[identity] else { continue }
                 found += try refutations(of: document, reference, by: held)
             }
             problems.append(found)
         }
         return problems
+    }
+
+    /// Returns the references of a document with the ids of the records that they mean.
+    private func identities(
+        namedIn document: CheckedDocument
+    ) throws(NodeError) -> [(reference: CheckedDocument.Reference, identity: RecordID)] {
+        try document.references.map { reference throws(NodeError) in
+            guard PrintedNumbers.isNumber(reference.text), let field = document.kind.field(reference.field) else {
+                return (reference, RecordID(name: reference.text))
+            }
+            return (reference, RecordID(name: try name(meantBy: reference.text, in: field)))
+        }
     }
 
     private func refutations(

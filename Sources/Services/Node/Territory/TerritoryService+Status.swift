@@ -92,6 +92,7 @@ extension TerritoryService {
         backups.add(to: &handlers)
         addBundles(to: &handlers)
         handlers[.showTerritory] = { _ throws(NodeError) in .value(try await self.ownTerritory()) }
+        handlers[.listFindings] = { call throws(NodeError) in .list(try self.heldFindings(call)) }
         handlers[.showDesk] = { call throws(NodeError) in .value(try await self.waitingWork(for: call.caller)) }
         return handlers
     }
