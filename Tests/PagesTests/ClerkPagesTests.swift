@@ -130,8 +130,8 @@ struct ClerkPagesTests {
         #expect(page.contains("<article class=\"panel letter\" lang=\"\(language.rawValue)\">"))
         #expect(page.contains("&lt;b&gt;17&lt;/b&gt;"))
         #expect(page.contains(": 2. \(RecordSheet.differ[language]) 2; 3"), "a disputed value is not signed unseen")
-        let signer = OfficialPaper.signer(in: language).map { "<p>\($0)</p>" }.joined()
-        #expect(page.contains("<h3>\(OfficialPaper.signature[language])</h3>\(signer)"), "room for name and date")
+        #expect(page.contains("<div class=\"signature\"><h3>\(OfficialPaper.signature[language])</h3>"))
+        #expect(page.ranges(of: "class=\"room\"").count == 3, "room for name, signature and date, but no addressee")
         #expect(desk.node.checking.questions.allSatisfy { $0.query["purpose"]?.isEmpty == false })
     }
 
@@ -216,14 +216,14 @@ struct ClerkPagesTests {
         let line = PunctualityAnswer(
             territory: "KZ-39", sender: "POL-KZ-39", name: "Полиция", cards: 1_572, late: 1_548)
         var desk = try ClerkDesk(answers: [
-            .listPunctuality: .values([line]), .listFindings: .values([FindingAnswer]()),
+            .listDueReports: .array([]), .listPunctuality: .values([line]), .listFindings: .values([FindingAnswer]()),
         ])
         desk.language = language
-        let page = try await content(Punctuality(), desk.visit("punctuality"))
+        let page = try await content(DueDates(), desk.visit("due"))
         #expect(page.contains("Полиция") && page.contains(language == .en ? ">1,548<" : ">1\u{A0}548<"))
-        #expect(desk.node.checking.questions.first?.query == ["period": "2026-03"])
+        #expect(desk.node.checking.questions.last?.query == ["period": "2026-03"])
         let findings = try await content(FindingList(), desk.visit("findings"))
-        #expect(findings.contains("href=\"/\(language.rawValue)/punctuality\""))
+        #expect(findings.contains("href=\"/\(language.rawValue)/due#senders\""))
     }
 
     @Test func theLeagueBeginsWithTheWorstSenderAndCountsOwedCards() async throws {
@@ -236,13 +236,15 @@ struct ClerkPagesTests {
             sender: "AKIM-KZ-39", name: "Akimat", kind: "RF-1", period: "2026-02", code: "V015", severity: "warning",
             message: "", remedy: "")
         var desk = try ClerkDesk(answers: [
-            .listPunctuality: .values(counts), .listMissing: .values([owed]), .listFindings: .values([FindingAnswer]()),
+            .listDueReports: .array([]), .listPunctuality: .values(counts), .listMissing: .values([owed]),
+            .listFindings: .values([FindingAnswer]()),
         ])
         (desk.language, desk.role) = (.en, .supervisor)
-        let page = try await content(Punctuality(), desk.visit("punctuality", query: ["period": "2026-02"]))
+        let page = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
         let places = try ["Akimat", "Police", "Court"].map { try #require(page.firstRange(of: $0)).lowerBound }
         #expect(places == places.sorted())
-        #expect(page.contains(">0 %</td>") && page.contains(">90 %</td>") && page.contains(">100 %</td>"))
+        #expect(
+            page.contains(">0\u{A0}%</td>") && page.contains(">90\u{A0}%</td>") && page.contains(">100\u{A0}%</td>"))
         let cells = "<td data-name=\"Cards\">100</td><td data-name=\"Late\">10</td><td data-name=\"Refused\">37</td>"
         #expect(page.contains(cells), "refused cards are shown, too")
         #expect(["2026-Q1", "2025"].allSatisfy { page.contains("value=\"\($0)\"") }, "quarters and years have leagues")
@@ -250,21 +252,28 @@ struct ClerkPagesTests {
         _ = try await content(FindingList(), desk.visit("findings", query: ["body": "POL-KZ-39"]))
         #expect(desk.node.checking.questions.last?.query["body"] == "POL-KZ-39")
         desk.role = .registrar
-        let own = try await content(Punctuality(), desk.visit("punctuality", query: ["period": "2026-02"]))
+        let own = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
         #expect(own.contains("Police") && !own.contains("Akimat"), "only the centre knows what is owed")
+        desk.role = .auditor
+        let audit = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
+        #expect(audit.contains("<b>RF-1</b>") && !audit.contains("Police") && !audit.contains("findings"))
+        #expect(page.contains("<b>RF-1</b>"), "the missing cards are named beside the counts")
     }
 
     @Test func aSupervisorGetsCardsOfASenderByLot() async throws {
         let count = PunctualityAnswer(territory: "KZ-39", sender: "POL-KZ-39", name: "Police", cards: 100, late: 10)
+        let owed = MissingAnswer(
+            sender: "POL-KZ-39", name: "Police", kind: "RF-1", period: "2026-02", code: "V015", severity: "warning",
+            message: "", remedy: "")
         let card = RecordListAnswer.Line(
             number: "2026/00000123", provisional: "KZ-39/2026/CR-1/000007-P", kind: "CR-1", territory: "KZ-39",
             state: "accounted")
         var desk = try ClerkDesk(answers: [
-            .listPunctuality: .values([count]), .listMissing: .values([MissingAnswer]()),
+            .listDueReports: .array([]), .listPunctuality: .values([count]), .listMissing: .values([owed]),
             .sampleRecords: RecordListAnswer(records: [card], next: nil).json,
         ])
         (desk.language, desk.role) = (.en, .supervisor)
-        let league = try await content(Punctuality(), desk.visit("punctuality", query: ["period": "2026-02"]))
+        let league = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
         #expect(league.contains("Cards for a check</a>"))
         let choice = ["period": "2026-02", "sender": "POL-KZ-39"]
         let sample = try await content(SampleOfCards(), desk.visit("punctuality/sample", query: choice))
@@ -272,7 +281,7 @@ struct ClerkPagesTests {
         let question = try #require(desk.node.checking.questions.last)
         #expect(question.names == ["code": "POL-KZ-39"] && question.query == ["period": "2026-02", "limit": "20"])
         desk.role = .registrar
-        let own = try await content(Punctuality(), desk.visit("punctuality", query: ["period": "2026-02"]))
+        let own = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
         #expect(!own.contains("Cards for a check"), "a body must not choose the cards")
     }
 

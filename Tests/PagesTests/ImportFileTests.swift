@@ -96,6 +96,22 @@ struct ImportFileTests {
         }
     }
 
+    @Test(arguments: Language.allCases) func anOwnTableNeedsNoChoiceOfItsKind(language: Language) async throws {
+        var desk = try ClerkDesk("own-\(language.rawValue)")
+        desk.language = language
+        for kind in ["CR-1", "CR-2", "IN-1"] {
+            let empty = try await ImportPage().show(desk.visit("import", query: ["table": kind]))
+            guard case .file(_, _, let bytes) = empty else { throw CardDesk.UnexpectedReply(reply: empty) }
+            let tab = try #require(try Workbook(ZipFile(bytes))).sheets[0].name
+            let table = try cells(empty).map { $0.map { $0.hasPrefix("←") ? "x-" + kind : $0 } }
+            guard case .page(_, _, 422) = try await load(TextWorkbook.bytes(table, sheet: "1"), desk),
+                case .redirect = try await load(TextWorkbook.bytes(table, sheet: tab), desk)
+            else { return _ = Issue.record("The name of the sheet does not decide about \(kind).") }
+            _ = try await newest(desk)
+            #expect(desk.node.checking.questions.last?.body?["form_code"] == .string(kind))
+        }
+    }
+
     @Test func theEmptyTableBeginsWithWhatEachCardNeeds() async throws {
         var desk = try ClerkDesk()
         desk.language = .ru

@@ -183,8 +183,8 @@ struct ProceedingPagesTests {
         for chosen in Language.allCases {
             let fields = ["language": chosen.rawValue, "purpose": "хат"]
             let letter = try await desk.look(LetterPage(), "/letter", fields).text
-            let text = "<h2>Тақырып</h2><p>Нөмірі: &lt;1&gt;</p><h3>Қолы</h3><p>А. Серікова ____</p></article>"
-            #expect(letter.contains("lang=\"\(chosen.rawValue)\">\(text)"))
+            #expect(letter.contains("letter\" lang=\"\(chosen.rawValue)\">"))
+            #expect(["<h2>Тақырып</h2>", "<p>Нөмірі: &lt;1&gt;</p>", "А. Серікова"].allSatisfy(letter.contains))
             #expect(node.questions.last?.query == fields)
         }
         #expect(node.questions.count == 3)

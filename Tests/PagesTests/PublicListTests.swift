@@ -23,7 +23,7 @@ struct PublicListTests {
 
     @Test func aWithdrawnEntryLosesItsNameInEveryFile() async throws {
         let shown = try await Self.files([.init(number: "2026/00000017", person: Self.person)])
-        let endings = ["csv", "html", "json"]
+        let endings = ["csv", "html", "json", "xlsx"]
         let paths = Language.allCases.flatMap { one in endings.map { "\(one.rawValue)/persons.\($0)" } }
         #expect(shown.keys.sorted() == paths.sorted())
         #expect(shown.values.allSatisfy { $0.contains("Ахметов") && $0.contains("1985") && $0.contains("20.06.2026") })
@@ -86,9 +86,9 @@ struct PublicListTests {
         #expect(refused.status == 422 && node.questions.isEmpty, "the sheet could be about another person")
         let fields = PersonPagesTests.asked(["iin": PersonPagesTests.iin, "language": "kk"])
         let sheet = try await session.send("disclose", fields)
-        #expect(
-            sheet.html.contains("<article class=\"panel letter\" lang=\"kk\"><h2>Title</h2><p>Issued to: &lt;A&gt;"))
-        #expect(sheet.html.contains("<p><b>Entry 7</b><br>– 01.02.2026: first<br>– 02.02.2026: second</p>"))
+        #expect(sheet.html.contains("<article class=\"panel letter\" lang=\"kk\">"))
+        #expect(sheet.html.contains("<h2>Title</h2></div><p>Issued to: &lt;A&gt;"))
+        #expect(sheet.html.contains("<th scope=\"row\">02.02.2026</th><td class=\"words\">second</td>"))
         #expect(sheet.html.contains("0a1b") && !sheet.address.contains(PersonPagesTests.iin))
         #expect(sheet.html.contains(FactWords.perhaps[language] + ": 204."), "the officer is told, not the person")
         let request = DisclosureRequest(
@@ -107,7 +107,7 @@ struct PublicListTests {
         let refused = try await session.send("certificate", PersonPagesTests.asked(mistyped))
         #expect(refused.status == 422 && node.questions.isEmpty, "the certificate could be about another person")
         let paper = try await session.send("certificate", PersonPagesTests.asked(number.merging(stated) { $1 }))
-        #expect(paper.html.contains("<h3>None</h3>") && paper.html.contains("0a1b"))
+        #expect(paper.html.contains("<p>None</p>") && paper.html.contains("0a1b"))
         let request = CertificateRequest(
             iin: PersonPagesTests.iin, surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: "75-1/2026",
             purpose: "сот алдындағы тексеру", language: "ru")

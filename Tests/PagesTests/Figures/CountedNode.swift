@@ -46,6 +46,7 @@ struct CountedNode: Asking {
         switch operation {
         case .runReport: return try report(names["form"] ?? "", query).json
         case .listMissing: return .values(missing)
+        case .listPunctuality: return .array([])
         case .listDueReports: return .values(due)
         case .listReports:
             return .values(

@@ -373,7 +373,7 @@ struct FormPageTests {
     func anEmptyListOfMissingCardsSaysWhetherAnyWasOwed(language: Language) async throws {
         var node = CountedNode(edition: try Self.edition.get(), counts: [200])
         func page() async throws -> String {
-            guard case .page(_, let page, 200) = try await MissingCards().show(node.visit(language)) else { return "" }
+            guard case .page(_, let page, 200) = try await DueDates().show(node.visit(language)) else { return "" }
             return page.text
         }
         let words = ["No registered sender", "тіркелген жіберушілердің ешқайсысы", "ни один зарегистрированный"]
@@ -415,7 +415,7 @@ struct FormPageTests {
                 message: "", remedy: "")
         ]
         let pages: [(any Page, [String: String], String)] = [
-            (FormList(), [:], "1-M"), (DueDates(), [:], "05.01.2027"), (MissingCards(), [:], "Police &lt;39&gt;"),
+            (FormList(), [:], "1-M"), (DueDates(), [:], "05.01.2027"), (DueDates(), [:], "Police &lt;39&gt;"),
             (TrendList(), [:], "trends/1M.01"), (Trends(), ["indicator": "1M.01"], "<svg"),
         ]
         for (page, names, text) in pages {

@@ -25,8 +25,10 @@ package struct RecordPaper: Sendable {
     init(_ record: RecordAnswer, for visit: Visit) {
         let sheet = RecordSheet(visit: visit, record: record, history: [])
         let number = record.number ?? record.provisional
+        // A card has no addressee.
         let head = OfficialPaper.head(
-            number: number, day: Self.day(of: record, visit), from: "", to: "", in: visit.language)
+            number: number, day: Self.day(of: record, visit), from: "", to: "", in: visit.language
+        ).filter { !$0.hasSuffix(OfficialPaper.blank) }
         let facts = sheet.facts.filter { $0.1 != number }.map { "\(visit($0.0)): \($0.1)" }
         let sections = sheet.parts.map { title, members in [title] + members.map { Self.line($0, of: record, visit) } }
         text = OfficialPaper(title: ClerkWords(visit).kind(record.kind), lines: head + facts, sections: sections)

@@ -2,11 +2,12 @@ import Contract
 import Law
 import Reports
 
-/// Due days of all forms from the last month to the next. Late forms are first.
+/// Everything that is due: the forms from the last month to the next, and the cards of each sender. Late forms are
+/// first.
 struct DueDates: Page {
     let path = "due"
     let operations = [Contract.Operation.listDueReports]
-    let menu: MenuEntry? = MenuEntry(Labels(en: "Due dates", kk: "Мерзімдер", ru: "Сроки"), place: 310)
+    let menu: MenuEntry? = MenuEntry(title, place: 310)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let rows: [ReportDueAnswer] = try await visit.node.list(.listDueReports)
@@ -14,20 +15,22 @@ struct DueDates: Page {
         let late = counted.filter(\.isLate)
         let coming = counted.filter { !$0.isLate && $0.due >= visit.today.text }
         let placed = counted.filter { !$0.isLate && $0.due < visit.today.text }
-        let title = visit(Labels(en: "Due dates", kk: "Мерзімдер", ru: "Сроки"))
         let parts = [(Self.late, late), (Self.coming, coming), (Self.placed, placed)].filter { !$0.1.isEmpty }
-        let tables: [HTML] = parts.map { words, rows in
-            "<div class=\"panel after-table\">\(Self.table(visit(words), rows, visit))</div>"
+        let tables: [HTML] = parts.enumerated().map { place, part in
+            let name: HTML = "<summary>\(visit(part.0)) (\(part.1.count))</summary>"
+            return "<details\(" open", if: place == 0)>\(name)\(Self.table(part.1, visit))</details>"
         }
-        let none: HTML = "<p class=\"panel\">\(visit(Self.nothing))</p>"
+        let none: HTML = "<p>\(visit(Self.nothing))</p>"
+        let forms: HTML = "<h2>\(visit(FormList.title))</h2>\(none, if: parts.isEmpty)\(tables)"
+        let senders = try await Punctuality.section(visit)
+        let down: HTML = "<a href=\"#\(Punctuality.anchor)\">\(visit(Punctuality.heading))</a>"
+        let head = LookText.head(visit(Self.title), "\(visit(Self.lateForms)): \(late.count). \(down)")
         return .page(
-            title: title,
-            """
-            <div class="wide"><div class="head"><h1>\(title)</h1></div>\(none, if: parts.isEmpty)\(tables)</div>
-            """)
+            title: visit(Self.title),
+            "\(head)<div class=\"wide stack\"><section class=\"panel due\">\(forms)</section>\(senders)</div>")
     }
 
-    private static func table(_ caption: String, _ rows: [ReportDueAnswer], _ visit: Visit) -> HTML {
+    private static func table(_ rows: [ReportDueAnswer], _ visit: Visit) -> HTML {
         let columns = [due, FormTexts.form, FormTexts.period].map { visit($0) }
         let lines: [HTML] = rows.map { row in
             let known = visit.catalogue.find(on: visit.today) { $0.form(row.form) }
@@ -43,10 +46,11 @@ struct DueDates: Page {
             let form: HTML = "<td>\(link)\(mark, if: row.isPlacedLate)</td>"
             return "<tr><th scope=\"row\">\(day)</th>\(form)<td>\(period)</td></tr>"
         }
-        let title = "\(caption) (\(rows.count))"
-        return FigureTable(caption: title, columns: columns, rows: lines, hasWords: true).html
+        return FigureTable(columns: columns, rows: lines, hasWords: true).html
     }
 
+    private static let title = Labels(en: "Due dates", kk: "Мерзімдер", ru: "Сроки")
+    private static let lateForms = Labels(en: "Late forms", kk: "Мерзімі өткен нысандар", ru: "Просрочено форм")
     private static let due = Labels(en: "Due", kk: "Мерзімі", ru: "Срок")
     private static let late = Labels(en: "Late", kk: "Мерзімі өткен", ru: "Просрочено")
     private static let coming = Labels(en: "Coming", kk: "Алдағы", ru: "Предстоит")

@@ -2,6 +2,6 @@
 enum FigurePages {
     static let all: [any Page] = [
         FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), FilingForm(), DueDates(), TrendList(), Trends(),
-        MissingCards(), CollectionList(), CollectionOfPeriod(),
+        CollectionList(), CollectionOfPeriod(),
     ]
 }

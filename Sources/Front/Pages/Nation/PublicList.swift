@@ -1,16 +1,26 @@
 import Contract
 import Law
+import Sheets
 
 /// Public list of persons convicted of offences against minors (Law 510, Art. 6(12-2)), as a page and as files.
 struct PublicList {
     /// File with the list. The raw value is the ending of its address.
     enum File: String, CaseIterable {
-        case csv, json
+        case xlsx, csv, json
+
+        var type: String {
+            switch self {
+            case .xlsx: PageReply.workbookType
+            case .csv: "text/csv; charset=utf-8"
+            case .json: "application/json"
+            }
+        }
     }
 
     let entries: [PublishedListAnswer.Entry]
     /// Position of the centre's log before the first entry was read.
     let position: UInt64?
+    private let language: Language
 
     /// Asks for the whole list in one language.
     init(from node: any Asking, in language: Language) async throws(ProblemAnswer) {
@@ -27,6 +37,7 @@ struct PublicList {
         } while after != nil
         self.entries = entries
         self.position = position
+        self.language = language
     }
 
     /// Names of the shown fields, in the order of their first entry.
@@ -40,10 +51,28 @@ struct PublicList {
 
     func bytes(_ file: File) -> [UInt8] {
         switch file {
+        case .xlsx: workbook
         case .csv: Array(csv.utf8)
         case .json:
             JSONValue.members(["law": .string(Self.law.en), "entries": .values(entries)]).bytes(pretty: true)
         }
+    }
+
+    private var names: [String] {
+        [Self.number, Self.name, Self.birthYear].map { $0[language] } + columns.map(\.label)
+    }
+
+    private var workbook: [UInt8] {
+        var book = WorkbookWriter()
+        book.add(names.map { .text($0) })
+        let columns = columns
+        for entry in entries {
+            let person = entry.person
+            let facts = columns.map { column in person?.facts.first { $0.path == column.path }?.value ?? "" }
+            let year = person?.birthYear.map { String($0) } ?? ""
+            book.add(([entry.number, person?.name ?? Self.withdrawn(entry)[language], year] + facts).map { .text($0) })
+        }
+        return book.bytes(sheet: PublicListPage.name[language])
     }
 
     private var csv: String {
@@ -65,7 +94,8 @@ struct PublicList {
     /// - Parameter address: address of the files without their endings.
     func html(_ visit: Visit, files address: String) -> HTML {
         let links: [HTML] = File.allCases.map { file in
-            "<li><a href=\"\(address)\(file.rawValue)\">\(file.rawValue.uppercased())</a></li>"
+            let name = file == .xlsx ? visit(FormSheet.workbookName) : file.rawValue.uppercased()
+            return "<li><a href=\"\(address)\(file.rawValue)\">\(name)</a></li>"
         }
         let none: HTML = "<p class=\"panel\">\(visit(Self.nobody))</p>"
         return """
@@ -77,11 +107,11 @@ struct PublicList {
 
     private func table(_ visit: Visit) -> HTML {
         let columns = columns
-        let names = [visit(Self.number), visit(Self.name), visit(Self.birthYear)] + columns.map(\.label)
+        let names = names
         let heads: [HTML] = names.map { "<th scope=\"col\">\($0)</th>" }
         let rows = entries.map { entry -> HTML in
             guard let person = entry.person else {
-                let text = Self.withdrawn(entry, visit)
+                let text = visit(Self.withdrawn(entry))
                 return "<tr><td colspan=\"\(names.count)\">\(text)</td></tr>"
             }
             let facts: [HTML] = columns.map { column in
@@ -99,14 +129,17 @@ struct PublicList {
     }
 
     /// Returns the line that stays of a withdrawn entry, so that others can correct their copies.
-    static func withdrawn(_ entry: PublishedListAnswer.Entry, _ visit: Visit) -> String {
-        if entry.isWaiting { return visit(waiting) + " № " + entry.number }
-        let day = entry.withdrawn.map { visit.day($0) }
-        return visit(
-            Labels(
-                en: "Entry \(entry.number) withdrawn" + (day.map { " on \($0)" } ?? ""),
-                kk: "№ \(entry.number) жазба жариялаудан алынды" + (day.map { ": \($0)" } ?? ""),
-                ru: "Запись № \(entry.number) снята с публикации" + (day.map { " \($0)" } ?? "")))
+    private static func withdrawn(_ entry: PublishedListAnswer.Entry) -> Labels {
+        let number = entry.number
+        if entry.isWaiting {
+            return Labels(
+                en: "\(waiting.en) № \(number)", kk: "\(waiting.kk) № \(number)", ru: "\(waiting.ru) № \(number)")
+        }
+        let day = entry.withdrawn.map { Day(text: $0)?.words ?? $0 }
+        return Labels(
+            en: "Entry \(number) withdrawn" + (day.map { " on \($0)" } ?? ""),
+            kk: "№ \(number) жазба жариялаудан алынды" + (day.map { ": \($0)" } ?? ""),
+            ru: "Запись № \(number) снята с публикации" + (day.map { " \($0)" } ?? ""))
     }
 }
 

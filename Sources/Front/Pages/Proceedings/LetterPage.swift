@@ -102,31 +102,7 @@ enum PaperText {
     }
 
     static func sheet(_ text: String, in language: Language) -> HTML {
-        let sections: [HTML] = text.split(separator: "\n\n").enumerated().map { place, section in
-            Self.section(section.split(separator: "\n").map(String.init), isFirst: place == 0)
-        }
-        return "<article class=\"panel letter\" lang=\"\(language.rawValue)\">\(sections)</article>"
-    }
-
-    /// Returns one part of the paper. Lines with a dash belong to the entry above them.
-    private static func section(_ lines: [String], isFirst: Bool) -> HTML {
-        var groups: [[String]] = []
-        for line in lines.dropFirst() {
-            let continues = isPoint(line) || groups.last?.last.map(isPoint) == false
-            if continues, !groups.isEmpty { groups[groups.count - 1].append(line) } else { groups.append([line]) }
-        }
-        let head: HTML = isFirst ? "<h2>\(lines.first ?? "")</h2>" : "<h3>\(lines.first ?? "")</h3>"
-        return "\(head)\(groups.map(paragraphs))"
-    }
-
-    private static func isPoint(_ line: String) -> Bool { line.hasPrefix("– ") }
-
-    private static func paragraphs(_ group: [String]) -> HTML {
-        guard group.contains(where: isPoint) else { return "\(group.map { "<p>\($0)</p>" as HTML })" }
-        let lines = group.enumerated().map { place, line -> HTML in
-            place > 0 ? "<br>\(line)" : isPoint(line) ? "\(line)" : "<b>\(line)</b>"
-        }
-        return "<p>\(lines)</p>"
+        Paper.sheet(Paper.all(in: text, language: language))
     }
 
     /// Returns buttons for the same letter in the other languages, with the reasons of this one.

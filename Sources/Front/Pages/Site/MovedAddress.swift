@@ -5,7 +5,9 @@ import Law
 struct MovedAddress: Page {
     /// Released path and its successor, both after the language. The successor can repeat names of the path, such as
     /// `{form}`, and can have a query. The query of the request is appended.
-    static let all: [MovedAddress] = []
+    static let all: [MovedAddress] = [
+        MovedAddress("missing", to: "due"), MovedAddress("punctuality", to: "due"),
+    ]
 
     let path: String
     let successor: String

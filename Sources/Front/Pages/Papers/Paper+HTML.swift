@@ -1,0 +1,78 @@
+import Law
+
+/// Paper on a page. The browser prints the sheet alone, and `esep.css` numbers its pages.
+extension Paper {
+    var html: HTML { Self.sheet([self]) }
+
+    /// Returns one sheet with a paper, or with the same paper in several languages.
+    static func sheet(_ papers: [Paper]) -> HTML {
+        guard let first = papers.first else { return .empty }
+        let parts: [HTML] = papers.map { "<div lang=\"\($0.language.rawValue)\">\($0.content)</div>" }
+        let kind = first.isWide ? " form" : ""
+        return "<article class=\"panel letter\(kind)\" lang=\"\(first.language.rawValue)\">\(parts)</article>"
+    }
+
+    private var content: HTML {
+        let sides: HTML = "<div>\(Self.lines(references))</div><div>\(Self.lines(addressee))</div>"
+        let signature: HTML = """
+            <div class="signature"><h3>\(OfficialPaper.signature[language])</h3><div>\(Self.lines(signer))</div></div>
+            """
+        let further: [HTML] = annexes.map { "<div class=\"annex\">\(html(of: $0.blocks))</div>" }
+        return """
+            <div class="letterhead">\(Self.lines(letterhead))</div><div class="sides">\(sides)</div>\
+            <div class="title"><h2>\(title)</h2>\(Self.lines(subtitles))</div>\(html(of: blocks))\
+            \(signature, if: !signer.isEmpty)\(further)
+            """
+    }
+
+    /// Returns paragraphs. The room for handwriting at the end of a line becomes a rule.
+    private static func lines(_ texts: [String]) -> [HTML] {
+        texts.map { text in
+            guard text.hasSuffix(OfficialPaper.blank) else { return "<p>\(text)</p>" }
+            return "<p class=\"room\">\(String(text.dropLast(OfficialPaper.blank.count)).trimmed)</p>"
+        }
+    }
+
+    private func html(of blocks: [Block]) -> [HTML] {
+        blocks.map { block -> HTML in
+            switch block {
+            case .heading(let text): "<h3>\(text)</h3>"
+            case .text(let text): "<p>\(text)</p>"
+            case .lead(let text): "<p class=\"lead\">\(text)</p>"
+            case .warning(let text): "<p class=\"limit\">\(text)</p>"
+            case .legend(let texts): "<div class=\"legend\">\(Self.lines(texts))</div>"
+            case .table(let table): html(of: table)
+            }
+        }
+    }
+
+    private func html(of table: PaperTable) -> HTML {
+        let heads: [HTML] = table.heads.map { row in
+            let cells: [HTML] = row.compactMap(\.self).map { head in
+                let span: HTML = "\(" colspan=\"\(head.width)\"", if: head.width > 1)"
+                let depth: HTML = "\(" rowspan=\"\(head.depth)\"", if: head.depth > 1)"
+                return "<th scope=\"\(head.width > 1 ? "colgroup" : "col")\"\(span)\(depth)>\(head.text)</th>"
+            }
+            return "<tr>\(cells)</tr>"
+        }
+        let rows: [HTML] = table.rows.map { row in
+            let name = row.cells.first?.text ?? ""
+            guard row.cells.count > 1 else {
+                return "<tr class=\"whole\"><th scope=\"rowgroup\" colspan=\"\(table.width)\">\(name)</th></tr>"
+            }
+            let cells: [HTML] = row.cells.dropFirst().map {
+                "<td\(" class=\"words\"", if: !$0.isFigure)>\($0.text)</td>"
+            }
+            return "<tr\(" class=\"whole\"", if: row.isStrong)><th scope=\"row\">\(name)</th>\(cells)</tr>"
+        }
+        guard !heads.isEmpty else { return "<table class=\"facts\"><tbody>\(rows)</tbody></table>" }
+        let kind: HTML = "\(" class=\"dense\"", if: table.width > Self.denseWidth)"
+        return """
+            <div class="scroll" tabindex="0" role="group" aria-label="\(title)"><table\(kind)><thead>\(heads)</thead>\
+            <tbody>\(rows)</tbody></table></div>
+            """
+    }
+
+    /// Number of columns above which a table needs smaller letters.
+    private static let denseWidth = 16
+}
