@@ -4,7 +4,7 @@ import Testing
 
 extension ProcessTests {
     @Suite struct Benching {
-        static let hasPeers = (try? Tool(["which", "etcd", "etcdctl", "h2load", "pg_ctlcluster"]))?.status == 0
+        static let hasPeers = (try? Tool(["which", "etcd", "etcdctl", "h2load", "wrk", "pg_ctlcluster"]))?.status == 0
 
         @Test func aComparisonWithoutTheOtherStoresNamesTheirPackages() throws {
             let refused = try Program.run(["bench", "peers"], environment: ["PATH": "/nowhere"])
@@ -12,17 +12,28 @@ extension ProcessTests {
             #expect(refused.errors.contains("apt-get install etcd-server"), "\(refused)")
         }
 
-        @Test(.enabled(if: hasPeers, "etcd, h2load or PostgreSQL is not installed"))
+        @Test(.enabled(if: hasPeers, "etcd, h2load, wrk or PostgreSQL is not installed"))
         func aTerritoryIsComparedWithOtherStoresInFiveRounds() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")
             let run = try Program.run(["bench", "peers", "--count", "100", "--json", file], seconds: 600)
             #expect(run.status == 0, "\(run)")
             let figures = try Reading(TestFile.bytes(file))["figures"].list
-            let stores = ["plain SQLite, one writer", "etcd, one node", "PostgreSQL"]
+            let stores = ["etcd, one node", "PostgreSQL"]
             #expect(Set(figures.compactMap { $0["limit"].text }) == Set(stores))
-            #expect(figures.count == 8, "etcd has no streams")
+            #expect(figures.count == 5, "etcd has no streams")
             #expect(figures.allSatisfy { $0["ratios"].list.count == 5 && $0["values"].list.count == 5 }, "\(figures)")
+        }
+
+        @Test(.enabled(if: hasPeers && LongRun.isWanted, LongRun.reason))
+        func postgreSQLCountsTheSameFiguresOnAllForms() throws {
+            let folder = try TemporaryFolder()
+            let file = folder.path("figures.json")
+            let run = try Program.run(["bench", "report", "--count", "1000", "--json", file], seconds: 900)
+            // Exit 1 would name a figure that differs. Exit 2 depends on the speed of the machine.
+            try #require([0, 2].contains(run.status), "\(run)")
+            let compared = try Reading(TestFile.bytes(file))["figures"].list.filter { $0["limit"].text == "PostgreSQL" }
+            #expect(compared.count >= 27, "\(run)")
         }
 
         @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func theGoalsOfPartnersAreJudgedByTheShownRatios() throws

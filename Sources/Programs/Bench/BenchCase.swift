@@ -11,7 +11,7 @@ package enum BenchCase: String, CaseIterable, Sendable {
 
     /// Cases that share a stage are measured on the same nodes, in this order.
     static let alone: Set<BenchCase> = [.registration, .single]
-    static let national: Set<BenchCase> = [.catchup, .person, .report, .accounts]
+    static let national: Set<BenchCase> = [.catchup, .person, .accounts]
 }
 
 /// Number of documents in each case.
@@ -19,8 +19,10 @@ struct BenchSizes {
     var registration: Int
     var single: Int
     var catchup: Int
-    /// Documents at the centre in the cases `person` and `report`.
+    /// Documents at the centre in the case `person`.
     var nation: Int
+    /// Cards whose facts the centre has in the case `report`.
+    var facts: Int
     /// Documents at the centre in the case `accounts`.
     var accounts: Int
     /// Documents that a territory registers without a line in the case `offline`.
@@ -45,11 +47,13 @@ struct BenchSizes {
     var years: Int
 
     static let small = BenchSizes(
-        registration: 100_000, single: 10_000, catchup: 40_000, nation: 70_000, accounts: 70_000, offline: 60_000,
+        registration: 100_000, single: 10_000, catchup: 40_000, nation: 70_000, facts: 500_000, accounts: 70_000,
+        offline: 60_000,
         rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 30_000,
         destroyed: 2_000, beside: 20_000, peers: 20_000, starts: 1_000_000, years: 100_000)
     static let full = BenchSizes(
-        registration: 1_000_000, single: 50_000, catchup: 200_000, nation: 500_000, accounts: 1_000_000,
+        registration: 1_000_000, single: 50_000, catchup: 200_000, nation: 500_000, facts: 5_000_000,
+        accounts: 1_000_000,
         offline: 1_000_000, rebuild: 200_000, merge: 1_000_000, corrections: 100_000, each: 20_000, commits: 50_000,
         destroyed: 20_000, beside: 1_000_000, peers: 100_000, starts: 10_000_000, years: 100_000)
 
@@ -59,7 +63,8 @@ struct BenchSizes {
         if cases.contains(.registration) { sizes.registration = count }
         if cases.contains(.single) { sizes.single = count }
         if !cases.isDisjoint(with: [.catchup, .derive]) { sizes.catchup = count }
-        if !cases.isDisjoint(with: [.person, .report]) { sizes.nation = count }
+        if cases.contains(.person) { sizes.nation = count }
+        if cases.contains(.report) { sizes.facts = count }
         if cases.contains(.accounts) { sizes.accounts = count }
         if cases.contains(.offline) { sizes.offline = count }
         if cases.contains(.rebuild) { sizes.rebuild = count }

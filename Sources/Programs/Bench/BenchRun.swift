@@ -60,6 +60,9 @@ package struct BenchRun {
         if !cases.isDisjoint(with: BenchCase.national) {
             figures += try await onStage { try await NationBench(stage: $0, sizes: sizes).run(cases) }
         }
+        if cases.contains(.report) {
+            figures += try await onStage { try await FormsBench(stage: $0, sizes: sizes).run() }
+        }
         if cases.contains(.offline) {
             figures += try await onStage { try await OfflineBench(stage: $0, sizes: sizes).run() }
         }

@@ -2,14 +2,14 @@ import Foundation
 import Terminal
 
 /// Nodes of etcd on this machine, for comparison. They use TLS between each other and sync every put, which is the
-/// default. `h2load` sends the load over gRPC and takes hardly any CPU time.
+/// default. The load comes over gRPC.
 struct EtcdPeer {
-    static let missing = "etcd and h2load are not installed (Debian: etcd-server, etcd-client, nghttp2-client)"
+    static let missing = "etcd is not installed (Debian: etcd-server, etcd-client)"
 
     private let folder: String
     private let clientPorts: [UInt16]
 
-    static var isInstalled: Bool { ["etcd", "etcdctl", "h2load"].allSatisfy { PeerProgram.find($0) != nil } }
+    static var isInstalled: Bool { ["etcd", "etcdctl"].allSatisfy { PeerProgram.find($0) != nil } }
 
     init(on stage: Stage, nodes: Int) throws {
         folder = stage.path("etcd")
@@ -52,24 +52,14 @@ struct EtcdPeer {
     /// - Returns: milliseconds of each put, and puts per second.
     func put(count: Int, bytes: Int, clients: Int) async throws -> (latencies: Samples, rate: Double) {
         let port = try await leading()
-        let body = folder + "/put.bin"
-        let log = folder + "/put.log"
-        try Data(Self.request(bytes: bytes)).write(to: URL(fileURLWithPath: body))
-        try? FileManager.default.removeItem(atPath: log)
         let before = try revision(port)
-        let begun = ContinuousClock.now
-        try PeerProgram.run(
-            "h2load",
-            [
-                "-n", "\(count)", "-c", "\(clients)", "-m", "1", "-d", body, "-H", "content-type: application/grpc",
-                "-H", "te: trailers", "--log-file=\(log)", "http://127.0.0.1:\(port)/etcdserverpb.KV/Put",
-            ])
-        let seconds = (ContinuousClock.now - begun) / .seconds(1)
+        let speed = try NetworkLoad(folder: folder).repeating(
+            Self.request(bytes: bytes), to: "http://127.0.0.1:\(port)/etcdserverpb.KV/Put",
+            options: ["-H", "content-type: application/grpc", "-H", "te: trailers"], count: count, clients: clients)
+        // gRPC reports a failure with the status 200, too.
         let done = try revision(port) - before
         guard done == count else { throw Failure("etcd stored \(done) of \(count) values.") }
-        let lines = try String(contentsOfFile: log, encoding: .utf8).split(separator: "\n")
-        let latencies = lines.compactMap { $0.split(separator: "\t").last.flatMap { Double($0) } }.map { $0 / 1000 }
-        return (Samples(latencies), Double(count) / seconds)
+        return speed
     }
 
     private func revision(_ port: UInt16) throws -> Int {

@@ -57,30 +57,6 @@ enum MachineLimits {
         }
     }
 
-    /// Inserts cards into an empty table of plain SQLite, each in a synced transaction of its own.
-    ///
-    /// - Returns: milliseconds of each transaction, and transactions per second.
-    static func commits(
-        of cards: [[UInt8]], in directory: String
-    ) throws(Failure) -> (latencies: Samples, rate: Double) {
-        let path = directory + "/commits.sqlite"
-        defer { for tail in ["", "-wal", "-shm"] { unlink(path + tail) } }
-        let latencies = try stored { () throws(StorageError) -> [Double] in
-            let owner = FileOwner(cluster: [UInt8](repeating: 0, count: 16), node: "benchmark")
-            let schema = Schema(kind: "benchmark", steps: ["CREATE TABLE card (id INTEGER PRIMARY KEY, body BLOB)"])
-            let file = try DatabaseFile(path: path, schema: schema, owner: owner, promise: .durable)
-            var times: [Double] = []
-            for card in cards {
-                let begun = ContinuousClock.now
-                try file.turn { try $0.statement("INSERT INTO card (body) VALUES (?)").run(card) }
-                times.append(1000 * seconds(since: begun))
-            }
-            try file.close()
-            return times
-        }
-        return (Samples(latencies), 1000 * Double(latencies.count) / latencies.reduce(0, +))
-    }
-
     /// Returns the tables and indices with the SQL that created them. SQLite's internal tables have no SQL.
     private static func parts(
         of connection: Storage.Connection

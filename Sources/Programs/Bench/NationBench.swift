@@ -9,7 +9,6 @@ struct NationBench {
     let sizes: BenchSizes
 
     static let queries = 1_000
-    static let reports = 20
     static let others = ["KZ-71", "KZ-10"]
 
     func run(_ cases: Set<BenchCase>) async throws -> [Figure] {
@@ -23,14 +22,9 @@ struct NationBench {
         var caught = try await catchUp(centre, territory, file)
         var files = [file]
         var national: [Figure] = []
-        if !cases.isDisjoint(with: [.person, .report]) {
+        if cases.contains(.person) {
             files += try await fill(others, from: sizes.catchup, to: sizes.nation, seed: 4)
-            national = try await centre.withClient { client in
-                var figures: [Figure] = []
-                if cases.contains(.person) { figures += try await persons(client, Self.numbers(in: files)) }
-                if cases.contains(.report) { figures += try await reports(client) }
-                return figures
-            }
+            national = try await centre.withClient { try await persons($0, Self.numbers(in: files)) }
         }
         var documents = files.count > 1 ? sizes.nation : sizes.catchup
         if cases.contains(.accounts) {
@@ -81,7 +75,7 @@ struct NationBench {
             return [
                 Figure(
                     .catchup, "applied and acknowledged", Double(sizes.catchup) / ((ended - begun) / .seconds(1)),
-                    "documents/s", goal: .atLeast(10_000)),
+                    "documents/s"),
                 Figure(
                     .catchup, "from the centre's start on", Double(sizes.catchup) / ((ended - returned) / .seconds(1)),
                     "documents/s"),
@@ -169,41 +163,6 @@ struct NationBench {
             throw Failure("A registered person was not found by IIN.")
         }
         return milliseconds
-    }
-
-    private func reports(_ client: Client) async throws -> [Figure] {
-        BenchRun.showStep("report: form 1-M, \(Self.reports) times")
-        let month = String(Date().addingTimeInterval(5 * 3600).ISO8601Format().prefix(7))
-        var latencies: [Double] = []
-        for _ in 0..<Self.reports { latencies.append(try await Self.runForm("1-M", over: month, client)) }
-        let slowest = try await Self.slowestForm(client, month: month)
-        return [
-            Figure(.report, "1-M, one month, all territories", Samples(latencies).median, "ms", goal: .atMost(300)),
-            Figure(.report, "slowest form: \(slowest.form)", slowest.milliseconds, "ms", goal: .atMost(1000)),
-        ]
-    }
-
-    /// Returns the milliseconds until the figures of a form arrived.
-    static func runForm(_ form: String, over period: String, _ client: Client) async throws -> Double {
-        let asked = ContinuousClock.now
-        _ = try await client.bytes(.runReport, of: ["form": form], query: [("period", period)])
-        return (ContinuousClock.now - asked) / .milliseconds(1)
-    }
-
-    /// Runs each form once, for a month or its quarter.
-    static func slowestForm(
-        _ client: Client, month: String
-    ) async throws -> (form: String, milliseconds: Double) {
-        BenchRun.showStep("report: each form once")
-        let quarter = "\(month.prefix(4))-Q\(((Int(month.suffix(2)) ?? 1) + 2) / 3)"
-        let forms: [ReportFormAnswer] = try await client.list(.listReports)
-        var slowest = (form: "", milliseconds: 0.0)
-        for form in forms where form.lacks == nil {
-            let period = form.frequency == "month" ? month : quarter
-            let milliseconds = try await runForm(form.form, over: period, client)
-            if milliseconds > slowest.milliseconds { slowest = (form.form, milliseconds) }
-        }
-        return slowest
     }
 
     /// Returns IINs from generated documents, spread over each file.

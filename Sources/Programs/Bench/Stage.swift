@@ -14,6 +14,8 @@ import Terminal
 /// error or an interrupt.
 final class Stage {
     let folder: String
+    /// True if the nodes that are created from now on also answer all requests over TCP on loopback.
+    var servesNetwork = false
     private let house: LocalNodeFactory
     private let nodes: StageNodes
     private let interrupts: [any DispatchSourceSignal]
@@ -66,13 +68,14 @@ final class Stage {
     /// Starts a centre, and creates it first if a kept folder has none. Its port is below the range from which outgoing
     /// connections get theirs.
     func centre() throws -> StageNode {
+        let node = StageNode(name: "centre-1", directory: path("centre-1"), servesNetwork: servesNetwork)
         if !FileManager.default.fileExists(atPath: path("centre-1")) {
             let port = UInt16.random(in: 20_000..<32_000)
-            try Self.run([
-                "node", "init", "--role", "centre", "--data", path("centre-1"), "--listen", "127.0.0.1:\(port)",
-            ])
+            try Self.run(
+                [
+                    "node", "init", "--role", "centre", "--data", path("centre-1"), "--listen", "127.0.0.1:\(port)",
+                ] + node.networkOptions)
         }
-        let node = StageNode(name: "centre-1", directory: path("centre-1"))
         nodes.add(node)
         try node.start()
         return node
@@ -85,12 +88,14 @@ final class Stage {
         let first = try first ?? centre()
         var nodes = [first]
         for number in 2...3 {
-            let node = StageNode(name: "centre-\(number)", directory: path("centre-\(number)"))
+            let node = StageNode(
+                name: "centre-\(number)", directory: path("centre-\(number)"), servesNetwork: servesNetwork)
             let token = try Self.run(["cluster", "token", "--role", "centre", "--data", first.directory])
-            try Self.run([
-                "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--data",
-                node.directory, "--name", node.name, "--listen", "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))",
-            ])
+            try Self.run(
+                [
+                    "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--data",
+                    node.directory, "--name", node.name, "--listen", "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))",
+                ] + node.networkOptions)
             self.nodes.add(node)
             try node.start()
             nodes.append(node)
@@ -104,7 +109,7 @@ final class Stage {
     /// only a successful commit shows that it leads.
     func makeLeader(_ node: StageNode, _ journal: any JournalWriting, through other: StageNode) async throws {
         for _ in 0..<120 {
-            if (try? await journal.commit(note: "lead")) != nil { return }
+            if (try? await journal.writeJournal("bench", terms: "lead", Caller(officer: "bench"))) != nil { return }
             _ = try? Self.run(["centre", "member", "transfer", node.name, "--data", other.directory], isQuiet: true)
             try await Task.sleep(for: .milliseconds(250))
         }
@@ -158,15 +163,15 @@ final class Stage {
     ///   earlier ones.
     func territory(_ code: String, of centre: StageNode, number: Int = 1) throws -> StageNode {
         let name = code.lowercased() + "-\(number)"
+        let node = StageNode(name: name, directory: path(name), servesNetwork: servesNetwork)
         if !FileManager.default.fileExists(atPath: path(name)) {
             let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory])
             try Self.run(
                 [
                     "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--data",
                     path(name),
-                ] + (number > 1 ? ["--rebuild", "--name", name] : []))
+                ] + (number > 1 ? ["--rebuild", "--name", name] : []) + node.networkOptions)
         }
-        let node = StageNode(name: name, directory: path(name))
         nodes.add(node)
         try node.start()
         return node
@@ -315,15 +320,23 @@ private final class StageNodes: Sendable {
 final class StageNode: Sendable {
     let name: String
     let directory: String
+    private let servesNetwork: Bool
+    private let port = UInt16.random(in: 20_000..<32_000)
     private let process = Mutex<Process?>(nil)
     private let isClosed = OfflineBench.Flag()
 
     static let program = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? "esep"
 
-    init(name: String, directory: String) {
+    init(name: String, directory: String, servesNetwork: Bool = false) {
         self.name = name
         self.directory = directory
+        self.servesNetwork = servesNetwork
     }
+
+    /// Address of the API of a node that serves the network.
+    var address: String { "http://127.0.0.1:\(port)" }
+    /// Options of the command that creates the node.
+    var networkOptions: [String] { servesNetwork ? ["--http", "127.0.0.1:\(port)"] : [] }
 
     var store: String { directory + "/store.sqlite" }
 
@@ -332,6 +345,7 @@ final class StageNode: Sendable {
         let started = Process()
         started.executableURL = URL(fileURLWithPath: Self.program)
         started.arguments = ["node", "start", "--data", directory, "--log-level", "warning"]
+        if servesNetwork { started.arguments? += ["--http-routes", "all"] }
         started.standardInput = FileHandle.nullDevice
         let output = Pipe()
         started.standardOutput = output

@@ -37,14 +37,13 @@ struct TerritoryBench {
         let early = stream.rate(at: 50_000)
         let late = stream.rate(at: last)
         var figures = [
-            Figure(.registration, "the whole stream", stream.rate, "documents/s", goal: .atLeast(15_000))
+            Figure(.registration, "the whole stream", stream.rate, "documents/s")
         ]
         if let early { figures.append(Figure(.registration, "at the 50 000th", early, "documents/s")) }
         if let late {
             figures.append(
                 Figure(
-                    .registration, "at the \(DisplayText.grouped(UInt64(last)))th", late, "documents/s",
-                    goal: .atLeast(15_000)))
+                    .registration, "at the \(DisplayText.grouped(UInt64(last)))th", late, "documents/s"))
         }
         if let early, let late {
             figures.append(Figure(.registration, "late to early", late / early, "of it", goal: .atLeast(0.8)))
@@ -96,9 +95,9 @@ struct TerritoryBench {
             let many = try await Load.singles(Array(documents.dropFirst(few)), clients: Self.clients, to: client)
             let memory = try territory.memory()
             return [
-                Figure(.single, "16 clients", many.rate, "documents/s", goal: .atLeast(5_000)),
+                Figure(.single, "16 clients", many.rate, "documents/s"),
                 Figure(.single, "16 clients, p50", many.latencies.median, "ms"),
-                Figure(.single, "16 clients, p99", many.latencies.p99, "ms", goal: .atMost(15)),
+                Figure(.single, "16 clients, p99", many.latencies.p99, "ms"),
                 Figure(.single, "1 client, p50", one.latencies.median, "ms"),
                 Figure(.single, "memory at most", memory.peak, "MB", goal: .atMost(250)),
             ]

@@ -1,3 +1,4 @@
+import Client
 import Contract
 import Foundation
 import Generator
@@ -216,8 +217,8 @@ struct YearsBench {
         try await centre.withClient { client in
             let samples = try await NationBench.findPersons(persons, queries: Self.queries, client)
             var forms: [Double] = []
-            for _ in 0..<Self.rounds { forms.append(try await NationBench.runForm("1-M", over: month, client)) }
-            let slowest = try await NationBench.slowestForm(client, month: month)
+            for _ in 0..<Self.rounds { forms.append(try await FormsBench.ask("1-M", over: month, client).milliseconds) }
+            let slowest = try await Self.slowestForm(client, month: month)
             return [
                 Figure(.years, name + "person by IIN, p50", samples.median, "ms"),
                 Figure(.years, name + "person by IIN, p99", samples.p99, "ms", goal: .atMost(10)),
@@ -225,6 +226,21 @@ struct YearsBench {
                 Figure(.years, name + "slowest form: \(slowest.form)", slowest.milliseconds, "ms"),
             ]
         }
+    }
+
+    /// Runs each form once, for a month or its quarter.
+    private static func slowestForm(
+        _ client: Client, month: String
+    ) async throws -> (form: String, milliseconds: Double) {
+        let quarter = "\(month.prefix(4))-Q\(((Int(month.suffix(2)) ?? 1) + 2) / 3)"
+        let forms: [ReportFormAnswer] = try await client.list(.listReports)
+        var slowest = (form: "", milliseconds: 0.0)
+        for form in forms where form.lacks == nil {
+            let period = form.frequency == "month" ? month : quarter
+            let milliseconds = try await FormsBench.ask(form.form, over: period, client).milliseconds
+            if milliseconds > slowest.milliseconds { slowest = (form.form, milliseconds) }
+        }
+        return slowest
     }
 }
 

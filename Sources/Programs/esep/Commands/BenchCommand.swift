@@ -16,7 +16,7 @@ struct BenchCommand: Command {
               partner        single documents and a stream at a node with a partner, beside a node without one
               catchup        a backlog after a reconnect: sent, archived, merged, accounted and acknowledged
               person         person find by IIN at the centre
-              report         form 1-M of one month, all territories
+              report         all forms and a trend while cards arrive; beside DuckDB and PostgreSQL, if installed
               accounts       node verify --accounts: all special accounts of the centre derived again
               offline        a month's backlog arrives during queries for persons: total time and query times
               rebuild        a territory's shard restored to an empty disk
@@ -24,12 +24,10 @@ struct BenchCommand: Command {
               merge          corrections from other authors, merged in memory and into a full shard
               law            catalogue loaded, documents checked, a card compared with 50,000; without a node
               many           twenty territories reconnect at once, each with a backlog
-              centre         entries of 1 KB committed by a centre of three; compared with three nodes of etcd if
-                             etcd, etcdctl and h2load are installed
+              centre         looks of 1 KB from h2load at a centre of three; beside three of etcd, if installed
               destroy        personal data destroyed at a centre of three, while a territory registers documents
               starts         starts of a centre and questions for persons, with the search index of a million cards
-              peers          a territory and etcd, PostgreSQL and plain SQLite, which must be installed: they take turns
-                             in five rounds
+              peers          a territory, etcd and PostgreSQL, which must be installed: they take turns in five rounds
               years          twenty territories over years of growing stores, until 5 million cards: corrections, weeks
                              without a line, restarts, new editions. The folder esep-years stays for the next call.
 
