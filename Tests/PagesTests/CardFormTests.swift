@@ -28,9 +28,10 @@ struct CardFormTests {
     @Test(arguments: Language.allCases) func everyKindHasAPageInEachLanguage(_ language: Language) async throws {
         var desk = try CardDesk()
         desk.language = language
-        for kind in desk.catalogue.newest.kinds {
+        let edition = desk.catalogue.newest
+        for kind in edition.kinds where !edition.isStep(kind.code) {
             let page = try CardDesk.content(try await NewCard().show(desk.newCard(kind.code)))
-            let label = kind.labels[language].capitalizedFirst
+            let label = (edition.presentation.of(kind).name ?? kind.labels)[language].capitalizedFirst
             #expect(page.text.contains((("<h1>\(label)</h1>") as HTML).text))
             let names = Set(BrowserForm.fields(of: page).map(\.name))
             #expect(names.contains("doc_id"))

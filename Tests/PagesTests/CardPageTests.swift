@@ -19,43 +19,6 @@ struct CardPageTests {
     }
 
     @Test(arguments: [
-        (Language.en, "Which card do you want to fill in?"), (.kk, "Қай карточканы толтырасыз?"),
-        (.ru, "Какую карточку заполнить?"),
-    ])
-    func theListNamesEveryKind(_ language: Language, _ title: String) async throws {
-        let desk = try desk(language)
-        let page = try CardDesk.content(try await ChooseKind().show(desk.visit("cards"))).text
-        #expect(page.contains(title))
-        let edition = desk.catalogue.newest
-        for kind in edition.kinds where edition.proceeding(withStep: kind.code) == nil {
-            // A page cannot sign for the sender.
-            if kind.fields.contains(where: { $0.role == .signature && kind.demands($0) }) { continue }
-            let address = "href=\"/\(language.rawValue)/cards/\(kind.code)"
-            #expect(page.contains(address + "\"") && page.contains(address + "/zero\""))
-            #expect(page.contains(": \(kind.code)</span></a>"), "a screen reader tells the links apart")
-        }
-    }
-
-    @Test func eachGroupOfKindsIsInTheOrderOfTheCodes() async throws {
-        var visit = try desk(.kk).visit("cards")
-        visit.catalogue = try Catalogue.embedded()
-        let edition = visit.catalogue.newest
-        let page = try CardDesk.content(try await ChooseKind().show(visit)).text
-        let groups = page.split(separator: "<section").dropFirst().map { section in
-            section.split(separator: "<b>").dropFirst().map { String($0.prefix { $0 != "<" }) }
-        }
-        #expect(groups.allSatisfy { $0 == $0.sorted() })
-        #expect(Set(groups.joined()) == Set(edition.kinds.map(\.code)))
-        // These need the sender's signature, or officers with another role.
-        for code in ["IX-1", "RF-1", "RQ-2"] { #expect(!page.contains("/cards/\(code)\"")) }
-        #expect(page.contains("/cards/CR-1\"") && page.contains("/cards/RQ-1\""))
-        // The ground for processing data is no group of cards.
-        let grounds = edition.codeList("processing_ground")?.codes ?? []
-        #expect(!grounds.isEmpty)
-        #expect(!grounds.contains { page.contains("<h2>\($0.labels.kk.capitalizedFirst)</h2>") })
-    }
-
-    @Test(arguments: [
         (Language.en, "The card is registered"), (.kk, "Карточка тіркелді"), (.ru, "Карточка зарегистрирована"),
     ])
     func aRegisteredCardShowsItsNumberItsNotesAndTheNextSteps(_ language: Language, _ title: String) async throws {

@@ -35,7 +35,7 @@ final class PreparedNode: Asking {
     ) async throws(ProblemAnswer) -> JSONValue {
         asked.withLock { $0.append(Question(operation: operation, names: names, query: query, body: body)) }
         if let answer = answers[operation] { return try answer.get() }
-        guard operation == .submitDocuments, let body, let outcome = try? check(body) else {
+        guard [.submitDocuments, .openProceeding].contains(operation), let body, let outcome = try? check(body) else {
             throw .invalid("The test has no answer to \(operation.id).")
         }
         let language = Language(rawValue: query["language"] ?? "") ?? .en

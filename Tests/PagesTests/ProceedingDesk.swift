@@ -44,9 +44,8 @@ struct ProceedingDesk {
         let form = fields.map { FormField($0.key, $0.value) }
         let reply = try await page.act(visit(path, form: form))
         guard case .redirect(let address) = reply else { return try CardDesk.content(reply) }
-        let key = address.split(separator: "=").last.map { String($0.prefix { $0 != "#" }) }
-        let name = page is ProceedingPage ? "card" : "answer"
-        let shown = try visit(path, query: [name: try #require(key)])
+        let key = try #require(address.split(separator: "=").last.map { String($0.prefix { $0 != "#" }) })
+        let shown = try visit(path, query: ["answer": key])
         return try CardDesk.content(try await page.show(shown))
     }
 

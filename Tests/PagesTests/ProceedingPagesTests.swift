@@ -30,7 +30,7 @@ struct ProceedingPagesTests {
         #expect(page.contains(late) && page.contains("15.12.2026"))
         #expect(page.contains("href=\"/\(language.rawValue)/proceedings/\(ProceedingDesk.number)\""))
         #expect(page.contains("?proceeding=\(line.proceeding)&amp;late=true&amp;after=7\""))
-        #expect(node.questions[0].query == query.merging(["language": language.rawValue]) { $1 })
+        #expect(node.questions[0].query == query.merging(["language": language.rawValue, "about": "true"]) { $1 })
         for proceeding in try ProceedingDesk.catalogue.get().newest.proceedings {
             #expect(page.contains("<option value=\"\(proceeding.code)\""))
         }
@@ -140,22 +140,6 @@ struct ProceedingPagesTests {
             #expect(page.contains("href=\"/\(language.rawValue)/records/\(number)/cancel\""))
         }
         #expect(page.contains("/letter\""))
-    }
-
-    @Test func aSupervisorSeesTheCardAfterGivingABasis() async throws {
-        var desk = desk(try ProceedingDesk.filed(.kk), login: "basis")
-        desk.role = .supervisor
-        let closed = try await desk.page()
-        #expect(!closed.text.contains("17-&lt;b&gt;") && closed.text.contains("name=\"basis\""))
-        let refused = try await desk.look(ProceedingPage(), "", ["step~asks": "true", "purpose": "тексеру"])
-        #expect(refused.text.contains("value=\"тексеру\"") && refused.text.contains("aria-invalid"))
-        #expect(desk.node.questions.allSatisfy { $0.operation == .showProceeding })
-
-        let reasons = ["basis": "75-1/2026", "purpose": "тексеру"]
-        let open = try await desk.look(ProceedingPage(), "", reasons.merging(["step~asks": "true"]) { $1 })
-        #expect(open.text.contains("17-&lt;b&gt;") && open.text.contains("&amp;card="))
-        let looks = desk.node.questions.filter { $0.operation == .showRecord }
-        #expect(looks.map(\.query) == [reasons])
     }
 
     @Test func anAnalystSeesTheAskedFigureWithoutNames() async throws {

@@ -20,7 +20,7 @@ extension CardDraft {
     /// Returns what the officer must be asked about first; nil if there is nothing.
     func findDuplicate() async -> Duplicate? {
         var duplicate: Duplicate?
-        for field in ownNumbers where typed.hasValue(field) {
+        for field in ownNumbers where typed.hasValue(field) && visit.may(.listRecords) {
             let query = ["number": typed[field.path], "kind": kind.code, "newest": "true", "limit": "5"]
             do {
                 let found: RecordListAnswer = try await visit.node.ask(.listRecords, query: query)

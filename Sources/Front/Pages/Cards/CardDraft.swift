@@ -39,6 +39,11 @@ struct CardDraft {
         for (role, text) in [(FieldRole.documentID, documentID), (.form, kind.code), (.act, act.rawValue)] {
             if let field = kind.field(role: role) { members.append(.init(field.path, .string(text))) }
         }
+        var typed = typed
+        let implied = act == .new ? implied : TypedCard()
+        for field in fields where implied.hasValue(field) && !typed.hasValue(field) {
+            typed[field.path] = implied[field.path]
+        }
         members += making.members(of: typed, fields: fields.filter { !making.isOfNoAmount($0, in: typed) })
         return try Nesting.document(.object(members))
     }
@@ -95,8 +100,16 @@ struct CardDraft {
                 own[path] = CardDocument.tenge
             }
         }
+        if visit.visitor.place == nil, let path = kind.field(role: .region)?.path {
+            own[path] = edition.presentation.centreRegion ?? ""
+        }
         typed.fill(from: own)
         typed.fill(from: usualCodes)
+        guard !isShort else {
+            // The page has no controls for these, so an earlier text must not stay.
+            for field in kind.fields where implied.hasValue(field) { typed[field.path] = "" }
+            return
+        }
         let region = typed[kind.field(role: .region)?.path ?? ""]
         if let field = kind.field(role: .settlement), typed[field.path].isEmpty, let city = edition.city(region) {
             typed[field.path] = String(city.id)

@@ -8,7 +8,7 @@ struct CardPage {
     var problems: [DocumentProblemAnswer]?
     /// Reason why the node did not accept the card; nil if the reason is in the content of the card.
     var trouble: ProblemAnswer?
-    /// Number of the card that was registered from this form before; nil if there is none.
+    /// Number of the card that was registered from this form before; nil if there is none, and empty if the officer cannot learn it.
     var known: String?
     var duplicate: Duplicate?
 
@@ -18,15 +18,17 @@ struct CardPage {
         var form = CardForm(
             draft.kind, edition: draft.edition, visit: visit, typed: draft.typed, problems: problems ?? [])
         form.remarks.offers = draft.offers(for: problems ?? [])
-        let title = visit(draft.kind.labels).capitalizedFirst
+        let title = ClerkWords(visit).form(of: draft.kind.code)
         let content = head(title) + room + notice(form) + visit.form(to: visit.path, sheet(form))
-        return .page(title: draft.kind.code + " " + title, content)
+        return .page(title: visit(ChooseKind.name) + ": " + title, content)
     }
 
     private func head(_ title: String) -> HTML {
         let edition = visit(Self.edition) + " " + visit.day(draft.edition.from)
-        let over: HTML = "<p class=\"over\">\(draft.kind.code) · \(edition)</p>"
-        return "<div class=\"head wide\">\(over)<h1>\(title)</h1></div>"
+        let over = [visit(ChooseKind.name), draft.kind.code, edition].joined(separator: " · ")
+        let zero: HTML = "<a href=\"\(visit.link("cards/" + draft.kind.code + "/zero"))\">\(visit(Self.zero))</a>"
+        let below: HTML = draft.isShort ? .empty : "<p class=\"note blank\">\(zero)</p>"
+        return ClerkWords(visit).head(title, over: over, below: below)
     }
 
     /// Tells the officer that the card would be lost with the page.
@@ -37,7 +39,7 @@ struct CardPage {
 
     /// Returns the errors with links to their fields. The focus goes there, so that screen readers say them first.
     private func notice(_ form: CardForm) -> HTML {
-        if let known { return notice(Self.isKnown, known, Self.correctOrRepeat) }
+        if let known { return notice(Self.isKnown, known.isEmpty ? nil : known, Self.correctOrRepeat) }
         if case .record(let number)? = duplicate { return notice(Self.isDuplicate, number, Self.openOrRepeat) }
         if duplicate == .unknown { return notice(Self.isUnsearched, nil, Self.checkOrRepeat) }
         if let trouble { return Refusal(trouble, visit).notice() }
@@ -54,7 +56,7 @@ struct CardPage {
     }
 
     private func sheet(_ form: CardForm) -> HTML {
-        let layout = draft.layout
+        let layout = draft.parts(of: form)
         let parts = layout.parts + [.init(title: CardLayout.documentTitle, fields: layout.document)]
         let sections = layout.parts.enumerated().map { place, part in form.section(place + 1, part) }
         let document = documentSection(form, layout.document, number: parts.count)
@@ -112,6 +114,10 @@ struct CardPage {
         en: "There is no room to keep this card when you leave. Register it now, or delete begun forms on the desk.",
         kk: "Шықсаңыз, бұл карточка сақталмайды. Қазір тіркеңіз не жұмыс үстеліндегі басталған нысандарды өшіріңіз.",
         ru: "Если уйти, карточка не сохранится. Зарегистрируйте её сейчас или удалите начатые формы на рабочем столе.")
+    private static let zero = Labels(
+        en: "Nothing to register in a period? Send a zero report.",
+        kk: "Кезең ішінде тіркейтін ештеңе болмады ма? Нөлдік есеп жіберіңіз.",
+        ru: "За период регистрировать нечего? Отправьте нулевой отчёт.")
     private static let edition = Labels(en: "Edition of", kk: "Редакциясы:", ru: "Редакция от")
     private static let refused = Labels(
         en: "The card is not registered yet. Please correct:", kk: "Карточка әлі тіркелген жоқ. Түзетіңіз:",

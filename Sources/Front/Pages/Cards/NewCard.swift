@@ -4,13 +4,20 @@ import Law
 /// Form for a new card of any kind.
 struct NewCard: Page {
     let path = "cards/{kind}"
-    let operations: [Contract.Operation] = [.submitDocuments]
+    let operations: [Contract.Operation] = [.openProceeding]
 
     /// Name of the document's id in the address.
     static let document = "form"
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         var draft = try CardDraft(visit, kind: visit.name("kind"))
+        if let proceeding = draft.edition.proceeding(withStep: draft.kind.code) {
+            return .redirect(visit.link(ClerkWords.path("proceedings", ["proceeding": proceeding.code])))
+        }
+        guard visit.mayFillIn(draft.kind.code, of: draft.edition) else {
+            let text = ProblemText.page(withoutRightTo: .submitDocuments, in: visit.language)
+            return .page(title: visit(ProblemText.noRight), text, status: 403)
+        }
         // The address names the document. So the Back button of a browser leads to the same document, not to a second.
         guard let id = visit.query[Self.document], CardDraft.isDocumentID(id) else {
             let query = visit.query.merging([Self.document: CardDraft.newDocumentID()]) { $1 }
@@ -102,10 +109,12 @@ struct NewCard: Page {
             return .redirect(RegisteredCard.address(answer, of: draft))
         } catch {
             let isUsed = error.problems.contains { $0.field == draft.documentIDPath }
-            if isUsed, let number = await draft.knownNumber() {
+            let number = isUsed ? await draft.knownNumber() : nil
+            // A role without the list of records cannot learn the number.
+            if number != nil || isUsed && !draft.visit.may(.listRecords) {
                 var other = draft
                 other.typed[draft.documentIDPath] = CardDraft.newDocumentID()
-                return leave(CardPage(draft: other, known: number))
+                return leave(CardPage(draft: other, known: number ?? ""))
             }
             guard error.problems.isEmpty else {
                 return leave(CardPage(draft: draft, problems: error.problems))
@@ -124,6 +133,7 @@ extension CardDraft {
 
     /// Returns the number of the record that was registered with this document id; nil if there is none.
     func knownNumber() async -> String? {
+        guard visit.may(.listRecords) else { return nil }
         // The record is mostly one of the newest, and a search reads a limited part of a long list.
         let query = ["document": documentID, "kind": kind.code, "newest": "true", "limit": "1"]
         let found: RecordListAnswer? = try? await visit.node.ask(.listRecords, query: query)
@@ -134,7 +144,7 @@ extension CardDraft {
     func check() async throws(ProblemAnswer) -> [DocumentProblemAnswer] {
         do throws(ProblemAnswer) {
             let answer = try await visit.node.ask(
-                .submitDocuments, names: [:], query: ["check": "only", "language": visit.language.rawValue],
+                door, names: [:], query: ["check": "only", "language": visit.language.rawValue],
                 body: document(.new))
             var warnings = (try? AcceptedWarnings(json: answer).warnings) ?? []
             for place in warnings.indices { warnings[place].isAccepted = true }
@@ -148,7 +158,7 @@ extension CardDraft {
     /// Registers the document. The same document sent again keeps its number.
     func register(_ act: DocumentKind, fields: [Field]? = nil) async throws(ProblemAnswer) -> AcknowledgementAnswer {
         try await visit.node.ask(
-            .submitDocuments, query: ["language": visit.language.rawValue],
+            door, query: ["language": visit.language.rawValue],
             body: JSONBody(json: document(act, fields: fields)))
     }
 }

@@ -13,6 +13,10 @@ struct RegisteredCard: Page {
     static func address(
         _ answer: AcknowledgementAnswer, of draft: CardDraft, isZeroReport: Bool = false
     ) -> String {
+        // Its own officer goes on with the proceeding.
+        if draft.isOwn {
+            return ProceedingWords(draft.visit).address(answer.number) + "?taken=" + PercentCoding.encode(answer.number)
+        }
         let number = PercentCoding.encode(answer.number, keepSlashes: true)
         let notes = answer.warnings.map { $0.code + ":" + $0.field }.joined(separator: ",")
         let flags = [("repeat", answer.isRepeat), ("zero", isZeroReport), ("single", answer.copies == 1)].map {
@@ -69,12 +73,13 @@ struct RegisteredCard: Page {
         let visit = draft.visit
         let query = "?after=" + PercentCoding.encode(number)
         let related = draft.edition.kinds.filter { kind in
-            kind.fields.contains { field in
-                if case .reference(let kinds) = field.type { kinds.contains(draft.kind.code) } else { false }
-            }
+            !draft.edition.isStep(kind.code)
+                && kind.fields.contains { field in
+                    if case .reference(let kinds) = field.type { kinds.contains(draft.kind.code) } else { false }
+                }
         }
         let cards = related.map { kind -> HTML in
-            let name = kind.code + " " + visit(kind.labels).capitalizedFirst
+            let name = ClerkWords(visit).form(of: kind.code)
             return "<li><a href=\"\(visit.link("cards/" + kind.code) + query)\">\(name)</a></li>"
         }
         let own = visit.link("cards/" + draft.kind.code)
@@ -85,7 +90,10 @@ struct RegisteredCard: Page {
         let address = words.address(ofRecord: number, act: "paper")
         let paper: HTML = "<a href=\"\(address)\">\(visit(RecordPaper.name))</a>"
         let list: HTML = "<h2 class=\"after\">\(visit(Self.related))</h2><ul class=\"kinds\">\(cards)</ul>"
-        return "<p class=\"acts\">\(new) \(same) \(record) \(paper)</p>\(list, if: !cards.isEmpty)"
+        let matter = ProceedingWords(visit).address(number)
+        let steps: HTML = "<a class=\"button\" href=\"\(matter)\">\(visit(Self.proceeding))</a>"
+        let second = draft.edition.opensProceeding(draft.kind.code) ? steps : same
+        return "<p class=\"acts\">\(new) \(second) \(record) \(paper)</p>\(list, if: !cards.isEmpty)"
     }
 
     private static let title = Labels(
@@ -109,6 +117,8 @@ struct RegisteredCard: Page {
     private static let new = Labels(en: "Next card", kk: "Келесі карточка", ru: "Следующая карточка")
     private static let sameCase = Labels(
         en: "Next card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")
+    private static let proceeding = Labels(
+        en: "Go to the proceeding", kk: "Іс жүргізуге өту", ru: "Перейти к производству")
     private static let related = Labels(
         en: "Add to this card", kk: "Осы карточкаға қосу", ru: "Добавить к этой карточке")
     private static let record = Labels(en: "Show the record", kk: "Жазбаны көрсету", ru: "Показать запись")

@@ -17,13 +17,15 @@ struct Desk: Page {
         let waiting: HTML = "\(WaitingList(words: words, desk: desk).panel)\(UnsentList(words: words).panel)"
         guard visit.may(.submitDocuments) else {
             let link: HTML = "<a class=\"button first\" href=\"\(visit.link("persons"))\">\(visit(Self.findPerson))</a>"
-            let acts: HTML = "<div class=\"acts\">\(link)</div>"
-            let head = words.head(title, below: visit.may(.findPersons) ? acts : .empty)
+            let card: HTML = "<a class=\"button\" href=\"\(visit.link("cards"))\">\(visit(ChooseKind.name))</a>"
+            let acts: HTML = "\(link, if: visit.may(.findPersons))\(card, if: visit.may(.openProceeding))"
+            let head = words.head(title, below: acts.isEmpty ? .empty : "<div class=\"acts\">\(acts)</div>")
             return .page(title: title, "\(head)<div class=\"wide\">\(waiting)</div>")
         }
         let own: OwnTerritoryAnswer? = try? await visit.node.ask(.showTerritory)
         let newest: RecordListAnswer? = try? await visit.node.ask(
-            .listRecords, query: ["newest": "true", "limit": String(DeskPanels.recordsMost)])
+            .listRecords,
+            query: ["newest": "true", "limit": String(DeskPanels.recordsMost)].merging(ListedCards.query) { $1 })
         let panels = DeskPanels(words: words, own: own, records: newest)
         let content: HTML = "\(panels.sums)\(waiting)\(panels.owed)\(panels.newest)"
         return .page(title: title, "\(words.head(title, below: acts(visit)))<div class=\"wide\">\(content)</div>")
@@ -43,7 +45,7 @@ struct Desk: Page {
     }
 
     private func acts(_ visit: Visit) -> HTML {
-        let card: HTML = "<a class=\"button first\" href=\"\(visit.link("cards"))\">\(visit(Self.newCard))</a>"
+        let card: HTML = "<a class=\"button first\" href=\"\(visit.link("cards"))\">\(visit(ChooseKind.name))</a>"
         let file: HTML = "<a class=\"button\" href=\"\(visit.link("import"))\">\(visit(ImportPage.title))</a>"
         let hint = visit(Self.findLabel)
         let input: HTML = "<input class=\"w-n\" id=\"find\" name=\"find\" placeholder=\"\(hint)\">"
@@ -56,7 +58,6 @@ struct Desk: Page {
     private static let morning = Labels(en: "Good morning", kk: "Қайырлы таң", ru: "Доброе утро")
     private static let day = Labels(en: "Good afternoon", kk: "Қайырлы күн", ru: "Добрый день")
     private static let evening = Labels(en: "Good evening", kk: "Қайырлы кеш", ru: "Добрый вечер")
-    private static let newCard = Labels(en: "New card", kk: "Жаңа карточка", ru: "Новая карточка")
     private static let find = Labels(en: "Find", kk: "Табу", ru: "Найти")
     private static let findLabel = Labels(
         en: "Number of the record, case or document", kk: "Жазбаның, істің не құжаттың нөмірі",

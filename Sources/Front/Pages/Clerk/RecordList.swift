@@ -14,30 +14,32 @@ struct RecordList: Page {
         if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         // The address may come from an old bookmark. It must not stay in the browser's history.
         if search.isForPerson { return .redirect(search.address(withText: false)) }
-        return page(try await records(search), search)
+        return await page(try await records(search), search)
     }
 
     /// Searches for the submitted text. It comes into an address only if a record has it as a number, because people
     /// also type names and the numbers of persons.
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
+        if ReasonsForm(visit: visit).isSubmitted { return ReasonsForm(visit: visit).take() }
         let search = RecordSearch(visit, Dictionary(visit.form.map { ($0.name, $0.text) }) { first, _ in first })
         if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         let found = try await records(search)
         let isKnown = search.text.isEmpty || (!found.records.isEmpty && !search.isForPerson)
-        return isKnown && !search.isDayWrong ? .redirect(search.address()) : page(found, search)
+        return isKnown && !search.isDayWrong ? .redirect(search.address()) : await page(found, search)
     }
 
-    private func page(_ found: RecordListAnswer, _ search: RecordSearch) -> PageReply {
+    private func page(_ found: RecordListAnswer, _ search: RecordSearch) async -> PageReply {
         let visit = search.visit
         let words = ClerkWords(visit)
-        let rows = found.records.map { Self.row($0, words) }
+        let cards = await ListedCards(visit, lookingAt: found.records.map { ListedCards.Line($0) })
+        let rows = found.records.map { Self.row($0, words, cards) }
         let empty: HTML = "<p>\(visit(search.text.isEmpty ? Self.none : Self.notFound))</p>"
         let list = rows.isEmpty ? empty : Self.table(rows, caption: visit(Self.title), words)
         let next = search.isForPerson ? nil : found.next
         let older: HTML =
             next.map { "<p class=\"note\"><a href=\"\(search.address(after: $0))\">\(visit(Self.older))</a></p>" }
             ?? .empty
-        let content: HTML = "<div class=\"panel\">\(list)\(older)</div>"
+        let content: HTML = "\(cards.note)<div class=\"panel\">\(list)\(older)</div>"
         let title = visit(Self.title)
         return .page(
             title: title, "\(words.head(title))<div class=\"wide\">\(search.form)\(words.closedRecords)\(content)</div>"
@@ -47,7 +49,7 @@ struct RecordList: Page {
     private func records(_ search: RecordSearch) async throws(ProblemAnswer) -> RecordListAnswer {
         let none = RecordListAnswer(records: [], next: nil)
         guard !search.isDayWrong else { return none }
-        var query = search.filter
+        var query = search.filter.merging(ListedCards.query) { $1 }
         query["newest"] = "true"
         query["limit"] = String(Self.lines)
         let node = search.visit.node
@@ -64,13 +66,16 @@ struct RecordList: Page {
     // MARK: Table
 
     static func table(_ rows: [HTML], caption: String, _ words: ClerkWords) -> HTML {
-        words.table(caption, [number, kind, registered, caseNumber, state], rows, hidesCaption: true)
+        words.table(
+            caption, [number, kind, ListedCards.column, registered, caseNumber, state], rows, hidesCaption: true)
     }
 
-    static func row(_ line: RecordListAnswer.Line, _ words: ClerkWords) -> HTML {
+    static func row(_ line: RecordListAnswer.Line, _ words: ClerkWords, _ cards: ListedCards? = nil) -> HTML {
+        let about = (cards ?? ListedCards(words.visit)).words(about: .init(line), without: .caseNumber)
         let confirmed: HTML = line.number.map { "<br><span class=\"hint\">\($0)</span>" } ?? .empty
         let name: HTML = "<th scope=\"row\">\(words.link(toRecord: line.provisional))\(confirmed)</th>"
-        let kind: HTML = "<td><b>\(line.kind)</b> \(words.kind(line.kind))</td>"
+        let kind: HTML =
+            "<td>\(words.kind(line.kind)) <span class=\"hint num\">\(line.kind)</span></td><td>\(about)</td>"
         let time: HTML = "<td class=\"num\">\(line.at.map(words.time) ?? "–")</td>"
         let found: HTML = "<td>\(line.caseNumber ?? "–")</td><td>\(words.state(line.state))</td>"
         return "<tr>\(name)\(kind)\(time)\(found)</tr>"

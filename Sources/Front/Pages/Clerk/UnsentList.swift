@@ -36,7 +36,7 @@ struct UnsentList {
     }
 
     private func name(of form: UnsentForms.Form) -> String {
-        let card = form.kind + " " + words.kind(form.kind)
+        let card = words.form(of: form.kind)
         return switch parts(form).last {
         case "correct": visit(CorrectRecord.title)
         case "cancel": visit(CancelRecord.title)

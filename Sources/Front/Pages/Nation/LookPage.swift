@@ -50,15 +50,16 @@ extension LookPage {
         return .page(title: title, try page(title, kept, LookForm(visit: visit)))
     }
 
-    /// Returns the visit with the basis and purpose of the question before. Persons of one case are often asked about
-    /// one after the other.
+    /// Returns the visit with the basis and purpose of its proceeding, or of the question before. Persons of one case
+    /// are often asked about one after the other.
     private func withReasonsBefore(_ visit: Visit) async -> Visit {
-        guard let key = visit.query[LookText.before], let kept = await visit.answers.answer(key, for: visit) else {
-            return visit
+        var filled = visit
+        if let reasons = visit.matter.flatMap({ ReadingReasons.shared.reasons(of: [$0], visit) }) {
+            filled.form = reasons.map { FormField($0.key, $0.value) }
+        } else if let key = visit.query[LookText.before], let kept = await visit.answers.answer(key, for: visit) {
+            filled.form = ["basis", "purpose"].map { FormField($0, kept.field($0)) }
         }
-        var visit = visit
-        visit.form = ["basis", "purpose"].map { FormField($0, kept.field($0)) }
-        return visit
+        return filled
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
@@ -70,6 +71,10 @@ extension LookPage {
         do throws(ProblemAnswer) {
             let acts = visit.unsent.acts
             let key = await visit.answers.keep(try await ask(visit), for: visit, acts: acts)
+            if let matter = visit.matter, !visit.field("basis").isEmpty {
+                let reasons = ["basis": visit.field("basis"), "purpose": visit.field("purpose")]
+                ReadingReasons.shared.keep(reasons, of: [matter], for: visit)
+            }
             return .redirect(visit.link(LookText.path(visit)) + "?answer=" + key)
         } catch {
             form.problems = [LookProblem(error, visit)]
@@ -112,8 +117,9 @@ extension LookPage {
     private func question(_ title: String, _ form: LookForm, above: HTML = "") -> HTML {
         let visit = form.visit
         let rows = fields(form)
+        let matter = visit.matter.map { LookForm.hidden(ReadingReasons.field, $0) } ?? .empty
         let content: HTML = """
-            \("<section>\(rows)</section>", if: !rows.isEmpty)\(form.reasons(for: look))\
+            \("<section>\(rows)</section>", if: !rows.isEmpty)\(form.reasons(for: look))\(matter)\
             <div class="bar"><button class="button first">\(visit(button))</button></div>
             """
         return """
@@ -134,8 +140,9 @@ extension LookPage {
             throw .invalid("The answer to \(look.id) has another form than expected: \(error)")
         }
         let visit = form.visit
+        let matter = visit.matter ?? kept.field(ReadingReasons.field)
         return """
-            \(LookText.head(title, ""))<div class="wide answered">\(form.summary)\(first)\
+            \(LookText.head(title, matter.isEmpty ? "" : ProceedingWords(visit).back(to: matter)))<div class="wide answered">\(form.summary)\(first)\
             \(LookText.origin(kept, visit))\(content)</div>
             """
     }

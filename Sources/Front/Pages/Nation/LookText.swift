@@ -58,5 +58,5 @@ enum LookText {
         en: "Reloading this page sends no new query.", kk: "Бетті жаңарту қайта сұрау жібермейді.",
         ru: "Обновление страницы не отправляет новый запрос.")
     private static let askAgain = Labels(en: "New query", kk: "Жаңа сұрау", ru: "Новый запрос")
-    private static let reasonsGiven = Labels(en: "Basis and purpose", kk: "Негізі мен мақсаты", ru: "Основание и цель")
+    static let reasonsGiven = Labels(en: "Basis and purpose", kk: "Негізі мен мақсаты", ru: "Основание и цель")
 }

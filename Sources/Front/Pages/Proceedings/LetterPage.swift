@@ -117,9 +117,9 @@ enum PaperText {
     }
 
     /// Returns the name of a language in that language.
-    private static func name(of language: Language) -> String {
+    static func name(of language: Language) -> String {
         Labels(en: "English", kk: "Қазақша", ru: "Русский")[language]
     }
 
-    private static let language = Labels(en: "Language of the paper", kk: "Құжат тілі", ru: "Язык документа")
+    static let language = Labels(en: "Language of the paper", kk: "Құжат тілі", ru: "Язык документа")
 }

@@ -1,14 +1,13 @@
 import Contract
 import Law
 
-/// Opening card of a proceeding, as far as the officer may see it.
-///
-/// A role that needs a legal basis gives it in a form first. The answer is then kept like others about persons.
+/// Opening card of a proceeding, as far as the officer may see it. A role that needs a legal basis gives it once for
+/// the proceeding, and the journal has it for each look.
 struct OpeningCard {
     private enum Content {
         case values(RecordAnswer)
         /// The officer must first say why the card is needed.
-        case question(LookForm)
+        case question
         case refused(ProblemAnswer)
         /// Values without names, for a role that may not open records.
         case facts(JSONValue, kind: String)
@@ -16,68 +15,48 @@ struct OpeningCard {
 
     private let visit: Visit
     private let content: Content
-    /// Key of the kept card; empty if the card is not kept.
-    let key: String
+    /// Basis and purpose for all looks in this proceeding; nil until the officer has given them.
+    let reasons: [String: String]?
 
-    /// - Parameter question: a refused form with the reasons; nil if there is none.
-    init(_ found: ProceedingAnswer, _ visit: Visit, question: LookForm?) async {
+    init(_ found: ProceedingAnswer, _ visit: Visit) async {
         self.visit = visit
-        let key = visit.query["card"] ?? visit.field(StepForm.Control.card)
-        if !visit.may(.showRecord) {
-            (content, self.key) = (.facts(found.facts, kind: found.line.kind), "")
-        } else if !LookForm.needs(.showRecord, visit).basis {
-            (content, self.key) = (await Self.read(found, visit), "")
-        } else if let kept = await visit.answers.answer(key, for: visit),
-            let record = try? RecordAnswer(json: kept.answer)
-        {
-            (content, self.key) = (.values(record), key)
-        } else {
-            var empty = visit
-            empty.form = []
-            (content, self.key) = (.question(question ?? LookForm(visit: empty, id: Self.id)), "")
+        let numbers = [found.line.provisional, found.line.number, visit.matter].compactMap(\.self)
+        let given = ReadingReasons.shared.reasons(of: numbers + found.steps.map(\.number), visit)
+        reasons = given ?? (LookForm.needs(.showRecord, visit).basis ? nil : ["purpose": visit(Self.purpose)])
+        guard visit.may(.showRecord) else {
+            content = .facts(found.facts, kind: found.line.kind)
+            return
         }
-    }
-
-    /// Id of the card on the page, and prefix of the ids of its form.
-    static let id = "card"
-
-    private static func read(_ found: ProceedingAnswer, _ visit: Visit) async -> Content {
+        guard let reasons else {
+            content = .question
+            return
+        }
         do throws(ProblemAnswer) {
-            let record: RecordAnswer = try await visit.node.ask(
-                .showRecord, names: ["number": found.line.provisional], query: ["purpose": visit(purpose)])
-            return .values(record)
+            content = .values(
+                try await visit.node.ask(.showRecord, names: ["number": found.line.provisional], query: reasons))
         } catch {
-            return .refused(error)
+            content = .refused(error)
         }
     }
 
-    // MARK: Question
-
-    static func isAsked(_ visit: Visit) -> Bool { !visit.field(asks).isEmpty }
-
-    /// Asks for the card with the reasons in the form, and returns the key of the kept answer.
-    static func ask(_ found: ProceedingAnswer, _ visit: Visit) async throws(ProblemAnswer) -> String {
-        let acts = visit.unsent.acts
-        let record = try await visit.node.ask(
-            .showRecord, names: ["number": found.line.provisional], query: LookQuery.of(visit), body: nil)
-        return await visit.answers.keep(record, for: visit, acts: acts)
+    /// IIN of the person whom the card names; nil if the card has none, or is not shown.
+    var iin: String? {
+        guard case .values(let record) = content,
+            let field = ProceedingWords(visit).edition(with: record.kind).kind(record.kind)?.field(role: .iin),
+            case .string(let iin)? = record.fields[field.path]
+        else { return nil }
+        return iin
     }
-
-    // MARK: Page
 
     var html: HTML {
         let title: HTML = "<h2>\(visit(Self.title))</h2>"
+        let form = ReasonsForm(visit: visit)
+        let given: HTML = LookForm.needs(.showRecord, visit).basis ? form.folded(Self.title, given: reasons) : .empty
         switch content {
-        case .values(let record): return sheet(record.fields, kind: record.kind)
-        case .question(let form):
-            let button: HTML = "<div class=\"bar\"><button class=\"button\">\(visit(LookText.show))</button></div>"
-            let head: HTML = "<section>\(title)\(form.summary)</section>"
-            let sheet: HTML = "<div class=\"sheet\">\(head)\(form.reasons(for: .showRecord))\(button)</div>"
-            let target = ProceedingWords.path(visit.name("number"))
-            let content = visit.form(to: target, LookForm.hidden(Self.asks, "true") + sheet)
-            return "<div class=\"after-table\" id=\"\(Self.id)\">\(content)</div>"
+        case .values(let record): return sheet(record.fields, kind: record.kind) + given
+        case .question: return "<div class=\"after-table\" id=\"\(Self.id)\">\(form.sheet(under: title))</div>"
         case .refused(let problem):
-            return "<div class=\"panel after-table\">\(title)\(Refusal(problem, visit).reason)</div>"
+            return "<div class=\"panel after-table\">\(title)\(Refusal(problem, visit).reason)\(given)</div>"
         case .facts(.null, _):
             return "<div class=\"panel after-table\">\(title)<p>\(visit(ProblemText.namelessRole))</p></div>"
         case .facts(let facts, let kind):
@@ -93,7 +72,7 @@ struct OpeningCard {
         return "\(heading)<div class=\"sheet after-table\">\(sections)</div>"
     }
 
-    private static let asks = "step~asks"
+    private static let id = "card"
     private static let title = Labels(en: "Opening card", kk: "Істі ашқан карточка", ru: "Исходная карточка")
     private static let withoutNames = Labels(
         en: "Names and texts of the card are hidden, because your role works without names.",

@@ -8,19 +8,22 @@ struct ProceedingList: Page {
     let menu: MenuEntry? = MenuEntry(title, place: 70)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        var query = ["language": visit.language.rawValue]
+        var query = ListedCards.query.merging(["language": visit.language.rawValue]) { $1 }
         for name in ["proceeding", "late", "after"] {
             if let value = visit.query[name], !value.isEmpty { query[name] = value }
         }
         let page: ProceedingListAnswer = try await visit.node.ask(.listProceedings, query: query)
         let title = visit(Self.title)
         let none: HTML = "<p>\(visit(query["late"] == nil ? Self.none : Self.noneLate))</p>"
-        let list = page.proceedings.isEmpty ? none : Self.table(page.proceedings, visit)
+        let cards = await ListedCards(visit, lookingAt: page.proceedings.map { ListedCards.Line($0) })
+        let list = page.proceedings.isEmpty ? none : Self.table(page.proceedings, cards, visit)
         let next = page.next.map { Self.next($0, visit) } ?? .empty
         let panel: HTML = "<div class=\"panel\">\(list)\(next)</div>"
         let head = LookText.head(title, "\(visit(Self.meaning))")
-        return .page(title: title, "\(head)<div class=\"wide\">\(filter(visit))\(panel)</div>")
+        return .page(title: title, "\(head)<div class=\"wide\">\(filter(visit))\(cards.note)\(panel)</div>")
     }
+
+    func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { ReasonsForm(visit: visit).take() }
 
     // MARK: Filter
 
@@ -48,18 +51,19 @@ struct ProceedingList: Page {
 
     // MARK: Table
 
-    private static func table(_ lines: [ProceedingListAnswer.Line], _ visit: Visit) -> HTML {
+    private static func table(_ lines: [ProceedingListAnswer.Line], _ cards: ListedCards, _ visit: Visit) -> HTML {
         let words = ProceedingWords(visit)
         let rows = lines.map { line -> HTML in
             let number = line.number ?? line.provisional
             let link: HTML = "<a class=\"num\" href=\"\(words.address(line.provisional))\">\(number)</a>"
             let fork: HTML = "<span class=\"remark warn block\">\(visit(ProceedingWords.forked))</span>"
             let state: HTML = "<td>\(line.stateName.capitalizedFirst)\(fork, if: line.isForked)</td>"
-            let name: HTML = "<td>\(line.name.capitalizedFirst)</td>"
+            let name: HTML = "<td>\(line.name.capitalizedFirst)</td><td>\(cards.words(about: .init(line)))</td>"
             return "<tr><th scope=\"row\">\(link)</th><td>\(words.lastDay(line))</td>\(name)\(state)</tr>"
         }
         let heads = [
-            ProceedingWords.number, ProceedingWords.until, ProceedingWords.proceeding, ProceedingWords.state,
+            ProceedingWords.number, ProceedingWords.until, ProceedingWords.proceeding, ListedCards.column,
+            ProceedingWords.state,
         ]
         return LookText.table(visit(title), heads, rows, visit)
     }

@@ -8,7 +8,7 @@ struct ProceedingPage: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let found = try await Self.found(visit)
-        let card = await OpeningCard(found, visit, question: nil)
+        let card = await OpeningCard(found, visit)
         var view = ProceedingView(visit: visit, found: found, card: card)
         if let (form, reason) = Self.refused(visit) {
             (view.form, view.refused) = (form, reason)
@@ -31,7 +31,7 @@ struct ProceedingPage: Page {
     }
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        if OpeningCard.isAsked(visit) { return try await showCard(visit) }
+        if ReasonsForm(visit: visit).isSubmitted { return ReasonsForm(visit: visit).take() }
         let typed = TypedCard(form: visit.form)
         var form = try StepForm(named: typed[StepForm.Control.step], typed: typed, visit)
         let parts = visit.field("do").split(separator: ":", maxSplits: 1).map(String.init)
@@ -51,24 +51,21 @@ struct ProceedingPage: Page {
 
     private func take(_ form: StepForm, _ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let address = ProceedingWords(visit).address(visit.name("number"))
-        // The opening card stays on the page without a second query.
-        let key = visit.field(StepForm.Control.card)
-        let card = key.isEmpty ? "" : "&card=" + PercentCoding.encode(key)
         do throws(ProblemAnswer) {
             let taken: AcknowledgementAnswer = try await visit.node.ask(
                 .takeStep, names: ["number": visit.name("number")], query: ["language": visit.language.rawValue],
                 body: try await form.request())
             visit.unsent.removeSent(form.draft)
-            return .redirect(address + "?taken=" + PercentCoding.encode(taken.number) + card)
+            return .redirect(address + "?taken=" + PercentCoding.encode(taken.number))
         } catch {
             if error.code == "needs-second-officer" {
                 visit.unsent.removeSent(form.draft)
-                return .redirect(address + "?waits=true" + card)
+                return .redirect(address + "?waits=true")
             }
             guard visit.unsent.keep(CardPage(draft: form.draft, trouble: error)) else {
                 return try await page(form.refused(error.problems), visit, refused: error)
             }
-            return .redirect(address + "?step=" + PercentCoding.encode(StepForm.name(of: form.next)) + card)
+            return .redirect(address + "?step=" + PercentCoding.encode(StepForm.name(of: form.next)))
         }
     }
 
@@ -77,28 +74,8 @@ struct ProceedingPage: Page {
         _ form: StepForm, _ visit: Visit, refused: ProblemAnswer? = nil
     ) async throws(ProblemAnswer) -> PageReply {
         let found = try await Self.found(visit)
-        let card = await OpeningCard(found, visit, question: nil)
+        let card = await OpeningCard(found, visit)
         return ProceedingView(visit: visit, found: found, card: card, form: form, refused: refused).reply()
-    }
-
-    /// Asks for the opening card with the reasons in the form.
-    private func showCard(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        let found = try await Self.found(visit)
-        var question = LookForm(visit: visit, id: OpeningCard.id)
-        question.problems = LookForm.missingReasons(for: .showRecord, visit)
-        var status = 422
-        if question.problems.isEmpty {
-            do throws(ProblemAnswer) {
-                let key = try await OpeningCard.ask(found, visit)
-                let address = ProceedingWords(visit).address(visit.name("number"))
-                return .redirect("\(address)?card=\(key)#\(OpeningCard.id)")
-            } catch {
-                question.problems = [LookProblem(error, visit)]
-                status = error.status
-            }
-        }
-        let card = await OpeningCard(found, visit, question: question)
-        return ProceedingView(visit: visit, found: found, card: card, status: status).reply()
     }
 
     private static func found(_ visit: Visit) async throws(ProblemAnswer) -> ProceedingAnswer {

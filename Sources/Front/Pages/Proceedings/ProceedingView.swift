@@ -10,7 +10,6 @@ struct ProceedingView {
     var form: StepForm?
     /// Reason why a step was not registered.
     var refused: ProblemAnswer?
-    var status = 200
 
     private var words: ProceedingWords { ProceedingWords(visit) }
     private var line: ProceedingListAnswer.Line { found.line }
@@ -21,7 +20,7 @@ struct ProceedingView {
         let head: HTML = "<div class=\"head wide\">\(over)<h1>\(title)</h1></div>"
         let content: HTML = "\(notice)\(state)\(fork)\(grounds)\(history)\(steps)\(card.html)"
         return .page(
-            title: title, "\(head)<div class=\"wide answered\">\(content)</div>", status: status)
+            title: title, "\(head)<div class=\"wide answered\">\(content)</div>")
     }
 
     // MARK: Results
@@ -30,6 +29,7 @@ struct ProceedingView {
         if let refused { return refusal(refused) }
         let taken = visit.query["taken"] ?? ""
         // Only a number that the node knows is repeated from the address.
+        if taken == line.provisional { return done("\(visit(Self.opened)) <span class=\"num\">\(taken)</span>") }
         if found.steps.contains(where: { $0.number == taken }) {
             return done("\(visit(Self.registered)) <span class=\"num\">\(taken)</span>")
         }
@@ -63,22 +63,8 @@ struct ProceedingView {
             (Self.law, "\(LawPlaces.text(found.law, in: visit.language))"),
         ]
         let list = lines.map { label, text -> HTML in "<dt>\(visit(label))</dt><dd>\(text)</dd>" }
-        return "<div class=\"panel\"><dl class=\"given\">\(list)</dl>\(papers)</div>"
-    }
-
-    /// Links to the letter and to the answer, if the catalogue foresees them for this state.
-    private var papers: HTML {
-        let foreseen = ForeseenPapers(found, visit)
-        let letter = paper("letter", LetterPage.title)
-        let answer = paper("answer", ReleasePage.title)
-        let hasLetter = foreseen.hasLetter && visit.may(.showLetter)
-        let hasAnswer = foreseen.hasAnswer && !line.isForked && visit.may(.answerProceeding)
-        let links: HTML = "\(letter, if: hasLetter)\(answer, if: hasAnswer)"
-        return links.isEmpty ? .empty : "<p class=\"acts\">\(links)</p>"
-    }
-
-    private func paper(_ part: String, _ label: Labels) -> HTML {
-        "<a class=\"button\" href=\"\(words.address(line.provisional, part))\">\(visit(label))</a>"
+        return
+            "<div class=\"panel\"><dl class=\"given\">\(list)</dl>\(ProceedingActs(visit: visit, found: found, card: card).html)</div>"
     }
 
     private var grounds: HTML {
@@ -139,7 +125,7 @@ struct ProceedingView {
     }
 
     private var steps: HTML {
-        let form = form.map { $0.html(found, card: card.key) } ?? .empty
+        let form = form.map { $0.html(found) } ?? .empty
         let none: HTML = "<p>\(visit(Self.noStep))</p>"
         let lines = found.next.map { "<li>\(possible($0))</li>" as HTML }
         let list: HTML = "<ul class=\"links\">\(lines)</ul>"
@@ -160,8 +146,7 @@ struct ProceedingView {
             return "\(name) <span class=\"hint\">\(who)</span>\(second, if: next.needsSecondOfficer)"
         }
         let isOpen = form.map { StepForm.name(of: $0.next) == StepForm.name(of: next) } ?? false
-        let kept = card.key.isEmpty ? "" : "&card=" + card.key
-        let query = "?step=" + PercentCoding.encode(StepForm.name(of: next)) + kept + "#step"
+        let query = "?step=" + PercentCoding.encode(StepForm.name(of: next)) + "#step"
         let address = words.address(visit.name("number")) + query
         let current: HTML = " aria-current=\"true\""
         return "<a href=\"\(address)\"\(current, if: isOpen)>\(name)</a>\(second, if: next.needsSecondOfficer)"
@@ -171,6 +156,9 @@ struct ProceedingView {
 extension ProceedingView {
     private static let registered = Labels(
         en: "The step is registered under the number", kk: "Қадам тіркелді, нөмірі:", ru: "Шаг зарегистрирован, номер:")
+    private static let opened = Labels(
+        en: "The card is registered under the number", kk: "Карточка тіркелді, нөмірі:",
+        ru: "Карточка зарегистрирована, номер:")
     private static let notRegistered = Labels(
         en: "The step is not registered. Your entries are still here.",
         kk: "Қадам тіркелген жоқ. Енгізгеніңіз осында сақталған.",

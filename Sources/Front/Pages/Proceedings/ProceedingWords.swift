@@ -12,6 +12,9 @@ struct ProceedingWords {
         visit.link(Self.path(number, part))
     }
 
+    /// Returns the link with which the work on a paper or an act leads back to its proceeding.
+    func back(to number: String) -> HTML { "<a id=\"back\" href=\"\(address(number))\">\(visit(Self.back))</a>" }
+
     static func path(_ number: String, _ part: String = "") -> String {
         "proceedings/" + PercentCoding.encode(number, keepSlashes: true) + (part.isEmpty ? "" : "/" + part)
     }
@@ -50,6 +53,8 @@ struct ProceedingWords {
         }.joined(separator: ", ")
     }
 
+    private static let back = Labels(
+        en: "Back to the proceeding", kk: "Іс жүргізуге оралу", ru: "Вернуться к производству")
     private static let decision = Labels(en: "Decision", kk: "Шешім", ru: "Решение")
     private static let agency = Labels(
         en: "agency that sends cards", kk: "карточка жіберетін орган", ru: "орган, который подаёт карточки")

@@ -15,7 +15,6 @@ struct StepForm {
         static let step = "step~taken"
         static let after = "step~after"
         static let seen = "step~seen"
-        static let card = "step~card"
     }
 
     /// - Throws: `ProblemAnswer` if the law in force has no such card.
@@ -103,10 +102,8 @@ struct StepForm {
 
     // MARK: Page
 
-    /// - Parameters:
-    ///   - found: the proceeding as the page shows it.
-    ///   - card: key of the opening card that the page shows; empty if there is none.
-    func html(_ found: ProceedingAnswer, card: String) -> HTML {
+    /// - Parameter found: the proceeding as the page shows it.
+    func html(_ found: ProceedingAnswer) -> HTML {
         let form = CardForm(
             draft.kind, edition: draft.edition, visit: visit, typed: draft.typed, problems: problems)
         let fields = fields
@@ -120,7 +117,7 @@ struct StepForm {
         let folded: HTML = "<details\(" open", if: isOpen)>\(summary)\(form.rows(of: more))</details>"
         let title: HTML = "<h2>\(act)</h2>"
         let rows: HTML = "<section>\(title)\(form.rows(of: shown))\(folded, if: !more.isEmpty)</section>"
-        let content: HTML = "\(hidden(found, card))<div class=\"sheet\" data-keep>\(rows)\(bar)</div>"
+        let content: HTML = "\(hidden(found))<div class=\"sheet\" data-keep>\(rows)\(bar)</div>"
         let target = ProceedingWords.path(visit.name("number"))
         let lists = form.codeLists(of: fields)
         return "<div class=\"after-table\" id=\"step\">\(visit.form(to: target, content))\(lists)</div>"
@@ -134,15 +131,14 @@ struct StepForm {
         }
     }
 
-    private func hidden(_ found: ProceedingAnswer, _ card: String) -> HTML {
+    private func hidden(_ found: ProceedingAnswer) -> HTML {
         // Enter in a field presses the first button of a form, which must not be "Add another".
         let first: HTML = "<button class=\"hidden\" name=\"do\" value=\"take\" tabindex=\"-1\" aria-hidden=\"true\">"
         let step = LookForm.hidden(Control.step, Self.name(of: next))
         let after = LookForm.hidden(Control.after, found.lastStep)
         let seen = found.restsOn.map { LookForm.hidden(Control.seen, $0) } ?? .empty
         let id = LookForm.hidden(UnsentForms.pageID, CardDraft.newDocumentID())
-        let shown = LookForm.hidden(Control.card, card)
-        return "\(first)\(act)</button>\(step)\(after)\(seen)\(id)\(shown, if: !card.isEmpty)"
+        return "\(first)\(act)</button>\(step)\(after)\(seen)\(id)"
     }
 
     private var bar: HTML {
