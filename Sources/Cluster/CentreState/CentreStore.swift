@@ -33,6 +33,7 @@ package final class CentreStore: Sendable {
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
     let likeness = LikenessMemory()
+    let columns = PresentColumns()
     let pendingNotes = PendingFactNotes()
     let searchPairs = SearchPairMemory()
     private let indexTrouble = Mutex<StorageError?>(nil)

@@ -1,38 +1,16 @@
 import Law
-package import Reports
-package import Storage
+import Reports
+@testable import CentreState
+import Storage
 
-extension CentreStore {
-    /// Returns the figures of one plan, in no particular order.
-    package func count(_ plan: CountPlan) throws(StorageError) -> [CountRow] {
-        try count([plan]).answers[0]
-    }
-
-    /// Answers several plans from one snapshot and returns its position. The figures of one report are therefore
-    /// consistent. Only answers that may have changed since the last reading are counted.
-    package func count(
-        _ plans: [CountPlan]
-    ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
-        try file.readDerived { connection in
-            var run = try CountRun(plans: plans, tables: law.tables, connection: connection)
-            var answers = try run.answers()
-            try duties.answer(plans, connection, &answers)
-            return (try position(connection), answers)
-        }
-    }
-}
-
-/// Answers plans from the fact tables. Tables that joins search are read first. Each counted table is read once for
-/// many plans. SQLite only delivers rows: figures, joins and groups are computed here on integers, which is faster.
+/// Answers plans from the fact tables row by row, and keeps nothing between two counts. It shares no code with the
+/// count over columns, so it judges that one. Tables that joins search are read first.
 struct CountRun {
     private let plans: [CountPlan]
     private let tables: [String: FactTable]
     private let connection: Connection
     private var numbers = CountNumbers()
     private var partners: CountPartners
-
-    /// Limit of numbers in `GroupedMembers` for one reading: 128 MiB. Larger counts need several readings.
-    private static let memberLimit = 32 << 20
 
     init(plans: [CountPlan], tables: [String: FactTable], connection: Connection) throws {
         self.plans = plans
@@ -47,26 +25,9 @@ struct CountRun {
         let counted = plans.indices.filter { plans[$0].kind != CountPlan.duties }
         for (kind, places) in Dictionary(grouping: counted, by: { plans[$0].kind }).sorted(by: { $0.key < $1.key }) {
             guard let table = tables[kind] else { continue }
-            let limit = try planLimit(for: table)
-            // Plans that select by one date are answered by one reading of its index, the others by one of all cards.
-            let readings = Dictionary(grouping: places) { CountRange(plans[$0].accounted, plans[$0].test)?.column }
-            for places in readings.values {
-                var rest = places[...]
-                while !rest.isEmpty {
-                    for (place, rows) in try count(Array(rest.prefix(limit)), table) { answers[place] = rows }
-                    rest = rest.dropFirst(limit)
-                }
-            }
+            for (place, rows) in try count(places, table) { answers[place] = rows }
         }
         return answers
-    }
-
-    /// Returns the number of plans that one reading of the table can answer within `memberLimit`.
-    private func planLimit(for table: FactTable) throws -> Int {
-        let select = try connection.statement("SELECT COUNT(*) FROM \(table.name)")
-        defer { select.reset() }
-        let rows = try select.next() ? Int(select.integer(0)) : 0
-        return max(16, Self.memberLimit / max(rows, 1))
     }
 
     // MARK: Joins
@@ -84,8 +45,7 @@ struct CountRun {
         for (_, level) in levels {
             for (kind, asked) in Dictionary(grouping: level, by: \.kind) {
                 guard let table = tables[kind] else { continue }
-                let readings = Dictionary(grouping: asked) { CountRange($0.accounted, $0.test)?.column }
-                for questions in readings.values { try find(questions, table) }
+                try find(asked, table)
             }
         }
     }
@@ -101,7 +61,7 @@ struct CountRun {
             )
         }
         var found = Array(repeating: PairTable(), count: questions.count)
-        try read(table, program, in: questions.map { CountRange($0.accounted, $0.test) }) { registers, _ in
+        try read(table, program) { registers, _ in
             for (place, question) in asked.enumerated() where registers[question.test] != 0 {
                 let first = registers[question.keys[0]]
                 let second = question.keys.count > 1 ? registers[question.keys[1]] : 0
@@ -131,8 +91,7 @@ struct CountRun {
                     groups: plan.groups.map { Self.group($0, &program) },
                     measure: Self.measure(plan, &program, partners)))
         }
-        let ranges = places.map { CountRange(plans[$0].accounted, plans[$0].test) }
-        try read(table, program, in: ranges) { registers, numbers in
+        try read(table, program) { registers, numbers in
             for place in tests.indices where registers[tests[place]] != 0 { tallies[place].add(registers, numbers) }
         }
         for (place, tally) in zip(places, tallies) where tally.isTooLarge {
@@ -175,24 +134,14 @@ struct CountRun {
 
     // MARK: Rows
 
-    /// Reads the rows of a table in these ranges, and computes the program's registers for each row.
-    ///
-    /// - Parameter ranges: ranges of one date. If one of them is nil, all rows are read.
+    /// Reads all rows of a table, and computes the program's registers for each row.
     private mutating func read(
-        _ table: FactTable, _ program: CountProgram, in ranges: [CountRange?],
+        _ table: FactTable, _ program: CountProgram,
         each: (UnsafeMutableBufferPointer<Int64>, CountNumbers) throws -> Void
     ) throws {
         let columns = program.cells.map { name(of: $0, in: table) }
-        var text = "SELECT \(columns.isEmpty ? "1" : columns.joined(separator: ", ")) FROM \(table.name)"
-        let united = ranges.contains { $0 == nil } ? [] : CountRange.united(ranges.compactMap(\.self))
-        if !united.isEmpty {
-            text += " WHERE " + united.map { "\($0.column) BETWEEN ? AND ?" }.joined(separator: " OR ")
-        }
-        let rows = try connection.statement(text)
-        for (place, range) in united.enumerated() {
-            rows.bind(at: Int32(place * 2 + 1), Int64(range.days.lowerBound.number))
-            rows.bind(at: Int32(place * 2 + 2), Int64(range.days.upperBound.number))
-        }
+        let rows = try connection.statement(
+            "SELECT \(columns.isEmpty ? "1" : columns.joined(separator: ", ")) FROM \(table.name)")
         defer { rows.reset() }
         let forms = program.cells.map { Form($0) }
         var cells = [Int64](repeating: CountNumbers.absent, count: columns.count)

@@ -1,5 +1,6 @@
 import Law
 import Reports
+@testable import CentreState
 
 /// Tests and terms of several plans, compiled into one flat list of steps that runs for each row. Each step writes one
 /// register and reads earlier registers. A test that several plans share is computed once per row.

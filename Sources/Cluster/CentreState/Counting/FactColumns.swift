@@ -1,0 +1,153 @@
+import Consensus
+import Dispatch
+import Storage
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#endif
+
+/// Columns of the fact tables in memory, within a budget. A column is loaded when a count first needs it.
+///
+/// The columns belong to one node, and no stored or sent byte depends on them.
+final class FactColumns {
+    /// Bytes that columns may keep between two counts.
+    let budget: Int
+    /// Columns by the name of their table. Below level 5, two kinds can share a table.
+    private(set) var tables: [String: TableColumns] = [:]
+    private(set) var persons: PersonCodes?
+    /// Codes of all columns that are keys of joins.
+    private var keys: [ValueCodes.Form: ValueCodes] = [:]
+    private var counts = 0
+
+    init(budget: Int) { self.budget = budget }
+
+    var bytes: Int {
+        var values = [ObjectIdentifier: Int]()
+        for column in tables.values.flatMap(\.columns.values) {
+            values[ObjectIdentifier(column.values)] = column.values.bytes
+        }
+        return values.values.reduce(persons?.bytes ?? 0, +) + tables.values.reduce(0) { $0 + $1.bytes }
+    }
+
+    /// Takes the changes up to the snapshot of a connection. Rows are read again only when a count needs their table.
+    func take(_ notes: [FactNotes.Note], _ connection: Connection) throws {
+        for note in notes {
+            switch note {
+            case .row(let anchor, let table): tables[table]?.stale.insert(anchor)
+            case .person(let subject): try persons?.refresh(subject, connection)
+            }
+        }
+        // One pass over such a table takes less time than a search for each row.
+        tables = tables.filter { $0.value.stale.count <= max(4_096, $0.value.records.count / 4) }
+        dropUnusedCodes()
+    }
+
+    /// Brings these columns to the snapshot of a connection. They stay until the next call, whatever the budget.
+    func prepare(_ needed: [(FactTable, Set<FactCell>)], _ source: FactSource, _ connection: Connection) throws {
+        counts += 1
+        for (table, cells) in needed {
+            for cell in cells { tables[table.name]?.columns[cell]?.lastUse = counts }
+        }
+        for (table, cells) in needed {
+            let loaded = tables[table.name] ?? TableColumns()
+            try loaded.refresh(table, connection)
+            var new: [FactCell: CodeColumn] = [:]
+            for cell in cells where loaded.columns[cell] == nil {
+                new[cell] = CodeColumn(try values(of: cell, source, connection))
+                new[cell]?.lastUse = counts
+            }
+            guard !new.isEmpty else { continue }
+            try loaded.load(new, of: table, source, connection)
+            tables[table.name] = loaded
+            shrink(usedBefore: counts)
+        }
+    }
+
+    private func values(of cell: FactCell, _ source: FactSource, _ connection: Connection) throws -> ValueCodes {
+        if cell.isSubject {
+            let persons = try persons ?? PersonCodes(source, connection)
+            self.persons = persons
+            return persons.subjects
+        }
+        guard cell.isKey else { return ValueCodes(cell.form) }
+        let shared = keys[cell.form] ?? ValueCodes(cell.form)
+        keys[cell.form] = shared
+        return shared
+    }
+
+    /// Drops the least recently used columns until the others fit into the budget.
+    ///
+    /// - Parameter count: number of the first count whose columns stay.
+    func shrink(usedBefore count: Int = .max) {
+        while bytes > budget {
+            let all = tables.flatMap { name, table in table.columns.map { (name: name, cell: $0, use: $1.lastUse) } }
+            guard let oldest = all.min(by: { $0.use < $1.use }), oldest.use < count else { return }
+            tables[oldest.name]?.columns[oldest.cell] = nil
+            tables = tables.filter { !$0.value.columns.isEmpty }
+            dropUnusedCodes()
+        }
+    }
+
+    func dropAll() {
+        tables = [:]
+        dropUnusedCodes()
+    }
+
+    private func dropUnusedCodes() {
+        let used = Set(tables.values.flatMap(\.columns.values).map { ObjectIdentifier($0.values) })
+        keys = keys.filter { used.contains(ObjectIdentifier($0.value)) }
+        if let subjects = persons?.subjects, !used.contains(ObjectIdentifier(subjects)) { persons = nil }
+    }
+
+    /// A quarter of the machine's memory, or of the limit of this process's control group if that is less.
+    static let defaultBudget: Int = {
+        func text(_ path: String) -> Substring {
+            String(decoding: (try? SmallFile.read(path, limit: 4_096)) ?? [], as: UTF8.self).dropLast()
+        }
+        let group = text("/proc/self/cgroup").split(separator: "\n").first { $0.hasPrefix("0::") }?.dropFirst(3)
+        let limit = Int(text("/sys/fs/cgroup\(group ?? "")/memory.max")) ?? .max
+        return min(limit, sysconf(Int32(_SC_PHYS_PAGES)) * sysconf(Int32(_SC_PAGESIZE))) / 4
+    }()
+}
+
+/// Columns that follow the commits of a store, for one count at a time.
+///
+/// `lock` guards `columns` and `index`, and no reference to a column outlives a count.
+final class PresentColumns: @unchecked Sendable {
+    let columns: FactColumns
+    private let lock = DispatchSemaphore(value: 1)
+    /// Position of the log up to which the columns know of all changes.
+    private var index: LogIndex = 0
+
+    init(budget: Int = FactColumns.defaultBudget) { columns = FactColumns(budget: budget) }
+
+    /// Runs `body` with a count and a connection that see the same position of the log.
+    func read<Result>(
+        _ store: CentreStore, _ body: (FactCount, Connection) throws -> Result
+    ) throws(StorageError) -> Result {
+        // The snapshot begins inside the lock, so it is never older than the columns.
+        lock.wait()
+        defer { lock.signal() }
+        return try store.file.read { connection in
+            defer { columns.shrink() }
+            try follow(store.pendingNotes, connection)
+            return try body(FactCount(columns, of: store.tables, from: .present, connection), connection)
+        }
+    }
+
+    private func follow(_ pending: PendingFactNotes, _ connection: Connection) throws {
+        let applied = try CentreStore.applied(connection)
+        let notes = pending.take(after: index, upTo: applied)
+        index = applied
+        guard let notes else { return columns.dropAll() }
+        do {
+            try columns.take(notes, connection)
+        } catch {
+            // The remaining notes are lost.
+            columns.dropAll()
+            throw error
+        }
+    }
+}

@@ -1,0 +1,206 @@
+import Law
+package import Reports
+package import Storage
+
+extension CentreStore {
+    /// Returns the figures of one plan, in no particular order.
+    package func count(_ plan: CountPlan) throws(StorageError) -> [CountRow] {
+        try count([plan]).answers[0]
+    }
+
+    /// Answers several plans from one snapshot and returns its position. The figures of one report are therefore
+    /// consistent. A count waits for the one before it.
+    package func count(
+        _ plans: [CountPlan]
+    ) throws(StorageError) -> (position: CountPosition, answers: [[CountRow]]) {
+        try columns.read(self) { count, connection in
+            guard try PersonRules.areInForce(connection) else { throw StorageError.derivingPersons }
+            var answers = try count.answers(plans)
+            try duties.answer(plans, count, connection, &answers)
+            return (try position(connection), answers)
+        }
+    }
+
+    /// Runs `body` with a count that has columns of its own, so that it does not delay the counts of the present.
+    func withCount<Result>(
+        from source: FactSource, _ connection: Connection, _ body: (FactCount) throws -> Result
+    ) throws -> Result {
+        try body(FactCount(FactColumns(budget: FactColumns.defaultBudget / 4), of: tables, from: source, connection))
+    }
+}
+
+/// Answers plans from the columns of one snapshot. It must not leave the closure that receives it.
+struct FactCount {
+    private let columns: FactColumns
+    private let tables: [String: FactTable]
+    private let source: FactSource
+    private let connection: Connection
+
+    init(_ columns: FactColumns, of tables: [String: FactTable], from source: FactSource, _ connection: Connection) {
+        self.columns = columns
+        self.tables = tables
+        self.source = source
+        self.connection = connection
+    }
+
+    /// Filters of one shape that run side by side, and the plans that count their rows.
+    private struct Batch {
+        var filters: [RowFilter] = []
+        var uses: [(plan: Int, lane: Int)] = []
+    }
+
+    /// Measure and groups of a plan.
+    private struct Layout: Hashable {
+        var measure: CountPlan.Measure
+        var groups: [CountPlan.Group]
+    }
+
+    /// Returns the figures of each plan. A plan of a kind without a fact table gets none.
+    func answers(_ plans: [CountPlan]) throws -> [[CountRow]] {
+        var answers = [[CountRow]](repeating: [], count: plans.count)
+        try select(for: plans) { batch, selection, selector in
+            let kind = batch.filters[0].kind
+            let layouts = Dictionary(grouping: batch.uses) {
+                Layout(measure: plans[$0.plan].measure, groups: plans[$0.plan].groups)
+            }
+            for (layout, uses) in layouts {
+                let rows = selector.scratch.scope {
+                    GroupTally(
+                        selection, lanes: uses.reduce(0) { $0 | 1 << Lanes($1.lane) },
+                        groups: layout.groups.map { group in
+                            .init(column: selector.column(group.cell, of: kind), isByElement: group.isByElement)
+                        }, measure: Self.measure(layout.measure, of: kind, selector), selector.scratch
+                    ).rows()
+                }
+                guard let rows else {
+                    let field = if case .sum(let column) = layout.measure { column.name } else { "" }
+                    throw StorageError.sumTooLarge(kind: kind, field: field)
+                }
+                for use in uses { answers[use.plan] = rows[use.lane] }
+            }
+        }
+        return answers
+    }
+
+    /// Returns the anchors of the records that each plan counts, ascending.
+    func records(_ plans: [CountPlan]) throws -> [[Int64]] {
+        var anchors = [[Int64]](repeating: [], count: plans.count)
+        try select(for: plans) { batch, selection, selector in
+            let records = selector.records(of: batch.filters[0].kind)
+            for use in batch.uses {
+                let places = (0..<selection.count).lazy.filter { selection.lanes[$0] >> Lanes(use.lane) & 1 != 0 }
+                anchors[use.plan] = places.map { records[Int(selection.rows[$0])] }.sorted()
+            }
+        }
+        return anchors
+    }
+
+    /// Loads the columns of the plans, and calls `body` with the rows of each batch.
+    private func select(for plans: [CountPlan], _ body: (Batch, Selection, RowSelector) throws -> Void) throws {
+        let batches = batches(of: plans)
+        var cells: [String: Set<FactCell>] = [:]
+        for batch in batches {
+            batch.filters[0].addCells(to: &cells)
+            for use in batch.uses { plans[use.plan].addCells(to: &cells) }
+        }
+        do {
+            try columns.prepare(
+                cells.compactMap { kind, cells in tables[kind].map { ($0, cells) } }, source, connection)
+        } catch {
+            // Some columns of a table can have rows that others lack.
+            columns.dropAll()
+            throw error
+        }
+        let selector = RowSelector(columns, tables)
+        for batch in batches {
+            try selector.scratch.scope { try body(batch, selector.select(batch.filters), selector) }
+        }
+    }
+
+    private func batches(of plans: [CountPlan]) -> [Batch] {
+        var batches: [Batch] = []
+        var lastOfShape: [RowFilter: Int] = [:]
+        var known: [RowFilter: (batch: Int, lane: Int)] = [:]
+        func add(_ filter: RowFilter) -> (batch: Int, lane: Int) {
+            let shape = filter.shape
+            let open = lastOfShape[shape].flatMap { batches[$0].filters.count < Lanes.bitWidth ? $0 : nil }
+            let batch = open ?? batches.count
+            if open == nil { batches.append(Batch()) }
+            lastOfShape[shape] = batch
+            batches[batch].filters.append(filter)
+            known[filter] = (batch, batches[batch].filters.count - 1)
+            return (batch, batches[batch].filters.count - 1)
+        }
+        for (place, plan) in plans.enumerated() where tables[plan.kind] != nil {
+            let filter = RowFilter(plan)
+            let (batch, lane) = known[filter] ?? add(filter)
+            batches[batch].uses.append((place, lane))
+        }
+        return batches
+    }
+
+    private static func measure(
+        _ measure: CountPlan.Measure, of kind: String, _ selector: RowSelector
+    ) -> GroupTally.Measure {
+        switch measure {
+        case .rows: .rows
+        case .sum(let column): .sum(selector.column(column.cell, of: kind))
+        case .distinctValues(let column): .distinct(selector.column(column.key, of: kind))
+        case .distinctSubjects(let slot): .distinct(selector.column(FactCell(.subject(slot)), of: kind))
+        case .distinctNamed(let column, let other, let slot):
+            .distinct(persons(namedBy: column, of: kind, in: slot, of: other, selector))
+        }
+    }
+
+    /// Returns a column with the person in a slot of the card that each row names.
+    private static func persons(
+        namedBy reference: FactColumn, of kind: String, in slot: UInt16, of other: String, _ selector: RowSelector
+    ) -> CodeColumn {
+        let (references, names) = (
+            selector.column(reference.key, of: kind), selector.column(FactCell(.name, isKey: true), of: other)
+        )
+        let persons = selector.column(FactCell(.subject(slot)), of: other)
+        let found = selector.scratch.zeros(references.values.count, of: Int.self)
+        let (named, nameCodes, personCodes) = (references.codes, names.codes, persons.codes)
+        let numbers = persons.values.integers
+        for row in selector.records(of: other).indices where references.values === names.values {
+            // Records can share a name. The greater number of a person decides, which is the same at every voter.
+            let (name, person) = (nameCodes[row], personCodes[row])
+            if name != 0, person != 0, found[name] == 0 || numbers[person] > numbers[found[name]] {
+                found[name] = person
+            }
+        }
+        return CodeColumn(persons.values, rows: selector.records(of: kind).count) { found[named[$0]] }
+    }
+}
+
+extension CountPlan {
+    /// Adds the columns that the measure and the groups read, by kind.
+    fileprivate func addCells(to cells: inout [String: Set<FactCell>]) {
+        cells[kind, default: []].formUnion(groups.map(\.cell))
+        switch measure {
+        case .rows: break
+        case .sum(let column): cells[kind, default: []].insert(column.cell)
+        case .distinctValues(let column): cells[kind, default: []].insert(column.key)
+        case .distinctSubjects(let slot): cells[kind, default: []].insert(FactCell(.subject(slot)))
+        case .distinctNamed(let column, let other, let slot):
+            cells[kind, default: []].insert(column.key)
+            cells[other, default: []].formUnion([FactCell(.name, isKey: true), FactCell(.subject(slot))])
+        }
+    }
+}
+
+extension CountPlan.Group {
+    fileprivate var cell: FactCell {
+        switch self {
+        case .territory: FactCell(.territory)
+        case .sender: FactCell(.sender)
+        case .kind: preconditionFailure("a plan of records counts one kind")
+        case .column(let column), .elements(let column): column.cell
+        }
+    }
+
+    fileprivate var isByElement: Bool {
+        if case .elements(let column) = self { column.storage == .textSet } else { false }
+    }
+}

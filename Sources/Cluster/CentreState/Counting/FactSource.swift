@@ -1,0 +1,20 @@
+import Storage
+
+/// Rows from which columns are loaded. Each text follows `FROM` in a query.
+struct FactSource {
+    /// Returns the rows of a kind, with the columns of its fact table.
+    var rows: (FactTable) -> String
+    /// Rows with the columns `number` and `person`.
+    var subjects: String
+    /// Value of the parameter `?1`, which every text must then have; nil for texts without a parameter.
+    var position: Int64?
+
+    static var present: FactSource { FactSource(rows: \.name, subjects: "subject") }
+
+    /// Returns a query over one of the texts, ready to run.
+    func statement(_ text: String, _ connection: Connection) throws -> Statement {
+        let statement = try connection.statement(text)
+        if let position { statement.bind(position) }
+        return statement
+    }
+}

@@ -1,0 +1,161 @@
+import Law
+import Reports
+
+/// Figures of some lanes of a selection, by group.
+struct GroupTally {
+    /// Column whose values divide the rows.
+    struct Group {
+        var column: CodeColumn
+        /// True if a row counts once for each element of its set.
+        var isByElement: Bool
+
+        var values: ValueCodes { (isByElement ? column.values.elements : nil) ?? column.values }
+    }
+
+    enum Measure {
+        case rows
+        case sum(CodeColumn)
+        /// Number of different codes in a column.
+        case distinct(CodeColumn)
+    }
+
+    private let groups: [Group]
+    private let stride: Int
+    /// Number of possible codes of the second group. The codes of both groups make one key.
+    private let seconds: Int
+    private var places: PairNumbers
+    /// Key of each place, and the lanes with a row in it.
+    private let keys: Scratch.Buffer<Int>
+    private let present: Scratch.Buffer<Lanes>
+    /// Difference of each lane's figure to that of the lane before, for each place. A row that counts in all months
+    /// from some month on changes one number, not one for each month.
+    private let steps: Scratch.Buffer<Int128>
+
+    /// Counts the rows of a selection.
+    ///
+    /// - Parameters:
+    ///   - wanted: lanes to count.
+    ///   - groups: at most two, and at most one by element.
+    init(_ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, _ scratch: Scratch) {
+        precondition(groups.count <= 2, "a figure has \(groups.count) groups instead of at most 2")
+        self.groups = groups
+        stride = Lanes.bitWidth - wanted.leadingZeroBitCount + 1
+        seconds = groups.count > 1 ? groups[1].values.count : 1
+        let possible = (groups.first?.values.count ?? 1) * seconds
+        let entries = Self.entries(of: selection, in: wanted, groups, seconds, scratch)
+        let most = min(possible, entries.count)
+        places = PairNumbers(firsts: possible, most: most, scratch)
+        (keys, present, steps) = (
+            scratch.buffer(most + 1), scratch.buffer(most + 1), scratch.buffer((most + 1) * stride)
+        )
+        switch measure {
+        case .rows:
+            for entry in entries { add(1, at: place(of: entry), in: entry.lanes) }
+        case .sum(let column):
+            let (codes, amounts) = (column.codes, column.values.numbers)
+            for entry in entries { add(Int128(amounts[codes[Int(entry.row)]]), at: place(of: entry), in: entry.lanes) }
+        case .distinct(let column):
+            let codes = column.codes
+            var members = PairNumbers(firsts: column.values.count, most: entries.count, scratch)
+            let seen = scratch.zeros(entries.count + 1, of: Lanes.self)
+            for entry in entries {
+                let (place, code) = (place(of: entry), codes[Int(entry.row)])
+                guard code != 0 else { continue }
+                let member = members.insert(code, place)
+                add(1, at: place, in: entry.lanes & ~seen[member])
+                seen[member] |= entry.lanes
+            }
+        }
+    }
+
+    /// Row in one of its groups.
+    private struct Entry {
+        var key: Int
+        var lanes: Lanes
+        var row: UInt32
+    }
+
+    private static func entries(
+        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ seconds: Int, _ scratch: Scratch
+    ) -> Scratch.Buffer<Entry> {
+        let all = scratch.buffer(selection.count, of: Entry.self)
+        var count = 0
+        for place in 0..<selection.count {
+            let lanes = selection.lanes[place] & wanted
+            all[count] = Entry(key: 0, lanes: lanes, row: selection.rows[place])
+            count &+= lanes == 0 ? 0 : 1
+        }
+        var entries = all.extracting(0..<count)
+        for (group, factor) in zip(groups, [seconds, 1]) {
+            let codes = group.column.codes
+            guard group.isByElement else {
+                for place in 0..<entries.count { entries[place].key &+= codes[Int(entries[place].row)] &* factor }
+                continue
+            }
+            let (members, ends) = (group.column.values.members, group.column.values.memberEnds)
+            let total = entries.reduce(0) { $0 + ends[codes[Int($1.row)] + 1] - ends[codes[Int($1.row)]] }
+            let divided = scratch.buffer(total, of: Entry.self)
+            var next = 0
+            for entry in entries {
+                let set = codes[Int(entry.row)]
+                for member in ends[set]..<ends[set + 1] {
+                    divided[next] = Entry(
+                        key: entry.key + Int(members[member]) * factor, lanes: entry.lanes, row: entry.row)
+                    next += 1
+                }
+            }
+            entries = divided
+        }
+        return entries
+    }
+
+    @inline(__always) private mutating func place(of entry: Entry) -> Int {
+        let known = places.count
+        let place = places.insert(entry.key, 0)
+        if place > known {
+            (keys[place], present[place]) = (entry.key, 0)
+            for lane in 0..<stride { steps[place * stride + lane] = 0 }
+        }
+        present[place] |= entry.lanes
+        return place
+    }
+
+    @inline(__always) private func add(_ amount: Int128, at place: Int, in lanes: Lanes) {
+        var (rises, falls) = (lanes & ~(lanes << 1), ~lanes & lanes << 1)
+        while rises != 0 {
+            steps[place &* stride &+ rises.trailingZeroBitCount] &+= amount
+            rises &= rises &- 1
+        }
+        while falls != 0 {
+            steps[place &* stride &+ falls.trailingZeroBitCount] &-= amount
+            falls &= falls &- 1
+        }
+    }
+
+    /// Greatest sum of a figure, in units or hundredths. The limit leaves room for later totals over territories and
+    /// card kinds.
+    private static let sumLimit: UInt128 = 100_000_000_000_000_000
+
+    /// Returns the figures of each lane; nil if a sum exceeds the limit.
+    func rows() -> [[CountRow]]? {
+        var rows = [[CountRow]](repeating: [], count: stride - 1)
+        for place in 1..<places.count + 1 {
+            let values = zip(groups, [keys[place] / seconds, keys[place] % seconds]).map { $0.values[$1] }
+            var figure: Int128 = 0
+            for lane in rows.indices {
+                figure += steps[place * stride + lane]
+                guard present[place] >> Lanes(lane) & 1 != 0 else { continue }
+                guard figure.magnitude <= Self.sumLimit else { return nil }
+                rows[lane].append(CountRow(groups: values, value: Int64(figure)))
+            }
+        }
+        // Without groups, even an empty count has one row.
+        return groups.isEmpty ? rows.map { $0.isEmpty ? [CountRow(groups: [], value: 0)] : $0 } : rows
+    }
+}
+
+extension ValueCodes {
+    fileprivate subscript(code: Int) -> FactValue {
+        code == 0 ? .absent : form == .integer ? .integer(integers[code]) : .text(text(of: code))
+    }
+}
