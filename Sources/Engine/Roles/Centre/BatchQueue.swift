@@ -100,12 +100,13 @@ struct BatchQueue: Sendable {
     ///
     /// - Parameters:
     ///   - limit: bytes of entries that this turn can still propose.
-    ///   - underWay: bytes of the proposals under way.
+    ///   - waiting: bytes of the proposals that the applier has not worked through.
     ///   - held: sources whose next batch must wait. The function adds those that it finds.
     mutating func next(
-        within limit: Int, underWay: Int, _ seats: CentreSeats, except held: inout Set<QueuedBatch.Source>
+        within limit: Int, waiting: Int, _ pace: ApplyPace, _ seats: CentreSeats,
+        except held: inout Set<QueuedBatch.Source>
     ) -> QueuedBatch? {
-        while let place = nextPlace(underWay: underWay, except: held) {
+        while let place = nextPlace(room: pace.waitingBytes - waiting, except: held) {
             let queued = batches[place]
             var count = seats.proposable(queued.batch, isCarried: queued.session == nil)
             guard count > 0 else {
@@ -113,11 +114,9 @@ struct BatchQueue: Sendable {
                 continue
             }
             // A batch from a bundle has one answer, so it is not split here.
-            if queued.session != nil { count = min(count, queued.entries(within: limit)) }
+            if queued.session != nil { count = min(count, queued.entries(within: min(limit, pace.pieceBytes))) }
             // This check precedes the split, because most turns during a backlog find no room.
-            guard underWay == 0 || underWay + queued.bytes(upTo: count) <= CentreTurnLimits.proposedBytes else {
-                return nil
-            }
+            guard waiting == 0 || waiting + queued.bytes(upTo: count) <= pace.waitingBytes else { return nil }
             let isWhole = count == queued.batch.entries.count
             let (first, rest) = isWhole ? (queued, nil) : queued.parted(after: count)
             if let rest { batches[place] = rest } else { batches.remove(at: place) }
@@ -132,8 +131,8 @@ struct BatchQueue: Sendable {
 
     /// Returns the place of the next batch: the oldest if all fit, otherwise the oldest of the line with the lowest
     /// share.
-    private func nextPlace(underWay: Int, except held: Set<QueuedBatch.Source>) -> Int? {
-        let isRoomForAll = batches.reduce(underWay) { $0 + $1.bytes } <= CentreTurnLimits.proposedBytes
+    private func nextPlace(room: Int, except held: Set<QueuedBatch.Source>) -> Int? {
+        let isRoomForAll = batches.reduce(0) { $0 + $1.bytes } <= room
         var seen = held
         var best: (place: Int, share: UInt64)?
         for (place, queued) in batches.enumerated() {

@@ -68,7 +68,9 @@ extension Centre {
         last: BatchEnd? = nil, _ events: inout [Replica.Event], _ moment: Moment
     ) {
         let bytes = Proposal(leaderMilliseconds: moment.wallMilliseconds, payload: payload).encoded()
-        underWay.ask(nextContext, Proposed(origin: origin, numbers: numbers, last: last, payload: bytes))
+        var proposed = Proposed(origin: origin, numbers: numbers, last: last, payload: bytes)
+        proposed.askedAt = moment.steadyMilliseconds
+        underWay.ask(nextContext, proposed)
         events.append(.propose(context: nextContext, payloads: [bytes]))
         nextContext += 1
     }
@@ -110,7 +112,7 @@ extension Centre {
             turn.isDurable = true
         case .apply(let application):
             committedEntries.append(application)
-            noteCommitted(application, &turn)
+            noteCommitted(application, &turn, moment)
             cutting.add(application.cost)
         case .send(let message): turn.immediateEffects.append(.sendPeer(message))
         case .proposed(let context, let first, _):

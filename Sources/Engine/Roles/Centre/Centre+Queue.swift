@@ -1,4 +1,4 @@
-import Consensus
+package import Consensus
 import Uplink
 import Wire
 
@@ -10,7 +10,9 @@ extension Centre {
         // Callers wait for the commit of their acts, so a turn with acts under way adds little.
         var left = underWay.tickets == 0 ? CentreTurnLimits.pieceBytes : CentreTurnLimits.pieceBytesBesideActs
         var held: Set<QueuedBatch.Source> = []
-        while left > 0, let next = queue.next(within: left, underWay: underWay.bytes, seats, except: &held) {
+        while left > 0,
+            let next = queue.next(within: left, waiting: underWay.waitingBytes, pace, seats, except: &held)
+        {
             left -= next.bytes
             let batch = Proposal.Batch(
                 author: next.last.author, first: next.batch.first, previous: next.previous,
@@ -25,16 +27,27 @@ extension Centre {
         guard !committedEntries.isEmpty else { return }
         let isMuch = committedEntries.reduce(0) { $0 + $1.cost } >= CentreTurnLimits.gatheredBytes
         let isTick = inputs.contains { if case .tick = $0 { true } else { false } }
-        guard isLeader || isMuch || isTick || reads.waitForApplier else { return }
+        guard isLeader || isMuch || isTick || awaitedIndex != nil else { return }
         turn.apply = committedEntries
         committedEntries = []
     }
 
+    /// Notes how far the applier has worked. Nothing is answered: a caller must find its result in the store.
+    mutating func take(_ progress: ApplyProgress) {
+        underWay.work(through: progress.through)
+        pace.learn(progress)
+    }
+
+    /// Least index for whose transaction a read waits; nil if none waits. The applier ends its transaction there.
+    package var awaitedIndex: LogIndex? { reads.awaitedIndex }
+
     /// Answers audited reads whose entries are committed. An entry that is no longer in memory is answered when it is
     /// applied.
-    mutating func noteCommitted(_ application: Replica.CommittedRange, _ turn: inout CentreTurn) {
+    mutating func noteCommitted(_ application: Replica.CommittedRange, _ turn: inout CentreTurn, _ moment: Moment) {
         for entry in application.entries {
-            guard case .own(let shares)? = underWay.commit(entry.mark)?.origin else { continue }
+            guard let proposed = underWay.commit(entry.mark) else { continue }
+            pace.learn(commitMilliseconds: max(moment.steadyMilliseconds, proposed.askedAt) - proposed.askedAt)
+            guard case .own(let shares) = proposed.origin else { continue }
             for share in shares where share.isAuditedRead { turn.immediateEffects.append(.committed(share.ticket)) }
         }
     }

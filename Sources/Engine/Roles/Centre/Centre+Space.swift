@@ -8,8 +8,7 @@ extension Centre {
     package mutating func takeWithoutSpace(_ input: CentreInput) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
-            .transfer,
-            .carried, .carriedReport:
+            .transfer, .carried, .carriedReport, .progress:
             return false
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .unreachable(let peer):

@@ -7,8 +7,8 @@ import Wire
 
 /// State machine of one centre node: its Raft replica, the centre's ends of all uplinks, and the order of their steps.
 ///
-/// 1. A checked batch waits in `queue` until the Raft log has room. Another thread prepares a proposed batch for the
-///    applier.
+/// 1. A checked batch waits in `queue` until the applier has little work left (`ApplyPace`). Another thread prepares a
+///    proposed batch for the applier.
 /// 2. A committed entry is applied. Only then does the territory receive the new frontier, and a caller the result of
 ///    an act.
 /// 3. A read without personal data is answered at an index that a quorum has confirmed.
@@ -30,6 +30,7 @@ package struct Centre: Sendable {
     /// Committed entries that no turn has handed out to be applied yet.
     var committedEntries: [Replica.CommittedRange] = []
     var underWay = ProposalsUnderWay()
+    var pace: ApplyPace
     /// Time at which this replica last led, in steady milliseconds.
     var leadLostAt: UInt64 = 0
     var reads = LeadershipReads()
@@ -71,6 +72,7 @@ package struct Centre: Sendable {
         nextDue = start.nextDue
         doesOwnWork = start.doesOwnWork
         hasIndex = start.hasIndex
+        pace = start.pace
         cutting = LogCutting(start.log)
         levels = GroupLevels(inForce: start.level, newest: start.newest)
     }
@@ -166,6 +168,7 @@ package struct Centre: Sendable {
             events.append(.electionTicks(ticks))
         case .stored(let token):
             events.append(.stored(token))
+        case .progress(let progress): take(progress)
         case .applied(let result):
             take(result, &events, &turn, moment)
         case .loaded(let peer, let entries):

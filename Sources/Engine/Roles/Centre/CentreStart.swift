@@ -25,6 +25,8 @@ package struct CentreStart: Sendable {
     package var hasIndex = true
     /// False if this node must propose neither deferred work nor a raise of the level, because they cannot be applied.
     package var doesOwnWork = true
+    /// Speed of the applier until it reports its progress.
+    package var pace = ApplyPace.unlimited
 
     /// Length of the stored Raft log, in steps of applied bytes.
     package struct Log: Sendable {

@@ -86,6 +86,8 @@ package enum CentreInput: Sendable {
     case electionTicks(Int)
     /// The log writes of this turn and all before it are durable.
     case stored(WriteToken)
+    /// Progress of the applier within a transaction. A report can be lost.
+    case progress(ApplyProgress)
     /// Results of the applier for entries of `CentreTurn.apply`, in the same order.
     case applied(CentreApplied)
     /// Entries of the Raft log for a follower. Answers `ImmediateEffect.loadLog`.

@@ -2,16 +2,16 @@ import Uplink
 
 /// Limits on the work that the centre accepts at a time.
 package enum CentreTurnLimits {
-    /// Maximum bytes of proposals that are neither applied nor refused. The applier never waits for the log at this
-    /// size. More would delay acts, which are applied after all earlier proposals. Prepared proposals also need about
-    /// ten times their size in memory.
+    /// Maximum bytes of proposals that the applier has not worked through, however fast it is (`ApplyPace`). Prepared
+    /// proposals need about ten times their size in memory.
     package static let proposedBytes = 1 << 20
     /// Maximum bytes of batches that one turn proposes. Other callers wait for the end of the turn.
     package static let pieceBytes = 128 << 10
     /// The same limit while acts of the centre wait for their commit.
     package static let pieceBytesBesideActs = 16 << 10
-    /// Maximum bytes of proposals that are applied in one transaction.
-    package static let appliedBytes = 512 << 10
+    /// Maximum bytes of proposals that are applied in one transaction. A line is acknowledged only after the
+    /// transaction, so its window must be larger.
+    package static let appliedBytes = 2 << 20
     /// Size from which the centre's own acts are prepared on another thread.
     static let preparedBytes = 16 << 10
     /// Bytes of committed entries that a follower collects before it applies them.

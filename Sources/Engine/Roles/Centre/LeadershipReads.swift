@@ -32,8 +32,8 @@ struct LeadershipReads: Sendable {
     /// Confirmed reads that wait until their index is applied.
     private var confirmed: [(ticket: Ticket, index: LogIndex)] = []
 
-    /// True if a caller waits for the applier.
-    var waitForApplier: Bool { !confirmed.isEmpty }
+    /// Least index that must be applied before a read is answered; nil if no read waits for the applier.
+    var awaitedIndex: LogIndex? { confirmed.lazy.map(\.index).min() }
 
     mutating func add(_ waiter: LeadershipWaiter) { waiting.append(waiter) }
 

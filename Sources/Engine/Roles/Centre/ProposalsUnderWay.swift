@@ -11,6 +11,8 @@ struct ProposalsUnderWay: Sendable {
     private var entries: [LogIndex: (term: Term, proposed: Proposed)] = [:]
     /// Bytes of all proposals under way.
     private(set) var bytes = 0
+    /// Bytes of those that the applier has not worked through. A new act waits for them.
+    private(set) var waitingBytes = 0
     /// Tickets whose acts are not committed yet.
     private(set) var tickets = 0
 
@@ -21,6 +23,7 @@ struct ProposalsUnderWay: Sendable {
     mutating func ask(_ context: UInt64, _ proposed: Proposed) {
         asked[context] = proposed
         bytes += proposed.bytes
+        waitingBytes += proposed.bytes
         tickets += proposed.tickets
     }
 
@@ -49,6 +52,14 @@ struct ProposalsUnderWay: Sendable {
         return proposed
     }
 
+    /// Marks the proposals up to an index as worked through. After an undone transaction they are reported again.
+    mutating func work(through last: LogIndex) {
+        for index in entries.compactMap({ $0.key <= last && !$0.value.proposed.isWorked ? $0.key : nil }) {
+            entries[index]?.proposed.isWorked = true
+            waitingBytes -= entries[index]?.proposed.bytes ?? 0
+        }
+    }
+
     /// Removes a proposal whose entry is applied. Returns nil if this node did not propose the entry.
     mutating func apply(_ mark: LogPosition) -> Proposed? {
         guard entries[mark.index]?.term == mark.term, let held = entries.removeValue(forKey: mark.index) else {
@@ -70,6 +81,7 @@ struct ProposalsUnderWay: Sendable {
 
     private mutating func end(_ proposed: Proposed) {
         bytes -= proposed.bytes
+        if !proposed.isWorked { waitingBytes -= proposed.bytes }
         if !proposed.isCommitted { tickets -= proposed.tickets }
     }
 }

@@ -53,7 +53,11 @@ struct Proposed: Sendable {
     /// Number of callers that wait for the result.
     var tickets: Int { if case .own(let shares) = origin { shares.count } else { 0 } }
 
+    /// Time of the proposal, in steady milliseconds.
+    var askedAt: UInt64 = 0
     var isCommitted = false
+    /// True once the applier has worked through the proposal, in a transaction that is still open.
+    var isWorked = false
 
     /// Releases the payload. `bytes` keeps its size.
     mutating func release() {
