@@ -11,7 +11,7 @@ import Vault
     /// Sizes with which merges of two levels come from some 4,000 documents.
     private static let small: IndexLimits = {
         var limits = IndexLimits()
-        (limits.stagedDocuments, limits.blockBytes) = (64, 1_000)
+        (limits.stagedDocuments, limits.blockBytes, limits.blocksPerSlice) = (64, 1_000, 64)
         return limits
     }()
 

@@ -92,6 +92,7 @@ extension IndexLimits {
     static let small: IndexLimits = {
         var limits = IndexLimits()
         (limits.stagedDocuments, limits.fanIn, limits.blockBytes) = (40, [3, 2], 1_000)
+        limits.blocksPerSlice = 64
         return limits
     }()
 }

@@ -37,6 +37,9 @@ package final class DatabaseFile: Sendable {
     private let isRelaxed = Atomic<Bool>(false)
     /// True while a `HeldFile` reads this file. Checkpoints have no effect then.
     private let isHeld = Atomic<Bool>(false)
+    private let isPaced: Bool
+    /// Length of the write-ahead log, in bytes, from which on it must restart.
+    private let restartLength = Atomic(DatabaseFile.logLength)
 
     /// Opens or creates the file, runs missing schema steps, and checks that SQLite accepted the sync settings.
     ///
@@ -45,7 +48,7 @@ package final class DatabaseFile: Sendable {
     ///   False to leave it, which halves the writes of a file that deletes as much as it inserts. Nil for SQLite's own
     ///   choice, which depends on its build.
     /// - Parameter paced: true to run checkpoints more slowly, so that syncs of other files on the same disk do not
-    ///   wait long.
+    ///   wait long. The write-ahead log of such a file grows with the file (`logLength(ofPaced:)`).
     /// - Parameter isReadOnly: true to leave the file unchanged. Changes are lost at the end. No other connection may
     ///   have the file open.
     /// - Parameter admits: throws if this node must not use an existing file. Called before the first schema step.
@@ -57,10 +60,11 @@ package final class DatabaseFile: Sendable {
         self.path = path
         readOnlyFile = try isReadOnly ? ReadOnlyFile(path: path) : nil
         self.promise = promise
+        isPaced = paced
         var pragmas = isReadOnly ? ["locking_mode=EXCLUSIVE"] : []
         pragmas += ["page_size=\(pageSize)", "wal_autocheckpoint=0"]
         // A log that grew behind a long reader becomes short again when it restarts.
-        pragmas += ["journal_size_limit=\(2 * DatabaseFile.longestLog)", "cache_size=-\(cacheKilobytes)"]
+        pragmas += ["journal_size_limit=\(4 * DatabaseFile.logLength)", "cache_size=-\(cacheKilobytes)"]
         if let erasing { pragmas.append("secure_delete=\(erasing ? "ON" : "OFF")") }
         let settings = pragmas.map { "PRAGMA \($0)" }.joined(separator: "; ")
         checkpointer = WALCheckpointer(path: path, settings: settings, paced: paced, growth: growth)
@@ -77,6 +81,7 @@ package final class DatabaseFile: Sendable {
         try setSyncLevel()
         try migrate(schema, owner: owner, admits)
         writing.use { growth.watch($0.handle) }
+        if !isReadOnly { try fitLog() }
     }
 
     /// Runs one transaction on the writing connection. Any error undoes all of it.
@@ -103,6 +108,9 @@ package final class DatabaseFile: Sendable {
         return result
     }
 
+    /// True if another thread waits for the end of the present turn.
+    package var isTurnAwaited: Bool { writing.isAwaited }
+
     /// Greatest mark whose transaction is known to survive a power loss. 0 if there is none.
     package var durableMark: UInt64 { marks.withLock { $0.durable } }
 
@@ -127,9 +135,29 @@ package final class DatabaseFile: Sendable {
     /// occupies disk space and must be read at a start.
     package static let logLength = 16 << 20
 
-    /// Length from which on that thread copies the rest, however large. The log only becomes longer while a reader
-    /// holds it.
-    private static let longestLog = 2 * logLength
+    /// Returns that length for a paced file of this size. In a large file, most rows change a page of their own. Only
+    /// long turns share these pages, and the log restarts only after short ones, so it must restart rarely.
+    package static func logLength(ofPaced bytes: UInt64) -> Int {
+        min(16 * logLength, max(logLength, Int(clamping: bytes / 8)))
+    }
+
+    private func fitLog() throws(StorageError) {
+        guard isPaced else { return }
+        let length = Self.logLength(ofPaced: try SmallFile.length(path))
+        guard restartLength.exchange(length, ordering: .relaxed) != length else { return }
+        try whileOpen { try writing.use { try $0.execute("PRAGMA journal_size_limit=\(2 * length + (32 << 20))") } }
+    }
+
+    /// True if the log must restart. Turns should be short until then, so that the checkpoint catches up with them.
+    package var isRestartDue: Bool { !isHeld.load(ordering: .acquiring) && isLog(longerThanPercent: 100) }
+
+    /// True if the running checkpoint does not catch up. Turns should pause, or one of them must wait until the whole
+    /// rest is copied.
+    package var isCheckpointBehind: Bool { isLog(longerThanPercent: 150) && checkpointer.isRunning }
+
+    private func isLog(longerThanPercent percent: Int) -> Bool {
+        growth.length * pageSize >= restartLength.load(ordering: .relaxed) * percent / 100
+    }
 
     /// Growth of the write-ahead log since the last checkpoint, in bytes.
     package var logGrowth: Int { growth.pages * pageSize }
@@ -139,8 +167,9 @@ package final class DatabaseFile: Sendable {
         checkpointer.hasEnded || (growth.uncopied * pageSize >= Self.logStep && !checkpointer.isRunning)
     }
 
-    /// True if the log is so long that the next turn must wait until it is copied.
-    private var isTooLong: Bool { growth.length * pageSize >= Self.longestLog }
+    /// True if the log is so long that the next turn must wait until it is copied. The log only becomes longer while a
+    /// reader holds it.
+    private var isTooLong: Bool { isLog(longerThanPercent: 200) }
 
     /// True if the log has pages to copy and no checkpoint is running.
     package var canCheckpoint: Bool { logGrowth > 0 && !checkpointer.isRunning }
@@ -159,10 +188,9 @@ package final class DatabaseFile: Sendable {
             marks.withLock { $0.checkpointEnded(copied: copied) }
             // The log restarts only after all of it is copied. If turns constantly write more than a small rest, this
             // cannot wait for ever, so the turns' thread then copies the rest, about as much as was written since.
-            let length = growth.length
-            if length * pageSize >= Self.logLength, length - copied <= WALCheckpointer.smallRest || isTooLong {
+            if isRestartDue, growth.length - copied <= WALCheckpointer.smallRest || isTooLong {
                 try checkpoint()
-                return
+                return try fitLog()
             }
         }
         guard growth.uncopied * pageSize >= Self.logStep else { return }
@@ -172,7 +200,7 @@ package final class DatabaseFile: Sendable {
     private func copyLogBesideTurns() {
         marks.withLock { $0.checkpointBegan(length: growth.length) }
         growth.noteCheckpoint()
-        checkpointer.begin(through: gate, isRestarting: growth.length * pageSize >= Self.logLength)
+        checkpointer.begin(through: gate, isRestarting: isLog(longerThanPercent: 100))
     }
 
     /// Copies the write-ahead log into the file as far as readers allow. Does not wait for readers. Call it between

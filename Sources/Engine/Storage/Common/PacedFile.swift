@@ -2,11 +2,12 @@ import CSQLite
 
 /// Syncs a database file after every few pages that a connection writes to it.
 ///
-/// During a checkpoint, SQLite writes each page separately and syncs once at the end. A disk writes about 15 pages at
+/// During a checkpoint, SQLite writes each page separately and syncs once at the end. A disk writes about 25 pages at
 /// random places in a millisecond. A sync of another file waits for all earlier writes, so they must stay few.
 package enum PacedFile {
-    /// Pages between two syncs. A disk writes them in 2 ms.
-    package static let portion = 32
+    /// Pages between two syncs. A disk writes them in 5 ms. With a quarter of them, the syncs take half of the time,
+    /// and the checkpoints of a large store fall behind its transactions.
+    package static let portion = 128
 
     /// Function table that SQLite uses for the file. The copy of SQLite's table comes first, so a pointer to it is also
     /// a pointer to this value.

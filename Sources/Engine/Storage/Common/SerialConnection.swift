@@ -1,11 +1,17 @@
 import CSQLite
 import Dispatch
+import Synchronization
 
 /// Connection that can write, shared by threads that use it one after the other.
 final class SerialConnection: Sendable {
     private let idle: IdleConnection
     /// Serves as a lock that admits callers in their order, so that the steps of a copy cannot starve a turn.
     private let queue = DispatchQueue(label: "esep.store.connection")
+    /// Callers that have the connection or wait for it.
+    private let callers = Atomic(0)
+
+    /// True if a thread waits while another has the connection.
+    var isAwaited: Bool { callers.load(ordering: .relaxed) > 1 }
 
     /// Opens or creates the file. Throws if it is no database.
     ///
@@ -23,7 +29,9 @@ final class SerialConnection: Sendable {
 
     /// Runs `body` on the caller's thread. `body` must end its transactions, and must not call `use`.
     func use<Result>(_ body: (Connection) throws -> Result) rethrows -> Result {
-        try queue.sync {
+        callers.add(1, ordering: .relaxed)
+        defer { callers.subtract(1, ordering: .relaxed) }
+        return try queue.sync {
             defer { precondition(!idle.connection.isInTransaction, "\(idle.connection.file): a transaction is left") }
             return try body(idle.connection)
         }

@@ -17,8 +17,9 @@ final class WALCheckpointer: Sendable {
     private static let passes = 4
     /// Number of remaining pages at which a checkpoint stops.
     private static let leftover = 64
-    /// Greatest rest, in pages, that is copied between two transactions.
-    static let smallRest = 512
+    /// Greatest rest, in pages, that is copied between two transactions. The shortest transaction of a backlog at a
+    /// large centre writes half as many.
+    static let smallRest = 1_024
 
     private struct State {
         var isRunning = false

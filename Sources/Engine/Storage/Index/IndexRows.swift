@@ -69,9 +69,10 @@ package struct IndexLimits: Sendable {
     /// 8.4 million documents in a run, which is never merged again. Every lookup tests the filters of all runs, so
     /// there must be few.
     package var fanIn = [8, 4, 16]
-    /// Size of a block. A page of 16,384 bytes holds a row of up to 16,349 bytes with its header without an overflow
-    /// page.
-    package var blockBytes = 16_200
+    /// Size of a new block. A lookup digests the whole block, so it is small. Four of them fill a page.
+    package var blockBytes = 4_070
+    /// Blocks that one slice of work writes: 1 MiB, a few milliseconds.
+    package var blocksPerSlice = 256
     /// Rows that a start adds before the node answers: less than a second. If more are missing, for example after a
     /// restore, the node adds them while it runs.
     package var rowsAtStart: UInt64 = 2_000
@@ -79,8 +80,6 @@ package struct IndexLimits: Sendable {
     package var notedRows: UInt64 = 200_000
     /// Full lots that may wait in memory. If there are more, the thread that inserts writes one itself.
     static let waitingLots = 3
-    /// Blocks that one slice of work writes: 1 MiB, a few milliseconds.
-    static let blocksPerSlice = 64
     /// Slices between two checkpoints.
     static let slicesPerCheckpoint = 16
     /// Bits of the filter for each row. About one in sixty absent keys then costs a read.

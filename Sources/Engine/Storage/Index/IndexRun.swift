@@ -1,6 +1,6 @@
 import Vault
 
-/// Sorted rows in the file, which never change. They are stored in blocks of 16 KiB. The first key of each block and a
+/// Sorted rows in the file, which never change. They are stored in blocks of 4 KiB. The first key of each block and a
 /// filter stay in memory.
 final class IndexRun: Sendable {
     let number: Int64

@@ -68,7 +68,7 @@ extension NodeIndex {
         var done = finished
         let kinds = state.withLock { $0.kinds }
         try file.turn { connection in
-            if let run = try building.first.map({ _ in try building[0].write(IndexLimits.blocksPerSlice, connection) }),
+            if let run = try building.first.map({ _ in try building[0].write(limits.blocksPerSlice, connection) }),
                 let run
             {
                 building.removeFirst()
@@ -91,7 +91,7 @@ extension NodeIndex {
     private func mergeSlice(_ waitingBuilder: RunBuilder, _ sources: [IndexRun]) throws(StorageError) -> IndexJob? {
         var builder = waitingBuilder
         let finished = try file.turn { connection in
-            let run = try builder.write(IndexLimits.blocksPerSlice, connection)
+            let run = try builder.write(limits.blocksPerSlice, connection)
             if let run {
                 for source in sources { try IndexFile.unlist(source, connection) }
                 try IndexFile.list(run, connection)
@@ -110,7 +110,7 @@ extension NodeIndex {
     private func clearSlice(_ waiting: [IndexJob.Clearance]) throws(StorageError) -> IndexJob? {
         var clearances = waiting
         guard let first = clearances.first else { return nil }
-        let end = min(first.next + IndexLimits.blocksPerSlice * 4, first.blockCount)
+        let end = min(first.next + limits.blocksPerSlice * 4, first.blockCount)
         try file.turn { connection in
             try IndexFile.delete(run: first.run, blocks: first.next..<end, connection)
         }
