@@ -120,36 +120,68 @@ package struct LikenessTable: Sendable {
     /// Returns the most similar records of other kinds, in descending order of likeness. Equally similar records are in
     /// ascending order of records.
     package func candidates(for record: Int64, kind: String, _ traits: LikenessTraits) -> [Candidate] {
-        guard let own = kinds.firstIndex(of: kind) else { return [] }
-        var points = kindOf.map { $0 == UInt8(own) ? Self.refused : 0 }
+        guard let place = kinds.firstIndex(of: kind) else { return [] }
+        let own = UInt8(place)
+        // Each veto shortens this list, so later features read few rows.
+        var scores = [Score](repeating: Score(row: 0), count: count)
+        var kept = 0
+        for row in records.indices {
+            scores[kept].row = Int32(row)
+            kept += kindOf[row] == own ? 0 : 1
+        }
+        scores.removeLast(count - kept)
         for (place, feature) in rules.features.enumerated() {
             if feature.comparison == .words {
-                addWords(traits.words[place], place, feature, to: &points)
+                dropHopeless(&scores, before: rules.features[place...])
+                addWords(traits.words[place], place, feature, to: &scores)
             } else if let range = traits.numbers[place] {
-                let years = feature.grows ? years(from: traits, of: kind) : []
-                addNumbers(range, place, feature, isEarlier: feature.earlier.contains(kind), years: years, to: &points)
+                let years = feature.grows ? years(from: traits, of: kind, scores) : []
+                addNumbers(range, place, feature, isEarlier: feature.earlier.contains(kind), years: years, to: &scores)
             }
         }
+        dropHopeless(&scores, before: [])
+        let least = max(1, rules.threshold * total)
         var found: [Candidate] = []
-        for (row, points) in points.enumerated() where points > 0 && records[row] != record {
-            let likeness = points / total
-            if likeness >= rules.threshold { found.append(Candidate(record: records[row], likeness: likeness)) }
+        for score in scores where score.points >= least && records[Int(score.row)] != record {
+            found.append(Candidate(record: records[Int(score.row)], likeness: score.points / total))
         }
         found.sort { ($1.likeness, $0.record) < ($0.likeness, $1.record) }
         return Array(found.prefix(rules.most))
     }
 
-    /// The points of an excluded row. No sum of weights can make them positive.
-    private static let refused = Int32.min / 2
+    /// Removes the rows that the remaining features cannot bring among the candidates. Words are slow to compare.
+    private func dropHopeless(_ scores: inout [Score], before features: ArraySlice<LikenessRules.Feature>) {
+        var least = Int(rules.threshold)
+        // A veto could still exclude the best rows.
+        if !features.contains(where: \.isVeto) {
+            var counts = [Int](repeating: 0, count: 101)
+            for score in scores { counts[min(100, Int(score.points / total))] += 1 }
+            var better = 0
+            // The compared record itself can be among the rows.
+            for likeness in counts.indices.reversed() where better <= rules.most {
+                better += counts[likeness]
+                if better > rules.most { least = max(least, likeness) }
+            }
+        }
+        let needed = Int32(least) * total - 100 * features.reduce(0) { $0 + $1.weight }
+        scores.removeAll { $0.points < needed }
+    }
+
+    /// Points of a row that no veto has excluded.
+    private struct Score {
+        var row: Int32
+        var points: Int32 = 0
+    }
 
     /// Returns the years between the day of a record and that of each row. They are positive if the record is of an
     /// earlier kind than the row, negative if it is of a later one, and zero if their kinds have no order.
-    private func years(from traits: LikenessTraits, of kind: String) -> [Int32] {
+    private func years(from traits: LikenessTraits, of kind: String, _ scores: [Score]) -> [Int32] {
         guard let place = rules.days, let own = traits.numbers[place] else { return [] }
         let isEarlier = rules.features[place].earlier.contains(kind)
         let earlier = kinds.map { rules.features[place].earlier.contains($0) }
         let (least, greatest) = (least[place], greatest[place])
-        return records.indices.map { row in
+        return scores.map { score in
+            let row = Int(score.row)
             guard earlier[Int(kindOf[row])] != isEarlier, least[row] <= greatest[row] else { return 0 }
             return isEarlier
                 ? max(0, greatest[row] &- own.lowerBound) / Self.daysOfYear
@@ -159,52 +191,49 @@ package struct LikenessTable: Sendable {
 
     private static let daysOfYear: Int32 = 365
 
-    /// - Parameter years: years by which the upper end of the earlier range grows, by row. Empty if no range grows.
+    /// - Parameter years: years by which the upper end of the earlier range grows, by score. Empty if no range grows.
     private func addNumbers(
         _ range: ClosedRange<Int32>, _ place: Int, _ feature: LikenessRules.Feature, isEarlier: Bool, years: [Int32],
-        to points: inout [Int32]
+        to scores: inout [Score]
     ) {
         let (least, greatest) = (least[place], greatest[place])
         let earlier = kinds.map { feature.earlier.contains($0) }
-        let weight = feature.weight * 100
-        for row in points.indices where points[row] >= 0 && least[row] <= greatest[row] {
-            let grown = years.isEmpty ? 0 : years[row]
-            let gap = max(
-                range.lowerBound &- greatest[row] &+ min(0, grown), least[row] &- range.upperBound &- max(0, grown))
-            switch feature.comparison {
-            case .same:
-                if gap == 0 { points[row] += weight } else if feature.isVeto { points[row] = Self.refused }
+        let (weight, margin, isVeto) = (feature.weight * 100, feature.margin, feature.isVeto)
+        let comparison = feature.comparison
+        var kept = 0
+        for position in scores.indices {
+            var score = scores[position]
+            let (low, high) = (least[Int(score.row)], greatest[Int(score.row)])
+            let grown = years.isEmpty ? 0 : years[position]
+            let gap = max(range.lowerBound &- high &+ min(0, grown), low &- range.upperBound &- max(0, grown))
+            let (points, isContrary): (Int32, Bool)
+            switch comparison {
+            case .same: (points, isContrary) = (gap == 0 ? weight : 0, gap != 0)
             case .range:
-                if gap <= 0 {
-                    points[row] += weight
-                } else if gap <= feature.margin {
-                    points[row] += weight / 2
-                } else if feature.isVeto {
-                    points[row] = Self.refused
-                }
+                (points, isContrary) = (gap <= 0 ? weight : gap <= margin ? weight / 2 : 0, gap > max(0, margin))
             case .order:
-                let other = earlier[Int(kindOf[row])]
-                let isWrong =
-                    isEarlier && !other && range.lowerBound > greatest[row]
-                    || other && !isEarlier && least[row] > range.upperBound
-                if isWrong {
-                    if feature.isVeto { points[row] = Self.refused }
-                } else if gap < feature.margin {
-                    points[row] += weight * (feature.margin - max(0, gap)) / feature.margin
-                }
-            case .words: break
+                let other = earlier[Int(kindOf[Int(score.row)])]
+                isContrary = isEarlier != other && (isEarlier ? range.lowerBound > high : low > range.upperBound)
+                points = low > high || isContrary || gap >= margin ? 0 : weight * (margin - max(0, gap)) / margin
+            case .words: (points, isContrary) = (0, false)
             }
+            // Each row is written, kept or not: a branch that depends on the data would take longer.
+            score.points &+= low <= high ? points : 0
+            scores[kept] = score
+            kept &+= isVeto && isContrary && low <= high ? 0 : 1
         }
+        scores.removeLast(scores.count - kept)
     }
 
     private func addWords(
-        _ own: [UInt32], _ place: Int, _ feature: LikenessRules.Feature, to points: inout [Int32]
+        _ own: [UInt32], _ place: Int, _ feature: LikenessRules.Feature, to scores: inout [Score]
     ) {
         guard !own.isEmpty else { return }
         let words = words[place]
         let weight = feature.weight * 100
-        for row in points.indices where points[row] > 0 && !words[row].isEmpty {
-            let other = words[row]
+        for position in scores.indices where scores[position].points > 0 {
+            let other = words[Int(scores[position].row)]
+            if other.isEmpty { continue }
             var (left, right, common) = (0, 0, 0)
             while left < own.count, right < other.count {
                 if own[left] == other[right] {
@@ -217,7 +246,7 @@ package struct LikenessTable: Sendable {
                     right += 1
                 }
             }
-            points[row] += weight * Int32(common) / Int32(min(own.count, other.count))
+            scores[position].points += weight * Int32(common) / Int32(min(own.count, other.count))
         }
     }
 }
