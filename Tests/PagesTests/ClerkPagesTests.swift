@@ -157,7 +157,7 @@ struct ClerkPagesTests {
 
     @Test(arguments: Language.allCases) func aDiscrepancyIsDecided(language: Language) async throws {
         let desk = try desk(language)
-        let list = try await content(DiscrepancyList(), desk.visit("discrepancies"))
+        let list = try await content(FindingList(), desk.visit("findings", query: ["of": "discrepancies"]))
         #expect(list.contains("discrepancies/\(Self.number)?field=victims_count"))
         func visit(_ form: [FormField] = []) -> Visit {
             desk.visit(

@@ -202,17 +202,25 @@ struct RecordChangeTests {
     }
 
     @Test func aCardRefersToAnotherByTheNumberOfItsRecord() async throws {
-        let first = HistoryAnswer(
-            act: "NEW", number: PreparedNode.number, author: "KZ-39", sender: "POL-KZ-39", document: "cr1-000417",
-            at: "2026-03-03T05:00:00.000Z", isClockSuspect: false, reason: "", written: .object([]),
-            removed: .object([]))
-        let desk = try CardDesk(on: Day(year: 2026, month: 3, day: 5), answers: [.showHistory: .array([first.json])])
+        let desk = try CardDesk(on: Day(year: 2026, month: 3, day: 5))
         let form = BrowserForm.fields(of: try desk.page("CR-2", typed: try desk.example("CR-2")))
             .changing("offence", to: PreparedNode.number)
         _ = try await NewCard().act(desk.newCard("CR-2", form: form.pressing("live")))
         #expect(desk.node.questions.map(\.operation) == [.submitDocuments])
         _ = try await NewCard().act(desk.newCard("CR-2", form: form.pressing("register")))
-        #expect(desk.node.questions.last?.body?["offence"] == .string("POL-KZ-39/cr1-000417"))
+        #expect(desk.node.questions.last?.body?["offence"] == .string(PreparedNode.number))
+    }
+
+    @Test(arguments: [("KZ-39/page-abc", "2026/00000007"), (PreparedNode.number, nil)])
+    func aRecordShowsAReferenceAsANumberWithALink(text: String, number: String?) throws {
+        var record = RecordAnswer(
+            number: nil, provisional: "KZ-39/2026/CR-2/000001-P", kind: "CR-2", territory: "KZ-39", state: "registered",
+            fields: .members(["offence": .string(text)]), discrepancies: [], findings: [])
+        if let number { record.references = [.init(field: "offence", number: number)] }
+        let (visit, shown) = (try desk().visit("records"), number ?? text)
+        let page = try CardDesk.content(RecordSheet(visit: visit, record: record, history: []).reply()).text
+        #expect(page.contains("<a href=\"/kk/records/\(shown)\">\(shown)</a>") && !page.contains("page-abc"))
+        #expect(ClerkWords(visit).view(of: record)?.text(.string(text), at: "offence") == shown, "the paper has this")
     }
 
     @Test(arguments: Language.allCases) func aRecordIsShownInTheWordsOfEachLanguage(_ language: Language) throws {

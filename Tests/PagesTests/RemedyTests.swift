@@ -48,6 +48,18 @@ struct RemedyTests {
         #expect(page.html.contains(next) && !page.html.contains("esep "))
     }
 
+    /// Expects no path of a field, no code of a card and no code of a list in a text for people.
+    private static func expectPlain(_ text: String, _ language: Language, _ edition: Edition, _ place: String) {
+        // Typed values stand between these marks.
+        let own = text.replacing(/«[^»]*»|&[a-z#0-9]+;/, with: "")
+        #expect(isForPeople(own), "\(place): \(text)")
+        for word in own.matches(of: /[A-Za-z][A-Za-z0-9.-]*[A-Za-z0-9]/).map({ String($0.output) }) {
+            let isEnglish = language == .en && word.contains(where: \.isLowercase) && !word.contains(".")
+            let isKnown = ["IIN", "BIN", "JSON", "UTF-8", "NUL", "ICCS"].contains(word) || word.hasPrefix("V")
+            #expect(isEnglish || isKnown && edition.kind(word) == nil, "\(place): \(word) in \(text)")
+        }
+    }
+
     @Test(arguments: Language.allCases) func aRuleNamesFieldsAndCodesByTheirNames(language: Language) throws {
         var desk = try CardDesk()
         desk.language = language
@@ -55,18 +67,73 @@ struct RemedyTests {
         let edition = visit.catalogue.newest
         let words = FieldWords(edition: edition, visit: visit)
         for rule in edition.rules {
-            var texts = [rule.message[language], HelpOnRule.named(rule.remedy[language], rule, edition, visit)]
-            for kind in edition.kinds where rule.kinds.isEmpty ? kind.code == "CR-1" : rule.kinds.contains(kind.code) {
-                let problem = DocumentProblemAnswer(
-                    code: rule.code, field: "", message: rule.message[language], remedy: rule.remedy[language])
-                texts.append(Self.text(CardRemarks(kind: kind, words: words).remark(problem)))
+            let problem = DocumentProblemAnswer(
+                code: "", field: "", message: rule.message[language], remedy: rule.remedy[language])
+            let refusal = ProblemAnswer(
+                code: "document-refused", status: 422, title: "", detail: "", problems: [problem])
+            let kind = try #require(edition.kind(rule.kinds.first ?? "CR-1"))
+            let texts = [
+                PlainWords(visit, about: rule.kinds).sentences(of: problem),
+                Self.text(CardRemarks(kind: kind, words: words).remark(problem)),
+                Self.text(ProblemText.notice(refusal, in: language)),
+            ]
+            for text in texts { Self.expectPlain(text, language, edition, rule.code) }
+        }
+    }
+
+    @Test(arguments: Language.allCases) func aRefusedStepSaysItsReasonInWords(language: Language) throws {
+        let edition = try CardDesk.catalogue.get().newest
+        let plain = PlainWords(edition, language)
+        let order = ProceedingCard.Order(isSuspect: false, stamp: 0, address: 0)
+        var count = 0
+        for proceeding in edition.proceedings {
+            let kind = try #require(edition.kind(proceeding.opening))
+            let card = ProceedingCard(name: "A/1", kind: kind, values: Values([]), accepted: edition.from, order: order)
+            guard let state = proceeding.state(of: card, after: [], in: edition) else { continue }
+            let judgement = StepJudgement(
+                state: state, edition: edition, role: "auditor", node: .holder, today: edition.from)
+            var problems = proceeding.steps.flatMap(\.needs).map { judgement.problem(of: $0, about: nil) }
+            for next in state.nextSteps(in: edition) {
+                let step = try #require(edition.kind(next.step.kind))
+                let chosen = next.field.map { [FieldValue(field: $0, value: .text(next.state.code))] } ?? []
+                problems += [chosen, []].compactMap { judgement.problem(of: Values($0), kind: step) }
             }
-            for text in texts {
-                #expect(Self.isForPeople(text), "\(rule.code): \(text)")
-                // Kazakh and Russian texts have Latin letters only in codes of cards and laws.
-                let keys = text.matches(of: /[a-z]{2,}/).map { String($0.output) }
-                #expect(language == .en || Set(keys).isSubset(of: ["unknown", "quot"]), "\(rule.code): \(text)")
+            count += problems.count
+            for problem in problems {
+                let text = [problem.message, problem.remedy].map { plain.sentence($0[language]) }.joined(separator: " ")
+                Self.expectPlain(text, language, edition, proceeding.code)
             }
         }
+        #expect(count > 100)
+    }
+
+    @Test(arguments: [
+        ("settlement", "Алмата", "Может быть, Алматы?"), ("branch", "нет", "Возьмите одно из: «"),
+    ])
+    func aWrongValueGetsNamesToChooseFrom(path: String, typed: String, remedy: String) throws {
+        let desk = try ClerkDesk()
+        let problems =
+            switch try desk.node.checking.check(desk.document("one", changing: [path: .string(typed)])) {
+            case .refused(let problems): problems
+            case .accepted(let document): document.warnings
+            }
+        let problem = try #require(problems.first { $0.path == path })
+        let text = PlainWords(desk.catalogue.newest, .ru).sentence(problem.remedy.ru)
+        #expect(text.hasPrefix(remedy), "\(text)")
+        Self.expectPlain(text, .ru, desk.catalogue.newest, path)
+    }
+
+    @Test func aPageWithErrorsSaysSoInItsTitle() async throws {
+        let desk = try CardDesk()
+        let frame = Frame(language: .ru, address: "", place: Labels(en: "", kk: "", ru: ""))
+        func hasMark(_ content: HTML, status: Int = 200) -> Bool {
+            frame.document(title: "Карточка", content, status: status).text.contains("<title>Ошибка: Карточка")
+        }
+        var draft = try CardDraft(desk.newCard("CR-1"), kind: "CR-1")
+        draft.fillIn()
+        #expect(try !hasMark(CardDesk.content(CardPage(draft: draft).reply())))
+        let problems = try await draft.check()
+        #expect(try hasMark(CardDesk.content(CardPage(draft: draft, problems: problems).reply())))
+        #expect(hasMark("<p>No such page</p>", status: 404) && !hasMark("<p>\(#"role="alert""#)</p>"))
     }
 }

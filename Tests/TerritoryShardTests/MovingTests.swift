@@ -173,6 +173,34 @@ import Wire
         #expect(Self.terms(of: moved) == "\(kept) \(new)")
     }
 
+    /// At the centre, the old number can belong to a card about another person.
+    @Test func aMovedCardNamesTheNewNumberOfAMovedOneAndNoCorrectionOvertakesIt() throws {
+        let edition = try Catalogue.embedded().newest
+        let field = try #require(edition.kind("CR-2")?.field(path: "offence")).number
+        func number(_ index: EntryIndex, of author: UInt32, seat: UInt32, in store: TerritoryStore) throws -> Value? {
+            let bytes = try #require(try store.entry(Self.at(author, index))?.bytes)
+            guard case .document(let own) = try EntryCodec.decode(bytes).body else { return nil }
+            return .text(ProvisionalNumber(territory: "KZ-75", kind: own.kind, number: own.number, seat: seat).text)
+        }
+        var first = try StoreBench(scratch)
+        _ = try first.submit([Fixture.draft(0), Fixture.draft(3)])
+        var naming = Fixture.draft(1)
+        (naming.kind, naming.edition) = ("CR-2", edition.from)
+        naming.writes = [Write(field: field, place: 0, value: try number(2, of: 4, seat: 1, in: first.store))]
+        _ = try first.submit([naming, Self.correction(2, of: 1, replacing: Self.at(4, 3))])
+        try first.store.close()
+
+        var second = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])
+        try setAside(after: Self.at(4, 1), last: 4, in: second.store)
+        let named = try next(second)
+        #expect(named.map(\.origin.at.index) == [2])
+        try move(named, &second)
+        let rest = try next(second)
+        #expect(rest.map(\.origin.at.index) == [3, 4])
+        guard case .document(let moved)? = rest.first?.entry.body else { return }
+        #expect(try moved.writes.map(\.value) == [number(1, of: 9, seat: 2, in: second.store)])
+    }
+
     @Test func anAdoptedEntryRefersToTheNewAddressOfAMovedOne() throws {
         var own = try StoreBench(scratch)
         var copy = try StoreBench(other)

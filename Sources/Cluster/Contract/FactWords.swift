@@ -37,7 +37,7 @@ package enum FactWords {
     private static let more = Labels(
         en: "{1} more persons fit as well. Add the birth date, the father's name or a paper.",
         kk: "Тағы {1} адам дәл солай сәйкес келеді. Туған күнін, әкесінің атын немесе құжатын қосыңыз.",
-        ru: "Подходящих лиц ещё {1}. Добавьте дату рождения, отчество или документ.")
+        ru: "Подходят ещё {1} чел. Добавьте дату рождения, отчество или документ.")
     package static let found = Labels(en: "found by", kk: "сәйкес келгені", ru: "найдено по признакам")
     private static let same = Labels(en: "the same", kk: "сәйкес", ru: "совпадает")
     private static let similar = Labels(en: "written differently", kk: "басқаша жазылған", ru: "написано иначе")

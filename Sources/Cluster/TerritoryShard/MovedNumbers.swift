@@ -4,7 +4,7 @@ import Storage
 import Synchronization
 import Wire
 
-/// Finds the present numbers of documents that were set aside and moved. Looks at these documents name the old numbers,
+/// Finds the present numbers of documents that were set aside and moved. Looks and references name the old numbers,
 /// which other documents can have at the centre.
 final class MovedNumbers: Sendable {
     private struct Key: Hashable {

@@ -108,7 +108,11 @@ package final class Moving: Sendable {
                 if case .document(let document) = entry.body { state.records[document.record] = cause }
                 continue
             }
-            guard let renamed = try numbers(namedIn: entry, row, group) else { continue }
+            guard let renamed = try numbers(namedIn: entry, row, group) else {
+                // No correction may overtake its document.
+                if case .document = entry.body { break }
+                continue
+            }
             moved.append(try move(entry, row, root, Rebase(places: places(namedIn: entry, row, group)), renamed))
             if case .control = entry.body { continue }
             index += 1
@@ -133,15 +137,20 @@ package final class Moving: Sendable {
         return unopened.isEmpty ? nil : try damage(unopened, document, row.at)
     }
 
-    /// Returns the present numbers of the documents that a look names, by their old numbers. Nil if one of them moves
-    /// in the same group: it gets its number when the group is appended, so the look waits for the next group.
+    /// Returns the present numbers of the documents that a look or a card names, by their old numbers. Nil if one of
+    /// them moves in the same group: it gets its number when the group is appended, so the entry waits for the next.
     private func numbers(
         namedIn entry: Entry, _ row: AsideEntry, _ group: [Origin: LogAddress]
     ) throws(StorageError) -> [Substring: String]? {
-        guard case .access(let access) = entry.body, LookCounts.recordActions.contains(where: access.action.hasPrefix)
-        else { return [:] }
+        var writes: [Write] = []
+        switch entry.body {
+        case .access(let access) where LookCounts.recordActions.contains(where: access.action.hasPrefix):
+            writes = open(entry, row.at, row.salt).flatMap(\.plain.writes).filter { $0.field == LookCounts.termsField }
+        case .document(let document): writes = document.writes.filter { isReference($0, in: document) }
+        default: break
+        }
         var numbers: [Substring: String] = [:]
-        for write in open(entry, row.at, row.salt).flatMap(\.plain.writes) where write.field == LookCounts.termsField {
+        for write in writes {
             guard case .text(let text)? = write.value else { continue }
             for old in text.split(separator: " ") {
                 let number = try self.numbers.present(String(old), namedBy: row) { group[$0] != nil }
@@ -150,6 +159,11 @@ package final class Moving: Sendable {
             }
         }
         return numbers
+    }
+
+    private func isReference(_ write: Write, in document: DocumentEntry) -> Bool {
+        let field = catalogue().edition(on: document.edition).kind(document.kind)?.field(write.field)
+        return if case .reference? = field?.type { true } else { false }
     }
 
     /// Returns the current addresses of the entries that this entry refers to, by their old addresses.
@@ -197,7 +211,9 @@ package final class Moving: Sendable {
         for (slot, plain) in plains {
             var plain = plain
             plain.writes = rebase.moved(plain.writes)
-            if !renamed.isEmpty { plain.writes = plain.writes.map { $0.naming(renamed) } }
+            if bound == nil, !renamed.isEmpty {
+                plain.writes = plain.writes.map { $0.field == LookCounts.termsField ? $0.naming(renamed) : $0 }
+            }
             blocks.append(try seal(plain, slot, bound))
         }
         var entry = entry
@@ -208,7 +224,9 @@ package final class Moving: Sendable {
             access.terms = blocks.first { $0.slot == AccessEntry.termsSlot }
             entry.body = .access(access)
         case .document(var moved):
-            moved.writes = rebase.moved(moved.writes)
+            moved.writes = rebase.moved(moved.writes).map { [moved] in
+                isReference($0, in: moved) ? $0.naming(renamed) : $0
+            }
             moved.blocks = blocks
             document = moved
             entry.body = .document(moved)
@@ -236,7 +254,7 @@ extension Entry {
 extension Write {
     /// Returns the write with other numbers of records, if it contains such numbers.
     fileprivate func naming(_ numbers: [Substring: String]) -> Write {
-        guard field == LookCounts.termsField, case .text(let text)? = value else { return self }
+        guard case .text(let text)? = value else { return self }
         var write = self
         write.value = .text(text.split(separator: " ").map { numbers[$0] ?? String($0) }.joined(separator: " "))
         return write

@@ -45,18 +45,24 @@ package struct Frame: Sendable {
 
     /// Returns the whole document.
     ///
-    /// - Parameter content: content of `<main>`.
-    package func document(title: String, _ content: HTML) -> HTML {
-        """
-        <!doctype html>
-        <html lang="\(language.rawValue)"><head>\(head(title))</head><body>
-        <a class="skip" href="#content">\(text(Self.skip))</a>
-        \(topBar)\(navigation)\(strip)
-        <main id="content" tabindex="-1">
-        \(incompleteNotice, if: isIncomplete)\(content)
-        </main>\(idleNotice)</body></html>
+    /// - Parameters:
+    ///   - content: content of `<main>`.
+    ///   - status: status of the answer. A refused form can also come with 200, after a redirect.
+    package func document(title: String, _ content: HTML, status: Int = 200) -> HTML {
+        // A screen reader says the title first. Typed texts cannot have these marks, because their quotes are escaped.
+        let hasErrors =
+            status >= 400 || [#"role="alert""#, #"aria-invalid="true""#].contains { content.text.contains($0) }
+        let title = hasErrors ? text(Self.error) + ": " + title : title
+        return """
+            <!doctype html>
+            <html lang="\(language.rawValue)"><head>\(head(title))</head><body>
+            <a class="skip" href="#content">\(text(Self.skip))</a>
+            \(topBar)\(navigation)\(strip)
+            <main id="content" tabindex="-1">
+            \(incompleteNotice, if: isIncomplete)\(content)
+            </main>\(idleNotice)</body></html>
 
-        """
+            """
     }
 
     private func text(_ labels: Labels) -> String { labels[language] }
@@ -147,6 +153,7 @@ package struct Frame: Sendable {
 
 extension Frame {
     private static let product = Labels(en: "Esep", kk: "Есеп", ru: "Есеп")
+    private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let skip = Labels(
         en: "Skip to the page's content", kk: "Беттің мазмұнына өту", ru: "К содержанию страницы")
     private static let languages = Labels(en: "Language", kk: "Тіл", ru: "Язык")

@@ -137,33 +137,6 @@ struct CardDraft {
         }
     }
 
-    /// References for which the number of a record was typed. A reference itself has one slash at most.
-    var recordNumbers: [Field] {
-        kind.fields.filter { field in
-            if case .reference = field.type { typed[field.path].split(separator: "/").count > 2 } else { false }
-        }
-    }
-
-    /// Replaces numbers of records by the sender and id that references in documents have.
-    func withReferences() async throws(ProblemAnswer) -> CardDraft {
-        var draft = self
-        for field in recordNumbers {
-            let number = typed[field.path]
-            let reasons =
-                ReadingReasons.shared.query(for: .showHistory, visit, purpose: Self.nextCard)
-                ?? ["purpose": visit(Self.nextCard)]
-            do throws(ProblemAnswer) {
-                let history: [HistoryAnswer] = try await visit.node.list(
-                    .showHistory, names: ["number": number], query: reasons)
-                if let first = history.first { draft.typed[field.path] = first.sender + "/" + first.document }
-            } catch {
-                // The check of the document refuses an unknown number with a remark at this field.
-                guard error.status == 404 else { throw error }
-            }
-        }
-        return draft
-    }
-
     static let nextCard = Labels(
         en: "Another card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")
     private static let unknownTitle = Labels(en: "Not found", kk: "Табылмады", ru: "Не найдено")

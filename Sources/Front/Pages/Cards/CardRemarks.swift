@@ -47,7 +47,7 @@ package struct CardRemarks {
         let isError = isError(problem)
         let severity = words.visit(isError ? Self.error : Self.warning)
         let head: HTML = "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> "
-        let text: HTML = "\(Self.sentence(problem.message)) \(linked(Self.sentence(remedy(of: problem)))) "
+        let text: HTML = "\(plain.sentence(problem.message)) \(plain.linked(remedy(of: problem))) "
         let code: HTML = "<code>\(problem.code)</code>"
         let offers = offers.filter { $0.problem == problem }.map { $0.html(words.visit) }
         return "\(head)\(text)\(offers)\(code, if: !problem.code.isEmpty)</p>"
@@ -71,10 +71,10 @@ package struct CardRemarks {
     func summary() -> HTML {
         let lines = errors.map { problem -> HTML in
             guard let field = field(of: problem) else {
-                return "<li>\(Self.sentence(problem.message)) \(Self.sentence(problem.remedy))</li>"
+                return "<li>\(plain.sentences(of: problem))</li>"
             }
             let link: HTML = "<a href=\"#\(CardForm.id(field.path))\">\(words.name(field))</a>"
-            return "<li>\(link): \(Self.sentence(problem.message))</li>"
+            return "<li>\(link): \(plain.sentence(problem.message))</li>"
         }
         return lines.isEmpty ? .empty : "<ul>\(lines)</ul>"
     }
@@ -83,30 +83,10 @@ package struct CardRemarks {
         kind.fields.first { $0.path == problem.field || $0.type == .group && problem.field.hasPrefix($0.path + ".") }
     }
 
-    /// Replaces paths of fields by links with the fields' names.
-    private func linked(_ text: String) -> HTML {
-        var html = HTML.empty
-        for (place, word) in text.split(separator: " ", omittingEmptySubsequences: false).enumerated() {
-            if place > 0 { html += " " }
-            let written = word.trimmingMarks
-            // A sentence begins with a capital letter, and no path does.
-            let path = place == 0 ? written.prefix(1).lowercased() + written.dropFirst() : written
-            // An English word, such as "region", can be a path by chance.
-            let isPath = path.contains("_") || path.contains(".") || words.visit.language != .en
-            guard isPath, let field = kind.field(path: path), let range = word.firstRange(of: written) else {
-                html += "\(String(word))"
-                continue
-            }
-            html += "\(String(word[..<range.lowerBound]))<a href=\"#\(CardForm.id(path))\">"
-            html += "«\(words.name(field))»</a>\(String(word[range.upperBound...]))"
-        }
-        return html
-    }
+    var plain: PlainWords { PlainWords(words.edition, words.visit.language, about: [kind]) }
 
-    /// Returns a text of the catalogue as a sentence, without the command that lists all codes.
+    /// Returns a text with a capital letter and a full stop.
     static func sentence(_ text: String) -> String {
-        let end = text.firstRange(of: "; `esep ")?.lowerBound ?? text.endIndex
-        let text = String(text[..<end])
         guard let last = text.last else { return "" }
         return text.capitalizedFirst + (last == "." || last == "?" || last == "!" ? "" : ".")
     }

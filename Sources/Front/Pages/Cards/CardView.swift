@@ -5,15 +5,22 @@ package import Law
 package struct CardView {
     private let kind: CardKind
     private let words: FieldWords
+    /// Numbers of the records that references mean, by the text of the reference.
+    private var numbers: [String: String] = [:]
 
     /// - Parameters:
     ///   - fields: values of the record. Their region decides which clocks show times of earlier years.
     ///   - region: the same region, if the caller has no values.
+    ///   - references: `RecordAnswer.references` of the same record.
     package init(
-        _ kind: CardKind, edition: Edition, visit: Visit, fields: JSONValue = .null, region: String? = nil
+        _ kind: CardKind, edition: Edition, visit: Visit, fields: JSONValue = .null, region: String? = nil,
+        references: [RecordAnswer.Reference] = []
     ) {
         self.kind = kind
         words = FieldWords(edition: edition, visit: visit, region: region ?? TypedCard.region(in: fields, of: kind))
+        for reference in references {
+            if case .string(let text)? = fields[reference.field] { numbers[text] = reference.number }
+        }
     }
 
     /// Returns a row for each field that has a value, in the given order.
@@ -49,7 +56,15 @@ package struct CardView {
     /// Returns a value in words, such as a candidate of a discrepancy.
     package func text(_ value: JSONValue, at path: String) -> String {
         guard let field = kind.field(path: path) else { return value.line }
-        return words.text(value, of: field)
+        return number(in: value, of: field) ?? words.text(value, of: field)
+    }
+
+    /// Returns the number of the record that a reference means; nil for other values, and for the name of a record that
+    /// the node lacks.
+    private func number(in value: JSONValue, of field: Field) -> String? {
+        guard case .string(let text) = value else { return nil }
+        guard case .reference = field.type else { return field.role == .seenStep ? numbers[text] : nil }
+        return numbers[text] ?? (ClerkWords.isNumber(text) ? text : nil)
     }
 
     /// Returns the name of a field; the path if the card has no such field.
@@ -64,6 +79,9 @@ package struct CardView {
 
     /// Returns each element of a set in a line of its own.
     private func lines(_ member: JSONValue.Member) -> HTML {
+        if let number = kind.field(path: member.name).flatMap({ number(in: member.value, of: $0) }) {
+            return ClerkWords(words.visit).link(toRecord: number)
+        }
         guard case .array(let elements) = member.value, elements.count > 1 else {
             return "\(text(member.value, at: member.name))"
         }

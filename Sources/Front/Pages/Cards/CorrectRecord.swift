@@ -65,9 +65,9 @@ struct CorrectRecord: Page {
     private func correct(_ draft: CardDraft, _ stored: JSONValue) async throws(ProblemAnswer) -> PageReply {
         let visit = draft.visit
         do throws(ProblemAnswer) {
-            let change = RecordChange(draft: try await draft.withReferences(), stored: stored)
+            let change = RecordChange(draft: draft, stored: stored)
             let (changes, reason) = try Self.checked(change)
-            if try await isOutdated(change, changes) { return leave(RecordChange(draft: draft, stored: stored)) }
+            if try await isOutdated(change, changes) { return leave(change) }
             let _: AcknowledgementAnswer = try await visit.node.ask(
                 .correctRecord, names: ["number": visit.name("number")],
                 query: ReadingReasons.shared.query(ofActOn: .correctRecord, visit, purpose: Self.title),

@@ -13,13 +13,7 @@ struct LiveCheck {
     ///
     /// Before the first full check, fields without a text get no remarks, because the clerk has not reached them yet.
     func reply() async throws(ProblemAnswer) -> PageReply {
-        // To resolve a number, the node shows a record, which it journals. That waits until the officer asks.
-        let numbers = draft.recordNumbers
-        var checked = draft
-        for field in numbers { checked.typed[field.path] = "" }
-        let problems = try await checked.check().filter { problem in
-            !numbers.contains { $0.path == problem.field } && isShown(problem)
-        }
+        let problems = try await draft.check().filter(isShown)
         let words = FieldWords(edition: draft.edition, visit: draft.visit)
         var remarks = CardRemarks(problems, kind: draft.kind, words: words)
         remarks.offers = draft.offers(for: problems)

@@ -67,7 +67,7 @@ struct NewCard: Page {
 
     private func checked(_ draft: CardDraft) async -> CardPage {
         do throws(ProblemAnswer) {
-            return CardPage(draft: draft, problems: try await draft.withReferences().check())
+            return CardPage(draft: draft, problems: try await draft.check())
         } catch {
             return CardPage(draft: draft, trouble: error)
         }
@@ -103,7 +103,7 @@ struct NewCard: Page {
             return leave(page)
         }
         do throws(ProblemAnswer) {
-            let answer = try await draft.withReferences().register(.new)
+            let answer = try await draft.register(.new)
             CardMemory.shared.keep(draft.typed, of: draft.kind, for: draft.visit.visitor.login)
             draft.visit.unsent.removeSent(draft)
             return .redirect(RegisteredCard.address(answer, of: draft))

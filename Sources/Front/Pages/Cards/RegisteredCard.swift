@@ -62,7 +62,7 @@ struct RegisteredCard: Page {
         let words = FieldWords(edition: draft.edition, visit: visit)
         let lines = problems.map { problem -> HTML in
             let name = draft.kind.field(path: problem.field).map(words.name) ?? ""
-            let text = CardRemarks.sentence(problem.message) + " " + CardRemarks.sentence(problem.remedy)
+            let text = PlainWords(visit, about: [draft.kind.code]).sentences(of: problem)
             return "<p class=\"remark warn\"><b>\(name)</b> \(text) <code>\(problem.code)</code></p>"
         }
         return "<h2 class=\"after\">\(visit(Self.notes))</h2>\(lines)"

@@ -25,7 +25,9 @@ struct ClerkWords {
 
     func view(of record: RecordAnswer) -> CardView? {
         let edition = edition(of: record.kind)
-        return edition.kind(record.kind).map { CardView($0, edition: edition, visit: visit, fields: record.fields) }
+        return edition.kind(record.kind).map {
+            CardView($0, edition: edition, visit: visit, fields: record.fields, references: record.references)
+        }
     }
 
     func kind(_ code: String) -> String {
@@ -89,6 +91,12 @@ struct ClerkWords {
     func address(ofRecord number: String, act: String = "") -> String {
         let path = "records/" + PercentCoding.encode(number, keepSlashes: true)
         return visit.link(act.isEmpty ? path : path + "/" + act)
+    }
+
+    /// Returns true for a confirmed or provisional number, and false for a name, `SENDER/DOCUMENT`.
+    static func isNumber(_ text: String) -> Bool {
+        let parts = text.split(separator: "/")
+        return parts.count == 4 || parts.count == 2 && parts[0].count == 4 && parts.allSatisfy { UInt32($0) != nil }
     }
 
     /// Returns a record's number, as a link if the officer may open records.

@@ -1,15 +1,15 @@
 import Contract
 import Law
 
-/// List of fields for which two documents gave different values, without knowing of each other.
-struct DiscrepancyList: Page {
-    let path = "discrepancies"
-    let operations: [Contract.Operation] = [.listDiscrepancies]
-    let menu: MenuEntry? = MenuEntry(title, place: 50)
+/// Part of `FindingList` with the fields for which two documents gave different values, without knowing of each other.
+struct DiscrepancyList {
+    /// Value of `of` in the address.
+    static let part = "discrepancies"
+    static let address = "findings?of=" + part
 
     private static let lines = 50
 
-    func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
+    func show(_ visit: Visit, below head: HTML) async throws(ProblemAnswer) -> PageReply {
         let reasons = ReadingReasons.shared
         guard var query = reasons.query(for: .listDiscrepancies, visit, purpose: Self.title) else {
             return ReasonsForm(visit: visit).reply()
@@ -23,11 +23,10 @@ struct DiscrepancyList: Page {
         let none: HTML = "<p>\(visit(Self.none))</p>"
         let list = rows.isEmpty ? none : table(rows, words)
         let next = page.next.map { nextPage($0, visit) } ?? .empty
-        let head = words.head(title, below: rows.isEmpty ? .empty : "<p>\(visit(Self.meaning))</p>")
-        return .page(title: title, "\(head)<div class=\"wide\"><div class=\"panel\">\(list)\(next)</div></div>")
+        let meaning: HTML = "<p>\(visit(Self.meaning))</p>"
+        let panel: HTML = "<div class=\"panel\">\(meaning, if: !rows.isEmpty)\(list)\(next)</div>"
+        return .page(title: title, "\(head)<div class=\"wide\">\(panel)</div>")
     }
-
-    func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { ReasonsForm(visit: visit).take() }
 
     private func table(_ rows: [HTML], _ words: ClerkWords) -> HTML {
         let columns = [Self.record, Self.field, Self.values, Self.act]
@@ -52,7 +51,7 @@ struct DiscrepancyList: Page {
     }
 
     private func nextPage(_ after: String, _ visit: Visit) -> HTML {
-        let address = visit.link(ClerkWords.path(path, ["after": after]))
+        let address = visit.link(ClerkWords.path("findings", ["of": Self.part, "after": after]))
         return "<p class=\"note\"><a href=\"\(address)\">\(visit(Self.more))</a></p>"
     }
 

@@ -50,7 +50,7 @@ struct DiscrepancyPage: Page {
         let words = ClerkWords(visit)
         let title = visit(Self.isDecided)
         let record = words.link(toRecord: visit.name("number"))
-        let list: HTML = "<a href=\"\(visit.link("discrepancies"))\">\(visit(DiscrepancyList.title))</a>"
+        let list: HTML = "<a href=\"\(visit.link(DiscrepancyList.address))\">\(visit(DiscrepancyList.title))</a>"
         let text: HTML = "<p>\(visit(Self.seeHistory)) \(record)</p><p class=\"note\">\(list)</p>"
         return .page(title: title, "\(words.head(title))<div class=\"wide\"><div class=\"panel\">\(text)</div></div>")
     }

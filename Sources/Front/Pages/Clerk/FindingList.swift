@@ -1,7 +1,7 @@
 import Contract
 import Law
 
-/// List of records that break a rule, and of cards that are missing or overdue.
+/// Page of everything that is doubtful about records: broken rules, missing or overdue cards, and discrepancies.
 struct FindingList: Page {
     let path = "findings"
     let operations: [Contract.Operation] = [.listFindings, .listReconciliation]
@@ -14,36 +14,48 @@ struct FindingList: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let words = ClerkWords(visit)
-        let isOfMissing = visit.query["of"] == Self.missing
+        let (title, part) = (visit(Self.title), visit.query["of"] ?? "")
+        if part == DiscrepancyList.part {
+            return try await DiscrepancyList().show(visit, below: words.head(title, below: tabs(part, visit)))
+        }
         let skipped = max(0, visit.query["skip"].flatMap { Int($0) } ?? 0)
         // The additional line shows whether there is a further page.
         var query = ["open": "true", "limit": String(Self.lines + 1)]
         if skipped > 0 { query["skip"] = String(skipped) }
         for name in ["body", "code", "kind", "territory"] { query[name] = visit.query[name] }
-        let title = visit(Self.title)
-        let head = words.head(title, below: tabs(isOfMissing, visit))
+        let (found, isHeld) = try await findings(
+            part == Self.missing ? .listReconciliation : .listFindings, query, visit)
+        let links = ListPart(first: skipped, count: found.count, most: Self.lines, words: words)
+        let list = content(Array(found.prefix(Self.lines)), links, isHeld: isHeld, words)
+        let head = words.head(title, below: tabs(isHeld ? "" : part, visit))
+        let held: HTML = "<div class=\"panel\"><p class=\"remark warn\">\(visit(Self.noLine))</p></div>"
+        return .page(title: title, "\(head)<div class=\"wide\">\(held, if: isHeld)\(words.closedRecords)\(list)</div>")
+    }
+
+    func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { ReasonsForm(visit: visit).take() }
+
+    /// Asks the centre. Working without a line is normal, and the territory then lists the findings that it holds.
+    private func findings(
+        _ operation: Contract.Operation, _ query: [String: String], _ visit: Visit
+    ) async throws(ProblemAnswer) -> (found: [FindingAnswer], isHeld: Bool) {
         do throws(ProblemAnswer) {
-            let found: [FindingAnswer] = try await visit.node.list(
-                isOfMissing ? .listReconciliation : .listFindings, query: query)
-            let part = ListPart(first: skipped, count: found.count, most: Self.lines, words: words)
-            let list = content(Array(found.prefix(Self.lines)), part, words)
-            return .page(title: title, "\(head)<div class=\"wide\">\(words.closedRecords)\(list)</div>")
+            return (try await visit.node.list(operation, query: query), false)
         } catch {
-            // Working without a line is normal. The centre judges the records again when the line is back.
             guard error.code == "no-line" else { throw error }
-            let text: HTML = "<div class=\"panel\"><p>\(visit(Self.noLine))</p></div>"
-            return .page(title: title, "\(head)<div class=\"wide\">\(text)</div>")
+            return (try await visit.node.list(.listFindings, query: query.merging(["held": "true"]) { $1 }), true)
         }
     }
 
-    private func tabs(_ isOfMissing: Bool, _ visit: Visit) -> HTML {
-        let isOfAllRules = visit.query["code"]?.isEmpty != false
-        let wrong = tab(Self.wrongRecords, path, isCurrent: !isOfMissing && isOfAllRules, visit)
+    private func tabs(_ part: String, _ visit: Visit) -> HTML {
+        let (isOfAllRules, isOfMissing) = (visit.query["code"]?.isEmpty != false, part == Self.missing)
+        let isOfValues = part == DiscrepancyList.part
+        let values = tab(DiscrepancyList.title, DiscrepancyList.address, isCurrent: isOfValues, visit)
+        let wrong = tab(Self.wrongRecords, path, isCurrent: !isOfMissing && !isOfValues && isOfAllRules, visit)
         let absent = tab(
             Self.missingCards, ClerkWords.path(path, ["of": Self.missing]), isCurrent: isOfMissing && isOfAllRules,
             visit)
         let punctuality = tab(Punctuality.title, Punctuality.address, isCurrent: false, visit)
-        return "<ul class=\"take\">\(wrong)\(absent)\(punctuality)</ul>"
+        return "<ul class=\"take\">\(wrong)\(absent)\(values, if: visit.may(.listDiscrepancies))\(punctuality)</ul>"
     }
 
     private func tab(_ label: Labels, _ path: String, isCurrent: Bool, _ visit: Visit) -> HTML {
@@ -52,9 +64,9 @@ struct FindingList: Page {
     }
 
     /// Returns a panel for each rule. Errors are first, then the rule with the oldest finding.
-    private func content(_ found: [FindingAnswer], _ part: ListPart, _ words: ClerkWords) -> HTML {
+    private func content(_ found: [FindingAnswer], _ part: ListPart, isHeld: Bool, _ words: ClerkWords) -> HTML {
         guard !found.isEmpty else {
-            return "<div class=\"panel\"><p>\(words.visit(Self.none))</p>\(part.links)</div>"
+            return "<div class=\"panel\"><p>\(words.visit(isHeld ? Self.noneHeld : Self.none))</p>\(part.links)</div>"
         }
         let groups = Dictionary(grouping: found, by: \.code).values.sorted { first, second in
             let (one, other) = (FindingGroup(first, words), FindingGroup(second, words))
@@ -73,10 +85,22 @@ struct FindingList: Page {
         ru: "Недостающие и просроченные карточки")
     private static let none = Labels(
         en: "There are no open findings.", kk: "Ашық ескертпе жоқ.", ru: "Открытых замечаний нет.")
+    private static let noneHeld = Labels(
+        en: "This node has received no open findings.", kk: "Бұл торапқа ашық ескертпе келген жоқ.",
+        ru: "На этот узел открытых замечаний не поступало.")
     private static let noLine = Labels(
-        en: "The centre finds them, and there is no connection to it now. Look again when the connection is back.",
-        kk: "Оларды орталық анықтайды, ал қазір онымен байланыс жоқ. Байланыс қалпына келгенде қайта қараңыз.",
-        ru: "Их находит центр, а связи с ним сейчас нет. Посмотрите снова, когда связь восстановится.")
+        en: """
+            There is no connection to the centre. These are the findings that it has sent before, missing cards \
+            included. Notes about single values are on the pages of their records.
+            """,
+        kk: """
+            Орталықпен байланыс жоқ. Мұнда ол бұрын жіберген ескертпелер, оның ішінде жетіспейтін карточкалар \
+            көрсетілген. Жекелеген мәндер туралы ескертулер жазбалардың беттерінде.
+            """,
+        ru: """
+            Связи с центром нет. Здесь замечания, которые он прислал раньше, в том числе о недостающих карточках. \
+            Предупреждения об отдельных значениях есть на страницах записей.
+            """)
 }
 
 /// Links to the neighbours of a page of findings.
@@ -128,30 +152,32 @@ private struct FindingGroup {
     /// - Parameter most: number of findings to show. A link leads to the others.
     func panel(most: Int) -> HTML {
         let rule = visit.catalogue.find(on: visit.today) { $0.rule(code) }
-        let message = rule.map { visit($0.message) } ?? findings.first?.message ?? ""
-        let remedy =
-            rule.map { HelpOnRule.named(visit($0.remedy), $0, visit.catalogue.edition(on: visit.today), visit) } ?? ""
+        let plain = PlainWords(visit, about: findings.prefix(1).map(\.kind) + (rule?.kinds ?? []))
+        let message = plain.sentence(rule.map { visit($0.message) } ?? findings.first?.message ?? "")
+        let remedy = plain.sentence(rule.map { visit($0.remedy) } ?? "")
         let severity = visit(isError ? Self.error : Self.warning)
-        let title: HTML = "<h2>\(CardRemarks.sentence(message))</h2>"
+        let title: HTML = "<h2>\(message)</h2>"
         let kind: HTML =
-            "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> \(CardRemarks.sentence(remedy)) "
+            "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> \(remedy) "
         let rows = findings.sorted { $0.days > $1.days }.prefix(most).map(row)
         let columns = [Self.record, Self.field, Self.other, Self.days]
         let table = words.table(message, columns, rows, hidesCaption: true)
         let text: HTML = "\(title)\(kind)<code>\(code)</code></p>"
-        return "<section class=\"panel part\">\(text)\(table)\(all, if: findings.count > most)</section>"
+        return "<section class=\"panel part\">\(text)\(table)\(all(message), if: findings.count > most)</section>"
     }
 
     /// Link to a page with all findings of the rule.
-    private var all: HTML {
+    private func all(_ message: String) -> HTML {
         // The position in the list of all rules means nothing in the list of one.
         let query = visit.query.merging(["code": code, "skip": ""]) { $1 }
         let address = visit.link(ClerkWords.path("findings", query))
-        return "<p class=\"note\"><a href=\"\(address)\">\(visit(Self.showAll)) \(code)</a></p>"
+        let about: HTML = "<span class=\"hidden\">: \(message)</span>"
+        return
+            "<p class=\"note\"><a href=\"\(address)\">\(visit(Self.showAll))\(about)</a></p>"
     }
 
     private func row(_ finding: FindingAnswer) -> HTML {
-        let kind: HTML = "<br><span class=\"hint\">\(finding.kind) \(words.kind(finding.kind))</span>"
+        let kind: HTML = "<br><span class=\"hint\">\(words.kind(finding.kind))</span>"
         let since: HTML = "<br><span class=\"hint\">\(visit(Self.since)) \(words.day(finding.raised))</span>"
         let record: HTML = "<th scope=\"row\">\(words.link(toRecord: finding.number))\(kind)</th>"
         let field = name(of: finding.field, in: finding.kind)
@@ -173,16 +199,14 @@ private struct FindingGroup {
     private func other(_ finding: FindingAnswer) -> HTML {
         let parts = finding.other.split(separator: "/", maxSplits: 1).map(String.init)
         guard parts.count == 2 else { return "–" }
-        // Some findings name the other record by its confirmed number.
-        let isNumber = parts[0].count == 4 && parts.allSatisfy { $0.utf8.allSatisfy { (48...57).contains($0) } }
-        if isNumber { return words.link(toRecord: finding.other) }
+        if ClerkWords.isNumber(finding.other) { return words.link(toRecord: finding.other) }
         guard visit.may(.listRecords), let address = RecordSearch.address(finding: parts[1], visit) else {
             return "\(finding.other)"
         }
         return "<a href=\"\(address)\">\(visit(Self.otherRecord))</a>"
     }
 
-    private static let showAll = Labels(en: "Show all:", kk: "Барлығын көрсету:", ru: "Показать все:")
+    private static let showAll = Labels(en: "Show all", kk: "Барлығын көрсету", ru: "Показать все")
     private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let warning = Labels(en: "Note", kk: "Ескерту", ru: "Внимание")
     private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")

@@ -154,7 +154,7 @@ struct RecordSheet {
         let address = words.address(ofRecord: record.provisional, act: "correct") + "#" + CardForm.id(finding.field)
         let link: HTML = "<a href=\"\(address)\">\(visit(Self.correct))</a>"
         let canCorrect = !isCancelled && visit.may(.correctRecord)
-        let text: HTML = "\(CardRemarks.sentence(finding.message)) \(link, if: canCorrect)"
+        let text: HTML = "\(PlainWords(visit, about: [record.kind]).sentence(finding.message)) \(link, if: canCorrect)"
         return "<p class=\"remark \(isError ? "bad" : "warn")\">\(text) <code>\(finding.code)</code></p>"
     }
 

@@ -63,7 +63,7 @@ extension DeskAnswer.Work {
         case .approvals: "approvals"
         case .lateProceedings: "proceedings?late=true&proceeding=" + Proceeding.own
         case .dueProceedings: "proceedings?proceeding=" + Proceeding.own
-        case .discrepancies: "discrepancies"
+        case .discrepancies: DiscrepancyList.address
         case .persons, .searchPairs: "conflicts"
         case .dividedPersons: "conflicts?divided=true"
         case .changedAccounts: "accounts/" + AccountListPage.allChanged

@@ -53,7 +53,7 @@ struct OpeningCard {
         let form = ReasonsForm(visit: visit)
         let given: HTML = LookForm.needs(.showRecord, visit).basis ? form.folded(Self.title, given: reasons) : .empty
         switch content {
-        case .values(let record): return sheet(record.fields, kind: record.kind) + given
+        case .values(let record): return sheet(record.fields, kind: record.kind, references: record.references) + given
         case .question: return "<div class=\"after-table\" id=\"\(Self.id)\">\(form.sheet(under: title))</div>"
         case .refused(let problem):
             return "<div class=\"panel after-table\">\(title)\(Refusal(problem, visit).reason)\(given)</div>"
@@ -64,10 +64,11 @@ struct OpeningCard {
         }
     }
 
-    private func sheet(_ fields: JSONValue, kind code: String) -> HTML {
+    private func sheet(_ fields: JSONValue, kind code: String, references: [RecordAnswer.Reference] = []) -> HTML {
         let edition = ProceedingWords(visit).edition(with: code)
         guard let kind = edition.kind(code) else { return .empty }
-        let sections = CardView(kind, edition: edition, visit: visit, fields: fields).sections(of: fields)
+        let sections = CardView(kind, edition: edition, visit: visit, fields: fields, references: references).sections(
+            of: fields)
         let heading: HTML = "<h2 class=\"after-table\" id=\"\(Self.id)\">\(visit(Self.title))</h2>"
         return "\(heading)<div class=\"sheet after-table\">\(sections)</div>"
     }

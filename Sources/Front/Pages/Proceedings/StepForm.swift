@@ -78,7 +78,6 @@ struct StepForm {
     /// Returns the request for the step.
     func request() async throws(ProblemAnswer) -> StepRequest {
         try draft.requireOneAnswer(of: fields)
-        let draft = try await draft.withReferences()
         let making = CardDocument(kind: draft.kind, edition: draft.edition, day: visit.today)
         let state = next.field.map { JSONValue.Member($0, .string(next.state)) }
         let members = [state].compactMap(\.self) + making.members(of: draft.typed, fields: fields)

@@ -12,7 +12,7 @@ struct HelpOnRules: Page {
         let rows: [HTML] = visit.catalogue.edition(on: visit.today).rules.map { rule in
             """
             <tr><th scope="row"><a href="\(visit.link("help/" + rule.code))">\(rule.code)</a></th>\
-            <td>\(CardRemarks.sentence(rule.message[visit.language]))</td></tr>
+            <td>\(PlainWords(visit, about: rule.kinds).sentence(visit(rule.message)))</td></tr>
             """
         }
         let content: HTML = """
@@ -41,9 +41,10 @@ struct HelpOnRule: Page {
         let kinds = rule.kinds.map { code in
             code + " " + (edition.kind(code)?.labels[visit.language] ?? "")
         }
+        let plain = PlainWords(visit, about: rule.kinds)
         let isError = rule.severity == .error
         var rows: [(Labels, String)] = [
-            (Self.remedy, CardRemarks.sentence(Self.named(rule.remedy[visit.language], rule, edition, visit))),
+            (Self.remedy, plain.sentence(visit(rule.remedy))),
             (Self.effect, visit(isError ? Self.refuses : Self.warns)),
             (Self.law, rule.basis == "A" ? visit(Self.assumed) : LawPlaces.text(rule.basis, in: visit.language)),
             (Self.cards, kinds.isEmpty ? visit(Self.allCards) : kinds.joined(separator: "; ")),
@@ -52,7 +53,7 @@ struct HelpOnRule: Page {
         let shown: [HTML] = rows.map { name, text in
             "<div class=\"row\"><dt class=\"name\">\(visit(name))</dt><dd class=\"answer\">\(text)</dd></div>"
         }
-        let message = CardRemarks.sentence(rule.message[visit.language])
+        let message = plain.sentence(visit(rule.message))
         let content: HTML = """
             <div class="head wide"><p class="over">\
             <a href="\(visit.link("help/rules"))">\(visit(HelpOnRules.title))</a> · \
@@ -60,20 +61,6 @@ struct HelpOnRule: Page {
             <div class="wide"><div class="sheet"><section><dl class="read">\(shown)</dl></section></div></div>
             """
         return .page(title: rule.code, content)
-    }
-
-    /// Replaces paths of fields by their names, as the forms show them.
-    static func named(_ text: String, _ rule: Rule, _ edition: Edition, _ visit: Visit) -> String {
-        let kinds = rule.kinds.isEmpty ? edition.kinds : rule.kinds.compactMap { edition.kind($0) }
-        let unknown = "«\(visit(FieldWords.notKnown))»"
-        let words = text.replacing("\"\(FieldWords.unknown)\"", with: unknown).split(separator: " ")
-        return words.map { word in
-            let path = word.trimmingMarks
-            // An English word, such as "region", can be a path by chance.
-            let isPath = path.contains("_") || path.contains(".") || visit.language != .en
-            guard isPath, let field = kinds.lazy.compactMap({ $0.field(path: path) }).first else { return String(word) }
-            return String(word).replacing(path, with: "«\(visit(field.labels).capitalizedFirst)»")
-        }.joined(separator: " ")
     }
 
     private static let remedy = Labels(en: "What to do", kk: "Не істеу керек", ru: "Что делать")

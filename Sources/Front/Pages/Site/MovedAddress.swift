@@ -7,6 +7,7 @@ struct MovedAddress: Page {
     /// `{form}`, and can have a query. The query of the request is appended.
     static let all: [MovedAddress] = [
         MovedAddress("missing", to: "due"), MovedAddress("punctuality", to: "due"),
+        MovedAddress("discrepancies", to: DiscrepancyList.address),
     ]
 
     let path: String

@@ -80,14 +80,17 @@ package struct ProblemText: Sendable {
 
     private static func nodeWords(_ problem: ProblemAnswer, in language: Language) -> HTML {
         let refusals: [HTML] = problem.problems.map { one in
-            let text = [one.message, one.remedy].map(CardRemarks.sentence).joined(separator: " ")
-            return "<li>\(text) <code>\(one.code)</code></li>"
+            let plain = edition.map { PlainWords($0, language).sentences(of: one) }
+            return "<li>\(plain ?? one.message + ". " + one.remedy) <code>\(one.code)</code></li>"
         }
         let details: [HTML] = details(of: problem).map { "\(language.sentence($0)) " }
         let code: HTML = "<code>\(problem.code)</code>"
         let note: HTML = "<p class=\"note\">\(details)\(code, if: ofOperator.contains(problem.code))</p>"
         return "\(note, if: !details.isEmpty)\("<ul>\(refusals)</ul>", if: !refusals.isEmpty)"
     }
+
+    /// Names of fields and cards for a problem that comes without a visit.
+    private static let edition = try? Catalogue.embedded().newest
 
     private static let toDesk = Labels(en: "To the first page", kk: "Бастапқы бетке", ru: "На главную страницу")
 

@@ -89,9 +89,9 @@ struct PageServer: Sendable {
         case ["sign-out"] where isPost: return await signOut(address, request)
         case [CheckPage.path] where !isPost:
             let node = PageNode(answering: answering, officer: nil, language: address.language)
-            let number = (address.query["number"] ?? "").trimmed
-            let content = await CheckPage.content(number: number, in: address.language, node: node)
-            return plain(CheckPage.title, content, address, request)
+            let page = CheckPage(query: address.query, language: address.language)
+            let (title, content) = await page.content(asking: node)
+            return plain(Labels(en: title, kk: title, ru: title), content, address, request)
         default: break
         }
         guard let session = await session(of: request) else {
@@ -132,7 +132,8 @@ struct PageServer: Sendable {
         case .page(let title, let content, let status):
             var frame = await frame(address, visit)
             frame.isIncomplete = asked.answers.areIncomplete.load(ordering: .relaxed)
-            return Response(frame.document(title: title, session.notice + content), status: status, to: request)
+            return Response(
+                frame.document(title: title, session.notice + content, status: status), status: status, to: request)
         }
     }
 
@@ -200,13 +201,15 @@ struct PageServer: Sendable {
         _ title: Labels, _ content: HTML, _ address: PageAddress, status: Int = 200, _ request: Request
     ) -> Response {
         let frame = Frame(language: address.language, address: address.rest, place: place)
-        return Response(frame.document(title: title[address.language], content), status: status, to: request)
+        return Response(
+            frame.document(title: title[address.language], content, status: status), status: status, to: request)
     }
 
     private func problem(_ problem: ProblemAnswer, _ language: Language, _ request: Request) -> Response {
         let frame = Frame(language: language, address: "", place: place)
         let document = frame.document(
-            title: ProblemText(problem).title[language], ProblemText.page(problem, in: language))
+            title: ProblemText(problem).title[language], ProblemText.page(problem, in: language), status: problem.status
+        )
         return Response(document, status: problem.status, to: request)
     }
 }

@@ -74,10 +74,15 @@ struct OwnRecord {
             card.first(field.number).map { edition.words(for: $0, of: field, on: card, in: language) }
         }
         let sender = record.documents[0].entry.sender
+        // A card that an officer typed has the code of the office as sender and as unit.
+        let isOfOffice = sender == AuthorName.centre.place || edition.region(sender) != nil
+        let office = [OfficialPaper.anyOffice, edition.region(sender)?.labels].compactMap { $0?[language] }
+        let body = isOfOffice ? office.joined(separator: ", ") : sender
+        let unit = text("sender_unit").flatMap { $0 == sender ? nil : $0 }
         return AnswerSheet.Record(
             number: record.confirmed.map { ConfirmedNumber($0).text } ?? record.provisional(of: record.documents[0]),
             kind: kind.labels[language], day: accounted,
-            sender: text("sender_unit").map { "\($0) (\(sender))" } ?? sender, ground: ground ?? "",
+            sender: unit.map { "\($0) (\(body))" } ?? body, ground: ground ?? "",
             fields: facts + own, others: others.count)
     }
 

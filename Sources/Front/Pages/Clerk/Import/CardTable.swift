@@ -57,7 +57,7 @@ struct RefusedTable {
             // Cells that belong to no column stay together, so that no value gets into a wrong column.
             let cells = values.isEmpty ? [Self.plain(row)] : columns.map { texts[$0] ?? "" }
             let problems = row.problems.map { problem in
-                let text = CardRemarks.sentence(problem.message) + " " + CardRemarks.sentence(problem.remedy)
+                let text = PlainWords(visit).sentences(of: problem)
                 return [problem.code, heading(of: problem.field), text].filter { !$0.isEmpty }.joined(separator: " ")
             }
             let place = visit(Self.line) + " " + visit(row.source.words)

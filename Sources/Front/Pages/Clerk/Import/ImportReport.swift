@@ -126,8 +126,7 @@ extension ImportReport {
         guard groups.count > 1 || problems.count > 3 else { return .empty }
         let sorted = groups.sorted { ($1.value.count, $0.key.code) < ($0.value.count, $1.key.code) }
         let lines = sorted.prefix(Self.reasonsMost).map { reason, found -> HTML in
-            let texts = [found[0].message, found[0].remedy].map { CardRemarks.sentence(named($0)) }
-            let text = texts.joined(separator: " ")
+            let text = plain.sentences(of: found[0])
             let name: HTML = "<b>\(fieldName(reason.field))</b>"
             return "<li>\(visit.number(found.count)) × \(name) \(text) <code>\(reason.code)</code></li>"
         }
@@ -135,19 +134,7 @@ extension ImportReport {
         return "<section class=\"panel part\">\(title)<ul class=\"plain\">\(lines)</ul></section>"
     }
 
-    /// Returns a text with the names of fields in place of their paths.
-    private func named(_ text: String) -> String {
-        let words = text.split(separator: " ", omittingEmptySubsequences: false).map { word -> String in
-            let path = word.trimmingMarks
-            guard path.contains("_") || path.contains("."), let range = word.firstRange(of: path) else {
-                return String(word)
-            }
-            let name = fieldName(path)
-            return name == path
-                ? String(word) : "\(word[..<range.lowerBound])«\(name)»\(word[range.upperBound...])"
-        }
-        return words.joined(separator: " ")
-    }
+    private var plain: PlainWords { PlainWords(visit, about: [run.kind].compactMap(\.self)) }
 
     private func fieldName(_ path: String) -> String {
         let edition = visit.catalogue.edition(on: visit.today)
@@ -169,7 +156,7 @@ extension ImportReport {
     private func row(_ row: ImportFile.Row) -> HTML {
         let texts = row.problems.map { problem -> HTML in
             let name: HTML = "<b>\(fieldName(problem.field))</b>"
-            return "<li>\(name) \(CardRemarks.sentence(problem.message)) <code>\(problem.code)</code></li>"
+            return "<li>\(name) \(plain.sentence(problem.message)) <code>\(problem.code)</code></li>"
         }
         let address = visit.link(ClerkWords.path(visit.path, ["row": String(row.place)])) + "#repair"
         let line = visit(row.source.words)

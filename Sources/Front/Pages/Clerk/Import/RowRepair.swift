@@ -305,7 +305,7 @@ extension RowRepair {
     /// Reasons for a row that no form can show, with its text.
     private var hopeless: HTML {
         let reasons = row.problems.map { problem -> HTML in
-            let text = CardRemarks.sentence(problem.message) + " " + CardRemarks.sentence(problem.remedy)
+            let text = PlainWords(visit).sentences(of: problem)
             return "<p class=\"remark bad\">\(text) <code>\(problem.code)</code></p>"
         }
         let text = String(decoding: row.document.prefix(2000), as: UTF8.self)
