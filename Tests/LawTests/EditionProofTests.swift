@@ -157,17 +157,6 @@ import Testing
         #expect(try source.load().form("1-M")?.defect == nil, "the form is counted all the same")
     }
 
-    @Test mutating func aFormNamesItsSums() throws {
-        let sums = try #require(try source.load().form("12")).sums
-        #expect(sums.map(\.left) == [["F12.01"], ["F12.01"]] && sums.map(\.hasRest) == [false, true])
-        #expect(sums.first?.right == ["F12.02.14", "F12.02.16"])
-        try change("forms.json", #""F12.02.14","F12.02.16"]"#, to: #""F12.02.14","F12.02.17"]"#)
-        #expect(defects.map(\.reason) == ["the form has no indicator F12.02.17"])
-        #expect(try source.load().form("12")?.defect == nil, "the form is counted all the same")
-        try change("forms.json", #"["F12.01","=","F12.02.14","F12.02.17"]"#, to: #"["F12.01","F12.02.14"]"#)
-        #expect(defects.map(\.reason) == ["a sum has figures on both sides of one ="])
-    }
-
     @Test mutating func aRuleWithoutItsKazakhTextIsRefused() throws {
         try change("rules.json", "\"message\":[\"", to: "\"message\":[\"x\",\"\",\"")
         #expect(defects.contains { $0.file == "rules.json" && $0.place.hasPrefix("line ") })

@@ -272,8 +272,7 @@ struct ProceedingTests {
         }
     }
 
-    /// The Administrative Procedural and Process-Related Code gives private persons another term than Order 25. They
-    /// get only what is published.
+    /// The Administrative Procedural and Process-Related Code gives private persons another term than Order 25.
     @Test(
         arguments: [("STATE", "OFFENCE", 5, []), ("PRIVATE", "PERSON", 15, ["SR-06"])]
             as [(String, String, Int, [String])])
@@ -290,9 +289,6 @@ struct ProceedingTests {
         let state = try #require(proceeding.state(of: opening, after: [], in: edition))
         #expect(state.until == edition.terms.adding(workingDays: days, to: opening.accepted))
         #expect(state.grounds(in: edition, broken: []).map(\.code) == grounds)
-        let onlyPublished = try #require(proceeding.steps.compactMap(\.answer?.onlyPublished).first)
-        let context = ConditionContext(edition: edition, received: opening.accepted)
-        #expect(onlyPublished.holds(over: opening.values, in: context) == (requester == "PRIVATE"))
     }
 
     /// Order 25, paragraph 7. A request for copies of cards names no figure.

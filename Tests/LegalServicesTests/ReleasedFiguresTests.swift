@@ -1,94 +1,98 @@
 import Contract
 import Law
+import NodeBase
+import Reports
 import Testing
 
 @testable import LegalServices
 
-/// Tests of the figures in a released letter.
+/// Tests of the words of a request for figures, and of the figures in its letter.
 struct ReleasedFiguresTests {
+    private static func asked(
+        _ indicator: String = "1M.01", period: String = "2026", cut: String? = nil, _ language: Language = .en
+    ) throws -> AskedFigures {
+        try AskedFigures(indicator: indicator, period: period, cut: cut, in: Catalogue.embedded(), language: language)
+    }
+
     private static func figure(
         _ territory: String, _ value: JSONValue, period: String? = nil
     ) -> ReportRunAnswer.Figure {
-        ReportRunAnswer.Figure(
-            indicator: "ET.01.TERR", label: "Offences", unit: "OFFENCE", territory: territory, value: value,
-            period: period)
+        .init(indicator: "1M.01", label: "", unit: "OFFENCE", territory: territory, value: value, period: period)
     }
 
-    private static func part(_ territory: String, _ label: String, _ value: Int64) -> ReportRunAnswer.Part {
-        ReportRunAnswer.Part(figure: figure(territory, .integer(value)), cut: "severity", code: label, codeLabel: label)
+    private static func report(
+        _ figures: [ReportRunAnswer.Figure], _ parts: [ReportRunAnswer.Part] = [], period: String = "2026"
+    ) -> ReportRunAnswer {
+        ReportRunAnswer(
+            form: "1-M", name: "", period: period, edition: "2026-01-01", position: 1, moment: "", freshness: [],
+            figures: figures, parts: parts, checks: [])
     }
 
-    private static func released(
-        _ figures: [ReportRunAnswer.Figure], _ parts: [ReportRunAnswer.Part] = [], cut: String? = nil
-    ) -> ReleasedFigures {
-        let change = ReportRunAnswer.Placing.Change(
-            indicator: "ET.01.TERR", territory: "KZ-10", before: .integer(1), after: .integer(2))
-        let report = ReportRunAnswer(
-            form: "ET", name: "", period: "2026", edition: "2026-01-01", position: 1, moment: "", freshness: [],
-            figures: figures, parts: parts, checks: [],
-            placed: [.init(revision: 2, act: "41", date: "2027-02-01", note: "late cards", changes: [change])])
-        return ReleasedFigures(report: report, cut: cut)
+    @Test(
+        arguments: [
+            ("по статьям", "articles.code"), ("баптар бойынша", "articles.code"), ("by article", "articles.code"),
+            ("в разрезе статей и областей", "articles.code"), ("articles.code", "articles.code"),
+            ("по тяжести", "severity"), ("по населённым пунктам", "settlement"), ("по областям", nil),
+            ("territory", nil),
+        ] as [(String, String?)])
+    func aBreakdownIsFoundByItsWords(text: String, name: String?) throws {
+        #expect(try Self.asked(cut: text).cut?.name == name)
     }
 
-    private static func text(
-        _ figures: [ReportRunAnswer.Figure], _ parts: [ReportRunAnswer.Part] = [], cut: String? = nil
-    ) -> String {
-        released(figures, parts, cut: cut).text
+    @Test(arguments: ["по статусу", "eye_colour", "по статьям и тяжести"])
+    func anUnknownBreakdownIsRefusedWithTheNamesOfTheKnownOnes(text: String) throws {
+        let refusal = try #require(#expect(throws: NodeError.self) { try Self.asked(cut: text, .ru) })
+        #expect("\(refusal)".contains("Тяжесть") && !"\(refusal)".contains("articles.code"), "\(refusal)")
     }
 
-    @Test func eachNumberOfABreakdownNamesItsTerritory() {
-        let parts = [
-            Self.part("KZ", "minor", 7), Self.part("KZ", "grave", 5), Self.part("KZ-39", "minor", 4),
-            Self.part("KZ-39", "grave", 0),
-        ]
-        let whole = [Self.figure("KZ", .integer(12)), Self.figure("KZ-39", .integer(4))]
+    @Test func onlyABreakdownByCodesIsOnTheSite() throws {
+        #expect(try Self.asked(cut: "по статьям").isOnSite && Self.asked().isOnSite)
+        #expect(try !Self.asked(cut: "settlement").isOnSite && !Self.asked("1AD.01", cut: "body").isOnSite)
+        #expect(try !Self.asked("DI.01.ALL").isOnSite, "the form is not in the official schedule")
+    }
+
+    @Test func eachLineNamesItsTerritoryAndItsParts() throws {
+        let parts = [("KZ", "theft", Int64(7)), ("KZ", "fraud", 5), ("KZ-75", "theft", 1)].map {
+            ReportRunAnswer.Part(figure: Self.figure($0, .integer($2)), cut: "articles.code", code: "", codeLabel: $1)
+        }
+        let report = Self.report([Self.figure("KZ", .integer(12)), Self.figure("KZ-75", .integer(1))], parts)
         #expect(
-            Self.text(whole, parts, cut: "severity")
-                == "KZ, minor: 7; KZ, grave: 5; KZ-39, minor: 4; KZ-39, grave: 0")
-        #expect(Self.text(whole, parts) == "KZ: 12; KZ-39: 4")
-        #expect(Self.text(whole, parts, cut: "age") == "KZ: 12; KZ-39: 4", "the form has no such breakdown")
+            ReleasedFigures(report: report, asked: try Self.asked(cut: "by article")).text == """
+                Registered criminal offences (offence), 01.01.2026–31.12.2026. An offence with several articles counts \
+                once, under the gravest one.
+                The whole country: 12 (theft: 7; fraud: 5)
+                Almaty: 1 (theft: 1)
+                """)
+        #expect(ReleasedFigures(report: report, asked: try Self.asked()).text.hasSuffix(": 12\nAlmaty: 1"))
     }
 
-    @Test func theLetterNamesFigureUnitAndPeriod() {
-        let released = Self.released([Self.figure("KZ", .integer(12))])
-        let unit = Labels(en: "offence", kk: "құқық бұзушылық", ru: "правонарушение")
-        #expect(released.head(in: .ru, unit: unit) == "Offences (правонарушение), 2026.")
+    @Test func aSettlementHasItsBandInTheTextAndNoNumberForPrograms() throws {
+        let band = ReportRunAnswer.Part(
+            figure: Self.figure("KZ", .integer(10)), cut: "settlement", code: "1519422", codeLabel: "Semey")
+        let report = Self.report([Self.figure("KZ", .integer(30)), Self.figure("KZ-10", .integer(30))], [band])
+        let released = ReleasedFigures(report: report, asked: try Self.asked(cut: "settlement"))
+        #expect(released.text.hasSuffix("country: 30\nAbai Region: 30 (Semey: 10–19)"))
+        #expect(released.content.parts.isEmpty)
     }
 
-    @Test func eachNumberOfSeveralPeriodsNamesItsPeriod() {
-        let figures = [
-            Self.figure("KZ", .integer(12), period: "2025"), Self.figure("KZ", .number("1.5"), period: "2026"),
-            Self.figure("KZ-39", .null, period: "2026"),
-        ]
-        #expect(Self.text(figures) == "KZ, 2025: 12; KZ, 2026: 1.5; KZ-39, 2026: –")
+    @Test func eachNumberOfSeveralPeriodsNamesItsPeriod() throws {
+        let figures = [Self.figure("KZ", .number("1.5"), period: "2025"), Self.figure("KZ", .null, period: "2026")]
+        let released = ReleasedFigures(
+            report: Self.report(figures, period: "2025,2026"), asked: try Self.asked(period: "2025,2026", .ru))
+        #expect(released.text.hasSuffix("01.01.2025–31.12.2025: 1,5\nВся страна, 01.01.2026–31.12.2026: –"))
     }
 
-    @Test func aLetterSaysWhatTheFiguresLack() {
-        var report = Self.released([Self.figure("KZ", .integer(12))]).report
-        func gaps() -> [String] { ReleasedFigures(report: report, cut: nil).gaps(in: .ru) }
-        #expect(gaps().isEmpty)
+    @Test func aLetterSaysWhatTheFiguresLackAndThatPersonsAreRounded() throws {
+        var report = Self.report([Self.figure("KZ", .integer(10))])
+        func text(_ indicator: String) throws -> String {
+            ReleasedFigures(report: report, asked: try Self.asked(indicator, .ru)).text
+        }
+        #expect(try text("F11.01").contains("округлены") && !text("1M.01").contains("округлены"))
         report.missing = [
             .init(code: "KZ-10", name: "область Абай", territory: "KZ-10"),
             .init(code: "COURT-75", name: "суд", territory: "KZ-75"),
         ]
         report.unfinished = ["2026"]
-        #expect(gaps().count == 2 && gaps()[0].contains("предварительные"))
-        #expect(gaps()[1].hasSuffix(": область Абай."))
-    }
-
-    /// The public site hides KZ-15 beside the small count of KZ-10. A letter with KZ-15 would give KZ-10 away.
-    @Test func aPrivateRequesterGetsTheAddressOfTheTableAndNoNumber() {
-        let figures = [
-            Self.figure("KZ", .integer(22)), Self.figure("KZ-10", .integer(2)), Self.figure("KZ-15", .integer(20)),
-        ]
-        let released = Self.released(figures, [Self.part("KZ", "minor", 20)], cut: "severity").withoutNumbers
-        #expect(released.figures.isEmpty && released.parts.isEmpty && released.checks.isEmpty)
-        #expect(released.placed.count == 1 && released.placed.allSatisfy { $0.changes.isEmpty })
-        let address = "http://qamqor.gov.kz/ (1-M, 2026-11)"
-        for language in Language.allCases {
-            let unpublished = ReleasedFigures.place(nil)[language]
-            #expect(ReleasedFigures.place(address)[language].contains(": \(address). "))
-            #expect(!unpublished.contains("http") && unpublished.contains("5"), "the letter says why")
-        }
+        #expect(try text("1M.01").contains("предварительные") && text("1M.01").contains(": область Абай."))
     }
 }

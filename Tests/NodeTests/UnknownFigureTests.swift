@@ -47,15 +47,4 @@ struct UnknownFigureTests {
         #expect(row?.placed == today.text && row?.isLate == false)
         try await centre.close()
     }
-
-    /// The whole figure would be an answer to another question.
-    @Test func aRequestForAnUnknownBreakdownReleasesNothing() async throws {
-        let centre = try await BadPeerTests.Centre()
-        let reports = try #require(centre.node as? CentreService).reports
-        let question = ReportQuestion(form: "1-M", period: "2026-Q1", indicator: "1M.01")
-        for known in ["severity", "territory", nil] { try reports.check(question, cut: known) }
-        let refusal = #expect(throws: NodeError.self) { try reports.check(question, cut: "eye_colour") }
-        #expect(refusal?.sentence.contains("eye_colour") == true && refusal?.remedy.contains("severity") == true)
-        try await centre.close()
-    }
 }

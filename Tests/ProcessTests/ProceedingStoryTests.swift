@@ -39,10 +39,10 @@ extension ProcessTests {
             let journal = try cluster.centre.json(["journal", "show", "--action", "request.released"]).list
             #expect(journal.count == 2, "each answer has its own line: \(journal)")
 
-            let unclear = try desk.open("RQ-1", ["asked_period": "03.2026", "letter_no": "4-12/119"])
+            let unclear = try desk.open("RQ-1", ["asked_period": "весна 2026", "letter_no": "4-12/119"])
             try desk.done(unclear, "outcome=ANSWERED", "overruled=Court decision 2-114")
             try untilTrue("the period is refused") {
-                try desk.answer(unclear).errors.contains("03.2026 is not a period")
+                try desk.answer(unclear).errors.contains("весна 2026 is not a period")
             }
             let after = try cluster.centre.json(["journal", "show", "--action", "request.released"]).list
             #expect(after.count == 2, "the journal names a release that did not happen: \(after)")
@@ -50,8 +50,8 @@ extension ProcessTests {
             let own = ["requester": "PRIVATE", "asked_period": Today.quarter, "letter_no": "4-12/120"]
             let question = try desk.open("RQ-1", own)
             try desk.done(question, "outcome=ANSWERED")
-            try untilTrue("a private person gets no figure that is not published") {
-                try desk.answer(question).output.contains("not published")
+            try untilTrue("a private person gets the figures of a period that is not published") {
+                try desk.answer(question).output.contains("The whole country: 0")
             }
         }
 

@@ -49,6 +49,11 @@ package struct FiledReports: Hashable, Sendable {
     /// Returns the revisions, oldest first; none if the form was never filed for the period.
     package func revisions(form: String, period: String) -> [Revision] { held[form + "/" + period] ?? [] }
 
+    /// Returns the periods for which a form is filed, in the order of their texts.
+    package func periods(of form: String) -> [String] {
+        held.values.compactMap(\.first?.report).filter { $0.form == form }.map(\.period).sorted()
+    }
+
     /// Returns true if the report breaks rule V906: filed figures can change only with a note.
     package func lacksNote(_ report: FiledReport) -> Bool {
         guard let last = revisions(form: report.form, period: report.period).last else { return false }

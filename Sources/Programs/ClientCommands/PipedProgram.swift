@@ -31,18 +31,3 @@ enum PipedProgram {
         }
     }
 }
-
-/// Solver of linear problems: the program `glpsol` of Debian's package `glpk-utils`.
-enum LinearSolver {
-    static let program = "/usr/bin/glpsol"
-
-    static var isInstalled: Bool { FileManager.default.isExecutableFile(atPath: program) }
-
-    /// Returns what `glpsol` prints about a problem in its own format; nil if it is missing, fails or takes too long.
-    static func solution(of problem: String) -> String? {
-        guard isInstalled else { return nil }
-        let arguments = ["--kill-after=5", "20", program, "--glp", "/dev/stdin", "--write", "/dev/stdout"]
-        let printed = PipedProgram.output(of: "/usr/bin/timeout", arguments, reading: problem)
-        return printed.map { String(decoding: $0, as: UTF8.self) }
-    }
-}

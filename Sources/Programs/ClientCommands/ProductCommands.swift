@@ -19,9 +19,9 @@ struct ProductBuild: Command {
         discussion: """
             Any web server can serve the directory, so no node answers strangers. The list of persons whom the law \
             makes public is always written: with --watch, a withdrawn name leaves the files within a minute. Of the \
-            forms that you name, only placed periods are written. Counts below 5 are hidden, and so are numbers that \
-            would give them away: fewer if the package glpk-utils is installed. If the figures of a placed period \
-            have changed, the command deletes its files until its revision is placed.
+            forms that you name, each placed period gets a page, and so does each region and offence. Counts of events \
+            are exact, and counts of persons are rounded to multiples of 5. If the figures of a placed period have \
+            changed, the command deletes its files until its revision is placed.
 
               esep product build --form 1-M --form DTP-1 --to /srv/web --watch --data centre
             """)
@@ -46,10 +46,10 @@ struct ProductBuild: Command {
     func execute() async throws {
         let directory = URL(fileURLWithPath: absolute(to), isDirectory: true)
         let program = try embeddedCatalogue()
-        var counts: OpenCounts?
+        var stamp: OpenPersons.Stamp?
         repeat {
             do {
-                try await build(into: directory, program, &counts)
+                try await build(into: directory, program, &stamp)
             } catch let problem as ProblemAnswer where watch {
                 // A node that restarts must not end the watch. The files stay as they are.
                 Console.complain(ProblemText.text(problem))
@@ -65,8 +65,8 @@ struct ProductBuild: Command {
         } while watch
     }
 
-    /// - Parameter counts: those of the site that this command wrote last; nil before the first one.
-    private func build(into directory: URL, _ program: Catalogue, _ counts: inout OpenCounts?) async throws {
+    /// - Parameter stamp: that of the site that this command wrote last; nil before the first one.
+    private func build(into directory: URL, _ program: Catalogue, _ stamp: inout OpenPersons.Stamp?) async throws {
         let now = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
         // Withdrawn names must leave the files whatever happens to the figures.
         let persons = try await connection.withClient { client in
@@ -74,58 +74,39 @@ struct ProductBuild: Command {
         }
         let folder = SiteFolder(directory)
         var written = try folder.write(persons.files.map { ($0.path, $0.bytes) })
-        if let counts, counts.isWritten(at: persons.position, now) { return }
+        if let stamp, stamp == persons.stamp { return }
         let catalogue = try await Self.editions(connection)
         if let unknown = form.first(where: { key in !catalogue.editions.contains { $0.form(key) != nil } }) {
             throw Failure(
                 "There is no form \(unknown). Only the list of persons was written.",
                 remedy: "Use one of \(catalogue.all(\.forms, by: \.key).map(\.key).joined(separator: ", ")).", exit: 64)
         }
-        // Readers have the pages of forms that an earlier command named.
-        let former = try folder.names().filter { name in
-            !form.isEmpty && !form.contains(name) && catalogue.editions.contains { $0.form(name) != nil }
-        }
-        let known = try counts ?? Self.counts(of: folder)
-        let site = try await site(catalogue, now, known, former)
-        counts = site.counts
+        let site = try await site(catalogue, now)
         written += try folder.write(site.files.map { ($0.path, $0.bytes) })
         let files = persons.files + site.files
-        var deleted = 0
+        var deleted = try folder.delete(in: site.wholeFolders, except: Set(site.files.map(\.path)))
         for refusal in site.refusals {
             deleted += try folder.delete(refusal.period, of: refusal.form)
             Console.complain("\(refusal.form) \(refusal.period) is not published: \(refusal.reason).")
         }
-        counts?.noteWritten(at: persons.position, now)
+        stamp = persons.stamp
         guard !watch || written + deleted > 0 else { return }
         let end = deleted == 0 ? "" : ", \(deleted) others deleted"
         Console.say("\(files.count) files in \(to), \(written) of them changed" + end)
-        let (all, hidden, small) = site.counts.extent
-        guard all > 0 else { return }
-        let seconds = (site.counts.duration / .milliseconds(100)).rounded() / 10
-        Console.say(
+        guard !site.unnamedForms.isEmpty else { return }
+        Console.complain(
             """
-            \(hidden) of \(all) numbers are hidden: \(small) are below 5, and \(hidden - small) would give one of them \
-            away. This took \(seconds) s to decide.
+            These forms are placed, so letters can refer to this site for them, but they were not written: \
+            \(site.unnamedForms.joined(separator: ", ")). Name them with --form.
             """)
     }
 
-    /// Returns the decisions about the pages of the directory, which readers have.
-    private static func counts(of folder: SiteFolder) throws -> OpenCounts {
-        let solver: @Sendable (String) -> String? = { LinearSolver.solution(of: $0) }
-        if let record = try folder.read(OpenCounts.file), let counts = OpenCounts(record: record, solver: solver) {
-            return counts
-        }
-        return OpenCounts(pages: try folder.figures(), solver: solver)
-    }
-
-    private func site(
-        _ catalogue: Catalogue, _ now: UInt64, _ counts: OpenCounts, _ former: [String]
-    ) async throws -> OpenSite {
+    private func site(_ catalogue: Catalogue, _ now: UInt64) async throws -> OpenSite {
         do {
             return try await connection.withClient { client in
                 try await OpenSite(
-                    forms: form, former: former, terms: OpenTerms(contact: contact, licence: licence),
-                    node: AskingClient(client: client), catalogue: catalogue, now: now, counts: counts)
+                    forms: form, terms: OpenTerms(contact: contact, licence: licence),
+                    node: AskingClient(client: client), catalogue: catalogue, now: now)
             }
         } catch let problem as ProblemAnswer where [401, 403].contains(problem.status) {
             // Without the right, nobody would notice that the published figures are outdated.

@@ -12,9 +12,6 @@ package struct SiteFolder {
         self.directory = directory
     }
 
-    /// Names beside the English pages. Each form that has or had pages has a folder there.
-    package func names() throws -> [String] { try names(in: Language.en.rawValue) }
-
     /// Returns nothing if there is no such folder. One that cannot be read can have pages, so it is an error.
     private func names(in path: String) throws -> [String] {
         let folder = directory.appendingPathComponent(path).path
@@ -31,29 +28,6 @@ package struct SiteFolder {
         }
     }
 
-    /// Returns the JSON file of each page, in English.
-    package func figures() throws -> [[UInt8]] {
-        try names().flatMap { form -> [[UInt8]] in
-            let path = Language.en.rawValue + "/" + form
-            // Other files of a page have longer endings, such as `2026-11.parts.jsonstat.json`.
-            let own = try names(in: path).filter { $0.hasSuffix(".json") && $0.split(separator: ".").count == 2 }
-            return try own.compactMap { try read(path + "/" + $0) }
-        }
-    }
-
-    /// Returns the bytes of a file; nil if there is none.
-    package func read(_ path: String) throws -> [UInt8]? {
-        let url = directory.appendingPathComponent(path)
-        guard FileManager.default.fileExists(atPath: url.path) else { return nil }
-        do {
-            return Array(try Data(contentsOf: url))
-        } catch {
-            throw Failure(
-                "\(url.path) cannot be read: \(error.localizedDescription)",
-                remedy: "Change the rights of the file, and repeat the command.")
-        }
-    }
-
     /// Writes each file at once as a whole, so that a web server never sends half of it.
     ///
     /// - Returns: the number of files that had other bytes.
@@ -65,11 +39,22 @@ package struct SiteFolder {
     ///
     /// - Returns: the number of deleted files.
     package func delete(_ period: String, of form: String) throws -> Int {
+        let folders = Language.allCases.map { $0.rawValue + "/" + form }
+        return try delete(in: folders) { _, name in name.hasPrefix(period + ".") }
+    }
+
+    /// Deletes the files of some folders, except those with these paths.
+    ///
+    /// - Returns: the number of deleted files.
+    package func delete(in folders: [String], except kept: Set<String>) throws -> Int {
+        try delete(in: folders) { folder, name in !kept.contains(folder + "/" + name) }
+    }
+
+    private func delete(in folders: [String], where isOutdated: (String, String) -> Bool) throws -> Int {
         var deleted = 0
-        for language in Language.allCases {
-            let folder = directory.appendingPathComponent(language.rawValue).appendingPathComponent(form)
-            for name in try names(in: language.rawValue + "/" + form) where name.hasPrefix(period + ".") {
-                let url = folder.appendingPathComponent(name)
+        for folder in folders {
+            for name in try names(in: folder) where isOutdated(folder, name) {
+                let url = directory.appendingPathComponent(folder).appendingPathComponent(name)
                 do {
                     try FileManager.default.removeItem(at: url)
                 } catch {

@@ -15,6 +15,8 @@ struct CountedNode: Asking {
     /// Only period with these checks; nil if all have them.
     var checkedPeriod: String?
     var isPlaced = true
+    /// False for a node of a release that neither lists placed periods nor rounds figures.
+    var listsPlaced = true
     /// Day of the act that placed each period.
     var placedOn = "2026-12-04"
     /// Filings after the first one.
@@ -50,10 +52,13 @@ struct CountedNode: Asking {
         case .listDueReports: return .values(due)
         case .listReports:
             return .values(
-                edition.forms.map {
-                    ReportFormAnswer(
-                        form: $0.key, name: $0.labels.en, frequency: "month", dueDay: $0.dueDay.map { UInt64($0) },
-                        lacks: $0.lacks?.en)
+                edition.forms.map { form in
+                    var answer = ReportFormAnswer(
+                        form: form.key, name: form.labels.en, frequency: "month",
+                        dueDay: form.dueDay.map { UInt64($0) },
+                        lacks: form.lacks?.en)
+                    if listsPlaced { answer.placed = due.filter { $0.form == form.key && isPlaced }.map(\.period) }
+                    return answer
                 })
         default: throw .invalid("This node does not answer \(operation.id).")
         }
@@ -160,12 +165,8 @@ extension CountedNode {
     }
 
     /// Returns the public site of the forms, on 20 December 2026.
-    func site(
-        _ forms: [String] = ["1-M"], former: [String] = [], counts: OpenCounts = OpenCounts()
-    ) async throws(ProblemAnswer) -> OpenSite {
-        try await OpenSite(
-            forms: forms, former: former, node: self, catalogue: Catalogue(editions: [edition]),
-            now: 1_797_750_000_000, counts: counts)
+    func site(_ forms: [String] = ["1-M"]) async throws(ProblemAnswer) -> OpenSite {
+        try await OpenSite(forms: forms, node: self, catalogue: Catalogue(editions: [edition]), now: 1_797_750_000_000)
     }
 
     /// Returns the node with periods of a form in the list of due days.

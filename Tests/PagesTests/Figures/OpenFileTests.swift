@@ -9,7 +9,7 @@ import Testing
 struct OpenFileTests {
     static let edition = Result { try Catalogue.embedded().newest }
 
-    /// Returns the files of a site with hidden figures, by their paths.
+    /// Returns the files of a site, by their paths.
     static func site(
         _ terms: OpenTerms = OpenTerms(), gaps: [ReportRunAnswer.MissingSource] = []
     ) async throws -> [String: [UInt8]] {
@@ -22,7 +22,7 @@ struct OpenFileTests {
         return Dictionary(site.files.map { ($0.path, $0.bytes) }, uniquingKeysWith: { first, _ in first })
     }
 
-    /// Returns the figures of a CSV file by indicator, territory, breakdown and code. A hidden figure is empty.
+    /// Returns the figures of a CSV file by indicator, territory, breakdown and code. An unknown figure is empty.
     static func figures(in csv: [UInt8]?) throws -> [[String]: String] {
         let rows = String(decoding: try #require(csv), as: UTF8.self).split(whereSeparator: \.isNewline).dropFirst()
         let cells = rows.map { $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init) }
@@ -76,8 +76,6 @@ struct OpenFileTests {
         #expect(places.count == figures.count && places.count > 20)
         let values = Self.list(dataset["value"]).map { value in value == .null ? "" : value.line }
         #expect(values == places.map { figures[$0] ?? "absent" })
-        let hidden = try #require(places.firstIndex(of: ["1M.01", "KZ-10", "", ""]))
-        #expect(dataset["status"]?[String(hidden)] == .string("Q"))
         #expect(dataset["extension"]?["next_due"]?.line.hasPrefix("\"2027-01-") == true)
     }
 
@@ -159,7 +157,9 @@ struct OpenFileTests {
 
     @Test func eachFileNamesWhoseDataAreMissing() async throws {
         let files = try await Self.site(gaps: Self.gaps)
-        let own = files.filter { $0.key.hasPrefix("en/1-M/2026-11.") && !$0.key.hasSuffix(".structure.xml") }
+        let own = files.filter {
+            $0.key.hasPrefix("en/1-M/2026-11.") && !$0.key.hasSuffix(".structure.xml") && !$0.key.hasSuffix(".xlsx")
+        }
         #expect(own.count > 8)
         for (path, bytes) in own {
             let file = String(decoding: bytes, as: UTF8.self)
@@ -175,7 +175,7 @@ struct OpenFileTests {
         let marks = ["KZ", "KZ-10", "KZ-75", "KZ-79"].map { code in
             codes.firstIndex(of: code).flatMap { dataset["status"]?[String($0)]?.line } ?? ""
         }
-        #expect(marks == [#""P""#, #""Q""#, #""P""#, ""])
+        #expect(marks == [#""P""#, "", #""P""#, ""])
         let data = String(decoding: try #require(files["en/1-M/2026-11.sdmx.xml"]), as: UTF8.self)
         let series = data.split(separator: "\n").filter { $0.contains("\"KZ-75\"") && $0.contains("\"1M_01\"") }
         #expect(series.count == 1 && series[0].contains("<gen:Value id=\"OBS_STATUS\" value=\"P\"/>"))

@@ -55,15 +55,18 @@ struct OpenSiteTests {
     }
 
     @Test func aWatchWritesTheFormsAgainOnlyIfTheCentreOrTheDayHasChanged() async throws {
-        let list = PreparedNode([.listPublished: PublishedListAnswer(entries: [], next: nil, position: 41).json])
-        let now: UInt64 = 1_797_750_000_000
-        let persons = try await OpenPersons(node: list, catalogue: Catalogue.embedded(), now: now)
-        var counts = OpenCounts()
-        #expect(!counts.isWritten(at: persons.position, now), "the first site is written")
-        counts.noteWritten(at: persons.position, now)
-        #expect(counts.isWritten(at: 41, now + 60_000))
-        #expect(!counts.isWritten(at: 42, now) && !counts.isWritten(at: 41, now + 86_400_000))
-        #expect(!counts.isWritten(at: nil, now), "an earlier release tells no position")
+        func stamp(at position: UInt64?, after milliseconds: UInt64 = 0) async throws -> OpenPersons.Stamp? {
+            let list = PreparedNode([
+                .listPublished: PublishedListAnswer(entries: [], next: nil, position: position).json
+            ])
+            let now = 1_797_750_000_000 + milliseconds
+            return try await OpenPersons(node: list, catalogue: Catalogue.embedded(), now: now).stamp
+        }
+        let first = try #require(try await stamp(at: 41))
+        #expect(try await stamp(at: 41, after: 60_000) == first)
+        #expect(try await stamp(at: 42) != first)
+        #expect(try await stamp(at: 41, after: 86_400_000) != first)
+        #expect(try await stamp(at: nil) == nil, "an earlier release tells no position")
     }
 
     @Test func aFormThatCannotBeCountedDoesNotStopTheOthers() async throws {
@@ -117,33 +120,26 @@ struct OpenSiteTests {
         #expect(!pages[1].contains("against a year before"))
     }
 
-    /// The files of a changed period are deleted, so the site must write them again after the revision.
-    @Test func aRevisionBringsBackAPageThatIsOlderThanTheList() async throws {
-        var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200]).withDue(
-            "1-M", "2026-11", "2024-06")
-        node.checks = [Self.change]
-        node.checkedPeriod = "2024-06"
-        let changed = try await node.site()
-        #expect(changed.refusals.map(\.period) == ["2024-06"])
-        #expect(!changed.files.contains { $0.path.contains("2024-06") })
-        node.checks = []
-        let revised = try await node.site()
-        for file in ["kk/1-M/2024-06.html", "en/1-M/2024-06.csv"] {
-            #expect(revised.files.contains { $0.path == file }, "\(file)")
+    @Test func eachPlacedPeriodHasAPageAndALink() async throws {
+        var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200])
+        let periods = ["2020-06": "2020-06", "2025": "2025", "2026-H1": "2026-S1", "2026-9M": "2026-01-01/P9M"]
+        node.due = periods.keys.flatMap { node.withDue("1-M", $0).due } + node.withDue("1-N", "2026-Q3").due
+        let site = try await node.site()
+        func text(_ path: String) throws -> String {
+            String(decoding: try #require(site.files.first { $0.path == path }, "\(path)").bytes, as: UTF8.self)
         }
-        let list = try #require(revised.files.first { $0.path == "en/index.html" })
-        let text = String(decoding: list.bytes, as: UTF8.self)
-        #expect(text.contains("1-M/2026-11.html") && !text.contains("2024-06"))
+        for (period, inSDMX) in periods {
+            #expect(try text("kk/index.html").contains("1-M/\(period).html"))
+            #expect(try text("ru/1-M/\(period).html").contains("\(period).xlsx"))
+            #expect(try text("en/1-M/\(period).sdmx.xml").contains("<gen:ObsDimension value=\"\(inSDMX)\"/>"))
+        }
+        #expect(site.unnamedForms == ["1-N"])
     }
 
-    /// In December 2030, the last 48 months begin in the middle of the last quarter of 2026.
-    @Test func aYearLeavesTheSiteAsAWhole() async throws {
-        let node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200]).withDue(
-            "1-M", "2025-12", "2026-01")
-        let site = try await OpenSite(
-            forms: ["1-M"], node: node, catalogue: Catalogue(editions: [node.edition]), now: 1_923_980_400_000)
-        #expect(site.files.contains { $0.path == "kk/1-M/2026-01.html" })
-        #expect(!site.files.contains { $0.path.contains("2025-12") })
+    @Test func aNodeThatCannotRoundPersonsIsNotAskedForFigures() async throws {
+        var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200]).withDue()
+        node.listsPlaced = false
+        await #expect(throws: ProblemAnswer.self) { _ = try await node.site() }
     }
 
     private static let change = ReportRunAnswer.Check(

@@ -267,6 +267,12 @@ extension Operation {
                     "complete", "true: refuse if a territory may still have documents of the period to send."),
                 .optional("language", "Language of names and labels: en, kk or ru. Default: en."),
                 .optional(
+                    "public",
+                    """
+                    true: figures for outsiders. Persons are rounded, an offence counts under its gravest article, and \
+                    a settlement has the lowest number of its band.
+                    """),
+                .optional(
                     "at", "Count at this earlier position of the log; filed is that of the newest filing."),
                 .optional("limit", "With at: maximum number of listed cards. Default: \(Limits.listLines)."),
             ], answer: .one(ReportRunAnswer.self)))

@@ -49,6 +49,8 @@ package struct CollectionBook: Sendable {
             book.add(heads)
             for line in section.figures.flatMap(form.lines) { book.add(line) }
         }
+        book.add([])
+        for words in [PublicRule.words, GravestArticle.words, SettlementBands.words] { book.add(both(words)) }
         return book.bytes(sheet: String(row.collection.key.prefix(31)))
     }
 
@@ -73,10 +75,12 @@ private struct FiledForm {
 
     init(_ key: String, _ row: DueCollection, _ visit: Visit) async throws(ProblemAnswer) {
         figures = try await FormFigures(
-            form: key, period: row.period, territory: nil, figure: nil, comparesPeriods: false, for: visit)
+            form: key, period: row.period, territory: nil, figure: nil, comparesPeriods: false, isPublic: true,
+            for: visit)
         try Self.requireSound(figures.report)
         var query = [
             "period": row.period.yearBefore.text + "," + row.period.text, "language": visit.language.rawValue,
+            "public": "true",
         ]
         figures.earlier = try await visit.node.ask(
             .runReport, names: ["form": key], query: query, as: ReportRunAnswer.self)
@@ -152,6 +156,10 @@ private struct FiledForm {
         var lines = [line]
         for name in figure.cuts {
             guard let cut = head.cuts.first(where: { $0.name == name }) else { continue }
+            for band in figures.bands where cut.isSettlement && band.indicator == head.code {
+                let names = CollectionBook.both(band.settlement.labels.prefixed(by: cut.labels))
+                lines.append(names + [.text(""), .text(SettlementBands.text(of: band.lowest))])
+            }
             for part in figures.report.parts
             where part.cut == name && part.indicator == head.code && part.territory == whole {
                 line = CollectionBook.both(labels(of: part.code, in: cut).prefixed(by: cut.labels))
@@ -170,7 +178,6 @@ private struct FiledForm {
     private func labels(of code: String, in cut: IndicatorHead.Cut) -> Labels {
         if code.isEmpty { return FinishedReport.notStated }
         if let known = cut.codeList.flatMap({ figures.edition.codeList($0) })?.code(code) { return known.labels }
-        if cut.isSettlement, let place = Int64(code).flatMap({ figures.edition.settlement($0) }) { return place.labels }
         return Labels(en: code, kk: code, ru: code)
     }
 

@@ -12,7 +12,7 @@ enum FigureFile: String, CaseIterable {
     var name: Labels {
         switch self {
         case .excel: Labels(en: "CSV for Excel", kk: "Excel үшін CSV", ru: "CSV для Excel")
-        case .csv: Labels(en: "CSV", kk: "CSV", ru: "CSV")
+        case .csv: Labels(en: "CSV for programs", kk: "Бағдарламалар үшін CSV", ru: "CSV для программ")
         case .json: Labels(en: "JSON", kk: "JSON", ru: "JSON")
         case .geojson: Labels(en: "GeoJSON", kk: "GeoJSON", ru: "GeoJSON")
         }
@@ -68,7 +68,7 @@ enum GeoJSON {
         }
         for band in figures.bands {
             var values = [
-                JSONValue.Member("indicator", .string(figures.chosen.code)), .init("at_least", .integer(band.lowest)),
+                JSONValue.Member("indicator", .string(band.indicator)), .init("at_least", .integer(band.lowest)),
             ]
             if let highest = band.highest { values.append(.init("at_most", .integer(highest))) }
             features.append(feature(band.settlement, names(band.settlement, language) + values))

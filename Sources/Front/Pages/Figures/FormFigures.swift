@@ -24,8 +24,8 @@ struct FormFigures: Sendable {
         var code = ""
     }
 
-    /// Figures that a public page does not show.
-    var hidden: Set<Place> = []
+    /// Rule by which each figure was counted for the public; empty for the true figures.
+    var rules: [String: PublicRule] = [:]
     /// Settlements on a public map, in place of their counts.
     var bands: [SettlementBand] = []
     private var now: [Place: Amount] = [:]
@@ -34,15 +34,17 @@ struct FormFigures: Sendable {
     /// - Parameters:
     ///   - section: code of a section to count, too.
     ///   - comparesPeriods: false for a file, which has only the figures of its period.
+    ///   - isPublic: true for figures that leave the body.
     /// - Throws: `ProblemAnswer` if the form or the period does not exist, or if the form cannot be counted.
     init(
         form key: String, period: ReportPeriod, territory: String?, figure: String?, section: String? = nil,
-        comparesPeriods: Bool = true, for visit: Visit
+        comparesPeriods: Bool = true, isPublic: Bool = false, for visit: Visit
     ) async throws(ProblemAnswer) {
         let names = ["form": key]
         var query = ["period": period.text, "language": visit.language.rawValue]
         query["territory"] = territory
         query["section"] = section
+        if isPublic { query["public"] = "true" }
         let report: ReportRunAnswer = try await visit.node.ask(.runReport, names: names, query: query)
         query["section"] = nil
         edition = visit.catalogue.edition(on: period.lastDay)
@@ -65,6 +67,7 @@ struct FormFigures: Sendable {
             earlier = nil
             series = nil
         }
+        if isPublic { readAsPublic() }
         readFigures()
     }
 
@@ -124,7 +127,7 @@ struct FormFigures: Sendable {
     /// whose change in percent misleads.
     func change(_ head: IndicatorHead, _ territory: String) -> Amount? {
         guard head.nature != .share, head.nature != .mean, let value = value(head.code, territory),
-            let before = valueBefore(head.code, territory)
+            let before = valueBefore(head.code, territory), hasPercent(head.code, of: before)
         else { return nil }
         return value.change(since: before)
     }
@@ -133,6 +136,9 @@ struct FormFigures: Sendable {
     func parts(_ cut: String) -> [ReportRunAnswer.Part] {
         report.parts.filter { $0.cut == cut && $0.figure.indicator == chosen.code && $0.figure.territory == whole }
     }
+
+    /// First error in the figures. It can also mean that they have changed since they were placed.
+    var error: ReportRunAnswer.Check? { report.checks.first { $0.severity == "E" } }
 
     /// Codes of the territories that have not sent all documents of the period.
     var incomplete: Set<String> { Set(report.missing.filter(\.isTerritory).map(\.code)) }

@@ -62,11 +62,12 @@ extension FormView {
         // A long breakdown shows its largest parts; a short one keeps the order of its code list.
         if isLong { parts.sort { ($0.amount?.double ?? 0) > ($1.amount?.double ?? 0) } }
         let largest = parts.compactMap { $0.amount?.double }.max() ?? 0
-        let total = figures.value(figures.chosen.code, figures.whole)
+        let code = figures.chosen.code
+        let total = figures.value(code, figures.whole).flatMap { figures.hasPercent(code, of: $0) ? $0 : nil }
         let rows: [HTML] = parts.prefix(most).map { part in
             let share = total.flatMap { total in part.amount.flatMap { Self.share($0, of: total) } }
             let bar = Ink.bar(largest > 0 ? (part.amount?.double ?? 0) / largest : 0)
-            let number = isPublic && part.amount == nil ? "·" : visit.amount(part.amount)
+            let number = visit.amount(part.amount)
             let percent: HTML = "<td>\(share.map { visit.amount($0) + "\u{A0}%" } ?? "")</td>"
             return """
                 <tr><th scope="row">\(part.label)</th><td>\(number)</td>\(percent)</tr>\

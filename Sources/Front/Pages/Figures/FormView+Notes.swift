@@ -4,7 +4,7 @@ import Reports
 
 /// Sentences above the figures: whether they are official, complete and free of contradictions.
 extension FormView {
-    var notes: [HTML] { errors + [placing] + completeness + [isPublic ? hiddenCounts : questions] }
+    var notes: [HTML] { errors + [placing] + completeness + [isPublic ? publicRule : questions] }
 
     private static func note(_ kind: String, _ text: HTML) -> HTML {
         "<p\(" class=\"\(kind)\"", if: !kind.isEmpty)>\(text)</p>"
@@ -99,13 +99,8 @@ extension FormView {
     private static let isNotPlaced = Labels(
         en: "Not placed yet.", kk: "Әлі орналастырылмаған.", ru: "Ещё не размещено.")
 
-    private var hiddenCounts: HTML {
-        guard !figures.hidden.isEmpty else { return .empty }
-        let words = Labels(
-            en: "A dot (·) stands for a number below 5, or for one that would give such a number away.",
-            kk: "Нүкте (·) — 5-тен кіші сан не сондай санды анықтауға мүмкіндік беретін сан.",
-            ru: "Точка (·) – число меньше 5 или число, по которому такое можно вычислить.")
-        return Self.note("", "\(visit(words))")
+    private var publicRule: HTML {
+        "\(Self.note("", "\(visit(PublicRule.words))"), if: figures.rules.values.contains { $0 != .exact })"
     }
 
     // MARK: Persons

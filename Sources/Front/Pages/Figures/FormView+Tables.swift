@@ -7,13 +7,15 @@ extension FormView {
     private var chosen: IndicatorHead { figures.chosen }
     private var periodName: String { visit.period(figures.period) }
     private var earlierName: String { visit.period(figures.period.yearBefore) }
+    /// False for a public page whose year before is not published.
+    private var isCompared: Bool { !isPublic || figures.earlier != nil }
 
     // MARK: Figures
 
     /// Returns a table of all figures. Forms with three figures show them above, and in the table by territory.
     var allFigures: HTML {
         guard !showsAllByTerritory else { return .empty }
-        let compared = isPublic ? [] : [earlierName, visit(FormTexts.change)]
+        let compared = isCompared ? [earlierName, visit(FormTexts.change)] : []
         let names = [visit(FormTexts.figure), visit(FormTexts.unit), periodName] + compared
         let rows: [HTML] = figures.heads.map { head in
             let name = head.labels[visit.language].capitalizedFirst
@@ -23,7 +25,7 @@ extension FormView {
             let before = visit.amount(figures.valueBefore(head.code, figures.whole))
             let change = coloured(figures.change(head, figures.whole))
             let compared: HTML = "<td>\(before)</td><td>\(change)</td>"
-            let cells: HTML = "<td>\(unit)</td><td>\(now)</td>\(compared, if: !isPublic)"
+            let cells: HTML = "<td>\(unit)</td><td>\(now)</td>\(compared, if: isCompared)"
             return "<tr><th scope=\"row\" class=\"long\">\(linked)</th>\(cells)</tr>"
         }
         let caption = visit(Labels(en: "All figures", kk: "Барлық көрсеткіштер", ru: "Все показатели"))
@@ -61,8 +63,7 @@ extension FormView {
         let further = others.map { head in
             Column(name: head.labels[visit.language].capitalizedFirst, order: nil) { "\(written(head.code, $0))" }
         }
-        // Public pages compare only the whole country: changes would give hidden counts away.
-        return own + (isPublic ? [] : compared) + further
+        return own + (isCompared ? compared : []) + further
     }
 
     private var sorted: [(code: String, name: String)] {
@@ -142,6 +143,9 @@ extension FormView {
         let open: [HTML] = OpenFile.allCases.map { file in
             "<li><a href=\"\(figures.period.text).\(file.rawValue)\" download>\(visit(file.name))</a></li>"
         }
+        let book: HTML = """
+            <li><a href="\(figures.period.text).\(OpenWorkbook.ending)" download>\(visit(OpenWorkbook.name))</a></li>
+            """
         let sheet = visit.link(FormSheet.path(of: figures, visit))
         let sections: [HTML] = figures.form.sections.map { section in
             let address = visit.link(FormSheet.path(of: figures, visit, section: section.code))
@@ -150,7 +154,7 @@ extension FormView {
         }
         let paper: HTML = "<li><a href=\"\(sheet)\">\(visit(FormSheet.name))</a></li>\(sections)"
         return """
-            <section class="panel"><h2>\(title)</h2><ul class="take">\(paper, if: !isPublic)\(links)\
+            <section class="panel"><h2>\(title)</h2><ul class="take">\(isPublic ? book : paper)\(links)\
             \(isPublic ? open : [])</ul></section>
             """
     }

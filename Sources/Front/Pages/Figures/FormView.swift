@@ -104,20 +104,21 @@ struct FormView {
         return "\(unit) · <b>\(coloured(change))\u{A0}%</b> \(visit(Self.against))"
     }
 
-    /// Returns a figure of the period; a dot if it is hidden from the public.
+    /// Returns a figure of the period.
     func written(_ indicator: String, _ territory: String) -> String {
-        let isHidden = figures.hidden.contains(FormFigures.Place(indicator: indicator, territory: territory))
-        return isHidden ? "·" : visit.amount(figures.value(indicator, territory))
+        visit.amount(figures.value(indicator, territory))
     }
 
+    func coloured(_ change: Amount?) -> HTML { Self.coloured(change, visit) }
+
     /// Returns a change in the colour of its direction. The sign says the same.
-    func coloured(_ change: Amount?) -> HTML {
+    static func coloured(_ change: Amount?, _ visit: Visit) -> HTML {
         guard let change else { return "–" }
         guard change.unscaled != 0 else { return "0" }
         return "<span class=\"\(change.unscaled > 0 ? "up" : "down")\">\(visit.change(change))</span>"
     }
 
-    private static let against = Labels(
+    static let against = Labels(
         en: "against a year before", kk: "алдыңғы жылдың осы кезеңімен салыстырғанда",
         ru: "к тому же периоду предыдущего года")
 }

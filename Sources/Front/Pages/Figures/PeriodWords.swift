@@ -43,11 +43,15 @@ enum PeriodWords {
                 kk: "\(year) жылғы \(roman[ordinal - 1]) жартыжылдық",
                 ru: "\(ordinal) полугодие \(year)")
         case 12: return Labels(en: "\(year)", kk: "\(year) жыл", ru: "\(year) год")
-        default:
-            let (from, to) = (months[first - 1], months[last - 1])
-            return month(
-                Labels(en: "\(from.en) to \(to.en)", kk: "\(from.kk)–\(to.kk)", ru: "\(from.ru)–\(to.ru)"), year: year)
+        default: return name(months: first...last, of: year)
         }
+    }
+
+    /// Returns a name such as `March to November 2026`.
+    static func name(months range: ClosedRange<Int>, of year: Int) -> Labels {
+        let (from, to) = (months[range.lowerBound - 1], months[range.upperBound - 1])
+        let both = Labels(en: "\(from.en) to \(to.en)", kk: "\(from.kk)–\(to.kk)", ru: "\(from.ru)–\(to.ru)")
+        return month(range.count == 1 ? from : both, year: year)
     }
 
     private static func month(_ month: Labels, year: Int) -> Labels {

@@ -15,14 +15,6 @@ package struct Form: Hashable, Sendable {
         }
     }
 
-    /// Figures that count the same records on both sides, such as a total and its parts.
-    package struct Sum: Hashable, Sendable {
-        package var left: [String]
-        package var right: [String]
-        /// True if the left side also has records that no figure on the right side counts.
-        package var hasRest: Bool
-    }
-
     package enum Periodicity: String, Hashable, Sendable, CaseIterable {
         case monthly
         case quarterly
@@ -67,8 +59,6 @@ package struct Form: Hashable, Sendable {
     package var indicators: [Indicator]
     /// Sets of figures that must balance (rule V902).
     package var balances: [Balance]
-    /// Sums that every reader of the form can calculate. Public pages protect small counts in them.
-    package var sums: [Sum] = []
     package var layout = Layout()
     /// Large tables that are counted only on request.
     package var sections: [FormSection] = []
@@ -78,7 +68,7 @@ package struct Form: Hashable, Sendable {
     package var lacks: Labels?
     /// The defect of a join that could not be read. A form with a defect is not counted. See `FormLoader`.
     package var defect: CatalogueDefect?
-    /// The defect of the sums, the sections, the code or the layout. The form is counted all the same.
+    /// The defect of the sections, the code or the layout. The form is counted all the same.
     package var paperDefect: CatalogueDefect?
 
     package init(

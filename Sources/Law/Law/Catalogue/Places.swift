@@ -5,6 +5,13 @@ package struct Region: Hashable, Sendable {
     package var labels: Labels
     package var centre: String
     package var from: Day?
+    /// The number of inhabitants and the day of this number; nil if the edition does not know them.
+    package var population: Population?
+
+    package struct Population: Hashable, Sendable {
+        package var count: Int64
+        package var day: Day
+    }
 
     package init(code: String, labels: Labels, centre: String, from: Day?) {
         self.code = code

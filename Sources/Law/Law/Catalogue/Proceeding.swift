@@ -103,8 +103,6 @@ package struct Proceeding: Hashable, Sendable {
 
         package var content: Content
         package var condition: Condition
-        /// Condition over the opening card. If it holds, the requester gets only what is published.
-        package var onlyPublished: Condition?
     }
 
     /// Reason for a refusal, with the test that suggests it.

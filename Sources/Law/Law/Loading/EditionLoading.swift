@@ -136,7 +136,9 @@ struct EditionLoader {
     private func indicatorCodes() throws(CatalogueDefect) -> CodeList {
         var codes: [Code] = []
         var known: Set<String> = []
+        var leading: Set<Int> = []
         for form in try root("forms.json").elements("forms") {
+            leading.insert(codes.count)
             var audience: [String] = []
             for word in try form.elements("audience") { audience.append(try word.text()) }
             for cell in try form.elements("indicators") {
@@ -152,7 +154,28 @@ struct EditionLoader {
             }
         }
         return CodeList(
-            name: Self.indicatorList, labels: Labels(en: "Indicator", kk: "Көрсеткіш", ru: "Показатель"), codes: codes)
+            name: Self.indicatorList, labels: Labels(en: "Indicator", kk: "Көрсеткіш", ru: "Показатель"),
+            codes: Self.withDistinctNames(codes, leading: leading))
+    }
+
+    /// Adds the code to each name that several indicators have, so that a name means one figure. The first of them
+    /// keeps the plain name if it is the leading figure of its form.
+    private static func withDistinctNames(_ codes: [Code], leading: Set<Int>) -> [Code] {
+        func names(_ language: Language) -> [String] {
+            let holders = Dictionary(grouping: codes.indices) { codes[$0].labels[language] }
+            return codes.enumerated().map { position, code in
+                let name = code.labels[language]
+                let all = holders[name] ?? []
+                return all.count == 1 || (all.first == position && leading.contains(position))
+                    ? name : "\(name) (\(code.code))"
+            }
+        }
+        let (en, kk, ru) = (names(.en), names(.kk), names(.ru))
+        return codes.enumerated().map { position, code in
+            var named = code
+            named.labels = Labels(en: en[position], kk: kk[position], ru: ru[position])
+            return named
+        }
     }
 
     private func codeList(_ cell: Cell) throws(CatalogueDefect) -> CodeList {
@@ -204,11 +227,18 @@ struct EditionLoader {
 
     private func regions() throws(CatalogueDefect) -> [Region] {
         var regions: [Region] = []
-        for cell in try root("regions.json").elements("regions") {
+        let file = try root("regions.json")
+        for cell in try file.elements("regions") {
             regions.append(
                 Region(
                     code: try cell.text("code"), labels: try cell.labels("labels"), centre: try cell.text("centre"),
                     from: try cell.day("from")))
+            // Earlier releases accept an edition whatever these members contain, so a defect refuses nothing.
+            if let count = try? cell.member("population")?.integer(), count > 0,
+                let day = try? file.day("population_on")
+            {
+                regions[regions.count - 1].population = Region.Population(count: count, day: day)
+            }
         }
         return regions
     }

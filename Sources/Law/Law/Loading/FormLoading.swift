@@ -1,10 +1,10 @@
 /// Reads report forms and their indicators.
 ///
-/// Nodes of earlier releases ignore `also`, `later`, `unless`, `or`, `by`, `persons`, `order_code`, `layout`, `sums`,
+/// Nodes of earlier releases ignore `also`, `later`, `unless`, `or`, `by`, `persons`, `order_code`, `layout`,
 /// `restricted_by`, `sections`, `beside`, and the `joins` of a join. They accept an edition whatever these members
 /// contain. Later releases must accept it, too, or two voters would apply different law. So a defect in these members
 /// does not refuse the edition. It is kept in the form's `defect`, and the form is not counted. `order_code`, `layout`,
-/// `sums`, `sections` and `restricted_by` change no indicator: their defect is `paperDefect`, and the form is counted.
+/// `sections` and `restricted_by` change no indicator: their defect is `paperDefect`, and the form is counted.
 struct FormLoader {
     let resolvers: [String: PathResolver]
     private var defect: CatalogueDefect?
@@ -62,11 +62,6 @@ struct FormLoader {
             form.paperDefect = error
         }
         do throws(CatalogueDefect) {
-            for sum in try cell.elements("sums") { form.sums.append(try self.sum(sum, among: known)) }
-        } catch {
-            form.paperDefect = form.paperDefect ?? error
-        }
-        do throws(CatalogueDefect) {
             defect = nil
             for part in try cell.elements("sections") {
                 let section = try section(part)
@@ -89,27 +84,6 @@ struct FormLoader {
         }
         guard codes.count == 4 else { throw cell.defect("a balance is start, taken, ended and end") }
         return Form.Balance(start: codes[0], taken: codes[1], ended: codes[2], end: codes[3])
-    }
-
-    /// Reads `[total, "=", part, part]`, codes of indicators of the same form. Both sides can have several. A `*` on
-    /// the right stands for the records that no figure there counts.
-    private func sum(_ cell: Cell, among known: Set<String>) throws(CatalogueDefect) -> Form.Sum {
-        var sides: [[String]] = [[]]
-        for part in try cell.elements() {
-            let code = try part.text()
-            guard code != "=" else {
-                sides.append([])
-                continue
-            }
-            guard known.contains(code) || (code == "*" && sides.count == 2) else {
-                throw part.unresolved("the form has no indicator \(code)")
-            }
-            sides[sides.count - 1].append(code)
-        }
-        guard sides.count == 2, !sides[0].isEmpty, sides[1].contains(where: { $0 != "*" }) else {
-            throw cell.defect("a sum has figures on both sides of one =")
-        }
-        return Form.Sum(left: sides[0], right: sides[1].filter { $0 != "*" }, hasRest: sides[1].contains("*"))
     }
 
     /// Reads the rows and columns on paper. A row is the code of an indicator, or a heading in three languages. A group

@@ -140,9 +140,10 @@ struct ProceedingLoader {
         guard let content = Proceeding.Answer.Content(rawValue: try first.text()) else {
             throw first.defect("an answer is figures or person")
         }
-        return Proceeding.Answer(
-            content: content, condition: parts.count > 1 ? try own.condition(parts[1]) : .always,
-            onlyPublished: parts.count > 2 ? try opening.condition(parts[2]) : nil)
+        let condition = parts.count > 1 ? try own.condition(parts[1]) : .always
+        // Earlier releases read a third part, and refuse an edition with a defect in it. All voters must agree.
+        if parts.count > 2 { _ = try opening.condition(parts[2]) }
+        return Proceeding.Answer(content: content, condition: condition)
     }
 
     private func grounds(_ file: Cell, _ opening: PathResolver) throws(CatalogueDefect) -> [Proceeding.Ground] {

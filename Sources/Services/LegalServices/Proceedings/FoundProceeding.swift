@@ -157,17 +157,13 @@ extension ProceedingStore {
             published: proceeding.site.flatMap { address(of: opening, at: $0) }, basis: basis, changedOn: changedOn)
     }
 
-    /// Returns the address of the figures that a card asks for; nil unless their form is filed for the period.
+    /// Returns the address of the figures that a card asks for; nil unless the public site has these very figures.
     private func address(of opening: ReadRecord, at site: Proceeding.Site) -> String? {
-        func text(_ path: String) -> String? {
-            opening.kind.field(path: path).flatMap { opening.values.text($0.number) }
-        }
-        guard let indicator = text(ReleaseGate.Asked.indicator), let asked = text(ReleaseGate.Asked.period),
-            let period = ReportPeriod(asked),
-            let form = opening.edition.forms.first(where: { $0.indicators.contains { $0.code == indicator } }),
-            !placedReports.revisions(form: form.key, period: period.text).isEmpty
+        guard let asked = try? AskedFigures(opening, in: catalogue, language: .en), asked.isOnSite,
+            let filed = placedReports.revisions(form: asked.form.key, period: asked.question.period).last,
+            filed.report.figures.contains(where: { $0.indicator == asked.head.code })
         else { return nil }
-        return site.address.replacing("{form}", with: form.key).replacing("{period}", with: period.text)
+        return site.address.replacing("{form}", with: asked.form.key).replacing("{period}", with: asked.question.period)
     }
 
     /// Returns the last step of the proceeding that a record opened; nil if there is none, or if it gives the record no

@@ -7,7 +7,6 @@ package import Law
 package import NodeBase
 import Records
 package import Replication
-import Reports
 package import TerritoryShard
 import Vault
 
@@ -91,21 +90,9 @@ package struct ReleaseGate {
 
     // MARK: The answer
 
-    /// Fields of an opening card whose answer is figures.
-    enum Asked {
-        static let indicator = "indicator"
-        static let period = "asked_period"
-        static let cut = "cut"
-    }
-
-    private func text(_ path: String, of found: FoundProceeding) -> String? {
-        found.opening.kind.field(path: path).flatMap { found.opening.values.text($0.number) }
-    }
-
     /// Query that gives the answer. It is complete before the journal says that the answer was released.
     private enum Question {
-        /// - Parameter place: text for a requester who gets only what is published; nil for the figures themselves.
-        case figures(ReportQuestion, cut: String?, place: Labels?)
+        case figures(AskedFigures)
         /// Accounts of these types; of all types if there are none.
         case accounts(PersonQuery, of: AskedPerson, types: [String])
     }
@@ -115,22 +102,7 @@ package struct ReleaseGate {
     ) throws(NodeError) -> Question {
         switch content {
         case .figures:
-            guard let indicator = text(Asked.indicator, of: found), let period = text(Asked.period, of: found),
-                let form = law.catalogue.find(
-                    on: today, { $0.forms.first { $0.indicators.contains { $0.code == indicator } } })
-            else {
-                throw NodeError(
-                    .refused, "The request names no indicator or no period, so there is nothing to count.",
-                    remedy: "Return the request to be completed.")
-            }
-            let question = ReportQuestion(form: form.key, period: period, indicator: indicator, language: language)
-            // The period is free text, and today's form can have an indicator that the asked period lacks.
-            let cut = text(Asked.cut, of: found)
-            try reports.check(question, cut: cut)
-            let answer = found.state.proceeding.step(for: found.state.last, in: found.edition)?.answer
-            let context = ConditionContext(edition: found.edition, received: today)
-            let isLimited = answer?.onlyPublished?.holds(over: found.opening.values, in: context) ?? false
-            return .figures(question, cut: cut, place: isLimited ? ReleasedFigures.place(found.published) : nil)
+            return .figures(try AskedFigures(found.opening, in: law.catalogue, language: language))
         case .person:
             // A question about a blocked person is blocked, too. The answer names the act.
             let opening = found.opening.unrestricted
@@ -160,8 +132,11 @@ package struct ReleaseGate {
         _ question: Question, _ language: Language, _ caller: Caller
     ) async throws(NodeError) -> ReleaseAnswer {
         switch question {
-        case .figures(let question, let cut, let place):
-            return try await figures(question, cut: cut, place: place)
+        case .figures(let asked):
+            let report = try await reports.runReport(asked.question)
+            let released = ReleasedFigures(report: report.withoutZerosOfMissingData, asked: asked)
+            let content = ReleasedFigures(report: report, asked: asked).content
+            return ReleaseAnswer(text: released.text, position: report.position, content: content.json)
         case .accounts(let query, let person, let types):
             var answer = try await accounts(query, of: person, types: types, language, caller)
             let unread = try UnreadNotice.lines(persons.store, in: language)
@@ -171,20 +146,6 @@ package struct ReleaseGate {
             }
             return answer
         }
-    }
-
-    private func figures(
-        _ question: ReportQuestion, cut: String?, place: Labels?
-    ) async throws(NodeError) -> ReleaseAnswer {
-        let report = try await reports.runReport(question)
-        let released = ReleasedFigures(report: report.withoutZerosOfMissingData, cut: cut)
-        let language = question.language
-        let unit = report.figures.first.map { law.catalogue.edition(on: today).unitLabels($0.unit) }
-        let head = released.head(in: language, unit: unit)
-        let answer = place.map { [$0[language]] } ?? released.gaps(in: language) + [released.text]
-        return ReleaseAnswer(
-            text: ([head] + answer).filter { !$0.isEmpty }.joined(separator: " "), position: report.position,
-            content: (place == nil ? report : released.withoutNumbers).json)
     }
 
     /// Returns open account entries of the person whom the question names, if the person belongs to the case of the

@@ -1,29 +1,32 @@
 import Contract
 import Law
+import Reports
 
-/// Figures of a report as one line of a letter.
+/// Figures of a letter. The node has counted them by `PublicRule`, so they equal those of the public site.
 struct ReleasedFigures {
     let report: ReportRunAnswer
-    /// Name of the breakdown that was asked for; nil for whole figures. A report without it gives the whole figures.
-    let cut: String?
+    let asked: AskedFigures
 
-    /// Returns the beginning of the letter: figure, unit and period.
-    func head(in language: Language, unit: Labels?) -> String {
-        let unit = unit.map { " (\($0[language]))" } ?? ""
-        return "\(report.figures.first?.label ?? "")\(unit), \(report.period)."
-    }
+    private var language: Language { asked.question.language }
 
-    /// The reader of the letter has no table beside it, so each number names its territory, its period if the report
-    /// has several, and its part.
+    /// Text for the letter: what is counted, what is missing, and a line for each territory.
     var text: String {
-        let parts = report.parts.filter { cut != nil && $0.cut == cut }
-        let whole = report.figures.map { Self.line($0) }
-        let lines = parts.isEmpty ? whole : parts.map { Self.line($0.figure, part: $0.codeLabel) }
-        return lines.joined(separator: "; ")
+        let unit = asked.edition.unitLabels(asked.head.unit)[language]
+        let periods = ReportSeries(report.period)?.periods ?? []
+        let days = periods.count == 1 ? ", " + Self.days(periods[0]) : ""
+        let head = ["\(asked.head.labels[language]) (\(unit))\(days)."] + gaps + rules
+        return ([head.joined(separator: " ")] + report.figures.map(line)).joined(separator: "\n")
     }
 
-    /// Returns sentences that say what the figures lack, so that nobody takes missing data for zero.
-    func gaps(in language: Language) -> [String] {
+    /// Report for programs. The value of a settlement is no count, so it is only in the text.
+    var content: ReportRunAnswer {
+        var content = report
+        content.parts.removeAll { part in asked.head.cuts.contains { $0.isSettlement && $0.name == part.cut } }
+        return content
+    }
+
+    /// Sentences that say what the figures lack, so that nobody takes missing data for zero.
+    private var gaps: [String] {
         let territories = report.missing.filter(\.isTerritory).map(\.name).joined(separator: ", ")
         let incomplete = Labels(
             en: "Data are missing, wholly or in part, from these territories: \(territories).",
@@ -34,69 +37,59 @@ struct ReleasedFigures {
             + (report.unreadRecords == nil ? [] : [ReportRunAnswer.unreadMark[language] + "."])
     }
 
+    /// Sentences that say how the figures differ from the true ones.
+    private var rules: [String] {
+        let whole = PublicRule(asked.head, of: asked.form, in: asked.edition)
+        let rule = asked.cut.map { whole.ofParts(by: $0, of: asked.head) } ?? whole
+        let isByGravest =
+            asked.cut != nil && asked.cut == asked.head.articleCut(in: asked.edition)
+            && asked.form.indicators.contains {
+                $0.code == asked.head.code && $0.countsGravestArticle(in: asked.edition)
+            }
+        let words = [
+            rule == .exact ? nil : PublicRule.words, isByGravest ? GravestArticle.words : nil,
+            asked.cut?.isSettlement == true ? SettlementBands.words : nil,
+        ]
+        return words.compactMap { $0?[language] }
+    }
+
+    /// Returns a whole figure with its parts. The reader has no table beside it, so it names its territory, and its
+    /// period if the report has several.
+    private func line(_ figure: ReportRunAnswer.Figure) -> String {
+        let territory = asked.edition.region(figure.territory)?.labels
+        let name = territory ?? (figure.territory == ReportOperations.nation ? Self.nation : nil)
+        let names = [name?[language] ?? figure.territory, figure.period.flatMap { ReportPeriod($0) }.map(Self.days)]
+        let parts = parts(in: figure.territory).joined(separator: "; ")
+        return "\(names.compactMap(\.self).joined(separator: ", ")): \(plain(figure.value))"
+            + (parts.isEmpty ? "" : " (\(parts))")
+    }
+
+    private func parts(in territory: String) -> [String] {
+        guard let cut = asked.cut else { return [] }
+        return report.parts.filter { $0.cut == cut.name }.compactMap { part in
+            guard cut.isSettlement else {
+                return part.territory == territory ? "\(part.codeLabel): \(plain(part.value))" : nil
+            }
+            guard Int64(part.code).flatMap(asked.edition.settlement)?.region == territory,
+                case .integer(let lowest) = part.value
+            else { return nil }
+            return "\(part.codeLabel): \(SettlementBands.text(of: lowest))"
+        }
+    }
+
+    private func plain(_ value: JSONValue) -> String {
+        switch value {
+        case .integer(let number): String(number)
+        case .number(let text): language == .en ? text : text.replacing(".", with: ",")
+        default: "–"
+        }
+    }
+
+    private static func days(_ period: ReportPeriod) -> String { period.firstDay.words + "–" + period.lastDay.words }
+
+    private static let nation = Labels(en: "The whole country", kk: "Бүкіл ел", ru: "Вся страна")
     private static let preliminary = Labels(
         en: "The figures are preliminary, because the period is not over.",
         kk: "Кезең аяқталмағандықтан, мәліметтер алдын ала берілген.",
         ru: "Сведения предварительные: период ещё не закончился.")
-
-    /// Returns what a letter says in place of figures to somebody who gets only what is published.
-    ///
-    /// The published tables are judged together, so that no small count follows from them (`PublishedCounts`). A letter
-    /// is not judged with them. One more number could give a small count away.
-    ///
-    /// - Parameter address: address of the table with the figures; nil if it is not published.
-    static func place(_ address: String?) -> Labels {
-        guard let address else { return unpublished }
-        return Labels(
-            en: """
-                The table with these figures is published: \(address). What it leaves out could give a number below 5 \
-                away, so it is not released.
-                """,
-            kk: """
-                Бұл мәліметтердің кестесі жарияланған: \(address). Кестеде жоқ мәліметтерден 5-тен кіші сан шығуы \
-                мүмкін, сондықтан олар берілмейді.
-                """,
-            ru: """
-                Таблица с этими сведениями опубликована: \(address). Из сведений, которых в ней нет, может следовать \
-                число меньше 5, поэтому они не выдаются.
-                """)
-    }
-
-    private static let unpublished = Labels(
-        en: """
-            These figures are not published for this period. Together with published ones, they could give a number \
-            below 5 away, so they are not released. Ask for a period whose form is filed.
-            """,
-        kk: """
-            Бұл кезең бойынша мұндай мәліметтер жарияланбаған. Жарияланған мәліметтермен бірге олардан 5-тен кіші сан \
-            шығуы мүмкін, сондықтан олар берілмейді. Нысаны орналастырылған кезең бойынша сұраңыз.
-            """,
-        ru: """
-            За этот период такие сведения не опубликованы. Вместе с опубликованными из них может следовать число \
-            меньше 5, поэтому они не выдаются. Запросите период, форма за который уже размещена.
-            """)
-
-    /// Report for a letter without figures.
-    var withoutNumbers: ReportRunAnswer {
-        var open = report
-        open.figures = []
-        open.parts = []
-        // Warnings repeat figures, also those of a year before. Revisions repeat earlier ones.
-        open.checks = []
-        for place in open.placed.indices { open.placed[place].changes = [] }
-        return open
-    }
-
-    private static func line(_ figure: ReportRunAnswer.Figure, part: String? = nil) -> String {
-        let names = [figure.territory, figure.period, part].compactMap(\.self)
-        return "\(names.joined(separator: ", ")): \(plain(figure.value))"
-    }
-
-    private static func plain(_ value: JSONValue) -> String {
-        switch value {
-        case .integer(let number): String(number)
-        case .number(let text), .string(let text): text
-        default: "–"
-        }
-    }
 }

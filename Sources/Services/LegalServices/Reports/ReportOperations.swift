@@ -39,7 +39,7 @@ package struct ReportOperations {
             let question = ReportQuestion(
                 form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
                 whenComplete: call.query["complete"] == "true", language: try call.language(),
-                section: call.query["section"])
+                section: call.query["section"], isPublic: call.query["public"] == "true")
             var report = try await runReport(question)
             if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
             return .value(report)
@@ -53,21 +53,6 @@ package struct ReportOperations {
             return .value(report)
         }
     }
-
-    /// Throws if the question cannot be answered whatever the data are, for example if its period cannot be read.
-    ///
-    /// - Parameter cut: name of the wanted breakdown; nil for none.
-    func check(_ question: ReportQuestion, cut: String?) throws(NodeError) {
-        let cuts = try countings(of: question).1.flatMap(\.heads).flatMap(\.cuts).map(\.name)
-        guard let cut, cut != Self.territory, !cuts.contains(cut) else { return }
-        let known = Set(cuts).union([Self.territory]).sorted().joined(separator: ", ")
-        throw NodeError(
-            .refused, "\(question.indicator ?? question.form) has no breakdown \(cut). Nothing was released.",
-            remedy: "Return the request to be completed. Known breakdowns: \(known).")
-    }
-
-    /// Name of the breakdown that every figure has.
-    private static let territory = "territory"
 
     /// Returns one counting for each period. For a single period, the year before follows.
     private func countings(of question: ReportQuestion) throws(NodeError) -> (ReportSeries, [FormCounting]) {
@@ -122,9 +107,11 @@ package struct ReportOperations {
         let last = series.periods[series.periods.count - 1]
         let newest = countings[series.periods.count - 1]
         let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
+        let open = try PublicAnswer(question, countings.prefix(series.periods.count))
         _ = try await acts.vouched(.cards)
-        let (position, reports, tables, duties) = try counted(
-            countings, sections, isSeries ? [] : SilentSender.plans(for: last))
+        let (position, reports, tables, others) = try counted(
+            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)))
+        let shown = open.shown(reports, answers: others.prefix(open.plans.count))
         let newestReport = reports[series.periods.count - 1]
         if question.whenComplete { try requireComplete(question, last, at: position) }
         let language = question.language
@@ -133,8 +120,8 @@ package struct ReportOperations {
             ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, since: reports[1], language)
         let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
         let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
-        let listed = zip(series.periods, reports).map { period, report in
-            Self.figures(of: report, question, period: isSeries ? period.text : nil)
+        let listed = series.periods.enumerated().map { place, period in
+            Self.figures(of: shown[place], reports[place].bodies(), question, period: isSeries ? period.text : nil)
         }
         var answer = ReportRunAnswer(
             form: question.form, name: newest.form.labels[language], period: series.text,
@@ -154,7 +141,7 @@ package struct ReportOperations {
         let territories = ReportCompleteness.missing(
             in: newestReport, frontiers: position.frontiers.filter { !joined.contains($0.territory) },
             note: placed.last?.report.note)
-        let senders = SilentSender.list(duties, owing: Set(newest.plans.map(\.kind)))
+        let senders = SilentSender.list(Array(others.dropFirst(open.plans.count)), owing: Set(newest.plans.map(\.kind)))
         answer.missing = sources(territories, senders, newest.edition, language).filter {
             question.territory == nil || $0.territory == question.territory
         }
@@ -167,6 +154,7 @@ package struct ReportOperations {
         answer.section = tables.first { $0.section.code == question.section }.map {
             ReportSection($0, territory: question.territory, language: language)
         }
+        open.finish(&answer)
         return (answer, tables)
     }
 
@@ -194,11 +182,10 @@ package struct ReportOperations {
 
     /// - Parameter period: Period to name with each figure of a series. A series has no cuts. Nil for a single report.
     private static func figures(
-        of report: FinishedReport, _ question: ReportQuestion, period: String?
+        of report: FinishedReport, _ bodies: [String: [String?: [String]]], _ question: ReportQuestion, period: String?
     ) -> (figures: [ReportRunAnswer.Figure], parts: [ReportRunAnswer.Part]) {
         let labels = Dictionary(
             report.heads.map { ($0.code, $0.labels[question.language]) }, uniquingKeysWith: { first, _ in first })
-        let bodies = report.bodies()
         var (figures, parts): ([ReportRunAnswer.Figure], [ReportRunAnswer.Part]) = ([], [])
         for figure in report.figures where question.territory == nil || figure.territory == question.territory {
             guard period == nil || figure.cut == nil else { continue }
@@ -409,7 +396,7 @@ package struct ReportOperations {
             placed[[indicator, territory ?? Self.nation]] ?? nil
         })
         let question = ReportQuestion(form: report.form.key, period: report.period.text)
-        let parts = newest.report.changedParts(in: Self.figures(of: report, question, period: nil).parts)
+        let parts = newest.report.changedParts(in: Self.figures(of: report, [:], question, period: nil).parts)
         return changes + parts.compactMap { report.change(ofCut: $0.cut ?? "", of: $0.indicator) }
             + newest.report.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
     }
@@ -420,11 +407,13 @@ package struct ReportOperations {
         let editions = [law.catalogue.edition(on: today)] + law.catalogue.editions.filter { $0.from > today }
         let running = Set(editions.flatMap(\.forms).filter { !$0.indicators.isEmpty }.map(\.key))
         return law.catalogue.all(\.forms, by: \.key, on: today).map { form in
-            ReportFormAnswer(
+            var answer = ReportFormAnswer(
                 form: form.key, name: form.labels.en,
                 frequency: ReportSchedule.length(of: form) == .month ? "month" : "quarter",
                 dueDay: form.dueDay.map { UInt64($0) },
                 lacks: running.contains(form.key) ? nil : form.lacks?.en)
+            answer.placed = law.current.placed.periods(of: form.key)
+            return answer
         }
     }
 

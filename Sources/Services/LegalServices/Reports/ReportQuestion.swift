@@ -20,4 +20,6 @@ package struct ReportQuestion: Hashable, Sendable {
     package var language: Language = .en
     /// Code of a section to count, too; nil for none.
     package var section: String?
+    /// True for figures that leave the body (`PublicRule`).
+    package var isPublic = false
 }

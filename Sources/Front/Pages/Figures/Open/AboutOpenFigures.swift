@@ -1,13 +1,13 @@
 import Law
 import Reports
 
-/// Public page that says where the figures come from and what is hidden.
+/// Public page that says where the figures come from and what is rounded.
 enum AboutOpenFigures {
     static let title = Labels(
         en: "About these figures", kk: "Бұл сандар туралы", ru: "Об этих цифрах")
 
-    static func content(_ visit: Visit, _ counts: OpenCounts) -> HTML {
-        let parts: [HTML] = [source, hidden, extent(visit, counts), files, revisions].map { head, text in
+    static func content(_ visit: Visit) -> HTML {
+        let parts: [HTML] = [source, rule, limit, places, files, revisions].map { head, text in
             "<section class=\"panel after-table\"><h2>\(visit(head))</h2><p>\(visit(text))</p></section>"
         }
         return "<div class=\"wide\"><div class=\"head\"><h1>\(visit(title))</h1></div>\(parts)</div>"
@@ -29,36 +29,34 @@ enum AboutOpenFigures {
                 становится официальной по акту, номер и дата которого указаны над цифрами.
                 """)
     )
-    static let hidden = (
-        Labels(en: "What is hidden", kk: "Не жасырылған", ru: "Что скрыто"),
+    private static let rule = (
+        Labels(
+            en: "What is exact, and what is rounded", kk: "Не дәл, не дөңгелектенген", ru: "Что точно и что округлено"),
+        PublicRule.words
+    )
+    private static let limit = (
+        Labels(en: "The limit of this rule", kk: "Бұл ереженің шегі", ru: "Предел этого правила"),
         Labels(
             en: """
-                Numbers from 1 to 4 are hidden to protect people. Further numbers are hidden if a small one could be \
-                worked out from them. A dot (·) stands in their place. In the files, the value is empty.
+                No count is hidden, and no page names anybody in a case. But a reader who knows of a rare offence in a \
+                region can find it here as a 1. Rounding makes a count of persons uncertain, but does not make it \
+                secret: a reader who compares many tables, revisions or the counts of cases can narrow it down, at \
+                times to one value. An empty sum can follow from a total and its other parts.
                 """,
             kk: """
-                Адамдарды қорғау үшін 1-ден 4-ке дейінгі сандар және оларды есептеп шығаруға болатын басқа сандар \
-                жасырылған. Олардың орнында нүкте (·) тұр. Файлдарда мұндай мән бос қалдырылған.
+                Бірде-бір сан жасырылмаған, іске қатысы бар адамдар аталмайды. Бірақ өңірдегі сирек құқық бұзушылықты \
+                білетін оқырман оны мұнда 1 деген сан ретінде таба алады. Дөңгелектеу адамдар санын құпия етпейді, тек \
+                шамамен көрсетеді: көп кестені, түзетулерді не істер санын салыстырып, оны нақтылауға, кейде дәл \
+                табуға болады. Көрсетілмеген сома жиын мен қалған бөліктерден шығуы мүмкін.
                 """,
             ru: """
-                Чтобы защитить людей, скрыты числа от 1 до 4 и другие числа, по которым их можно вычислить. Вместо них \
-                стоит точка (·). В файлах такое значение пустое.
+                Ни одно число не скрыто, участники дел не названы. Но читатель, который знает о редком правонарушении \
+                в регионе, найдёт его здесь как 1. Округление делает число лиц неточным, но не тайным: сравнивая \
+                много таблиц, пересмотры или число дел, его можно уточнить, иногда до одного значения. Неуказанную \
+                сумму бывает можно вычислить по итогу и остальным частям.
                 """)
     )
-
-    private static func extent(_ visit: Visit, _ counts: OpenCounts) -> (Labels, Labels) {
-        let (all, hidden, _) = counts.extent
-        let tenths = all > 0 ? (hidden * 2_000 + all) / (2 * all) : 0
-        let share = visit.amount(Amount(Int64(tenths), scale: 1)) + "\u{A0}%"
-        let (some, whole) = (visit.number(hidden), visit.number(all))
-        return (
-            Labels(en: "How much is hidden", kk: "Қанша сан жасырылған", ru: "Сколько скрыто"),
-            Labels(
-                en: "Hidden: \(some) of \(whole) numbers (\(share)).",
-                kk: "Жасырылғаны: \(whole) санның ішінде \(some) (\(share)).",
-                ru: "Скрыто чисел: \(some) из \(whole) (\(share)).")
-        )
-    }
+    private static let places = (Labels(en: "Maps", kk: "Карталар", ru: "Карты"), SettlementBands.words)
 
     private static let files = (
         Labels(en: "Files", kk: "Файлдар", ru: "Файлы"),
@@ -81,18 +79,14 @@ enum AboutOpenFigures {
         Labels(
             en: """
                 Figures change only by a new act. The page then shows the old and the new numbers, the date and the \
-                reason. If the total changes by fewer than 5, the page has no breakdowns: beside the earlier page, \
-                they would tell what these cases are.
+                reason.
                 """,
             kk: """
                 Сандар тек жаңа акт бойынша өзгереді. Ондайда бетте бұрынғы және жаңа сандар, күні мен себебі \
-                көрсетіледі. Егер жалпы сан 5-тен аз өзгерсе, бетте бөліністер болмайды: бұрынғы бетпен \
-                салыстырғанда олар осы істердің қандай екенін айтып қояр еді.
+                көрсетіледі.
                 """,
             ru: """
-                Цифры меняются только по новому акту. Тогда на странице указаны прежние и новые числа, дата и причина. \
-                Если общее число изменилось менее чем на 5, разрезов на странице нет: вместе с прежней страницей они \
-                показали бы, какие это случаи.
+                Цифры меняются только по новому акту. Тогда на странице указаны прежние и новые числа, дата и причина.
                 """)
     )
 }

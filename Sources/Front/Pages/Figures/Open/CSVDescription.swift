@@ -65,8 +65,8 @@ enum CSVDescription {
         Column(
             name: "value", type: "decimal", isOptional: true,
             labels: Labels(
-                en: "Value; empty if it is hidden, or if there are no cases or no data",
-                kk: "Мәні; жасырылған болса, оқиғалар не деректер болмаса, бос",
-                ru: "Значение; пусто, если оно скрыто, нет случаев или нет данных")),
+                en: "Value; empty for a share or sum of too few, and if there are no cases or no data",
+                kk: "Мәні; үлес не сома үшін адам не іс тым аз болса, оқиғалар не деректер болмаса, бос",
+                ru: "Значение; пусто, если для доли или суммы мало лиц или дел, нет случаев или нет данных")),
     ]
 }

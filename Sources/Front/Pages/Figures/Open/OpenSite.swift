@@ -23,63 +23,73 @@ package struct OpenSite: Sendable {
 
     package private(set) var files: [File] = []
     package private(set) var refusals: [Refusal] = []
-    /// Decision which counts are hidden. The next site takes it over, so that only new pages are judged.
-    package private(set) var counts: OpenCounts
+    /// Folders whose files are all in `files`. Any other file there has outdated figures.
+    package private(set) var wholeFolders: [String] = []
+    /// Forms of the official schedule that are placed, but were not asked for.
+    package private(set) var unnamedForms: [String] = []
     private let terms: OpenTerms
     private let node: any Asking
     private let catalogue: Catalogue
     private let now: UInt64
 
+    /// Earlier releases listed the hidden counts in this file, and their programs still read it.
+    private static let hiddenFile = File(path: "hidden.json", bytes: Array("[]".utf8))
+
     /// Asks for the figures and writes all pages.
     ///
-    /// - Parameters:
-    ///   - forms: keys of the forms, such as `1-M`.
-    ///   - former: forms whose pages readers have from an earlier site. They are not written, but their small counts
-    ///     stay protected.
-    ///   - counts: those of the site before.
+    /// - Parameter forms: keys of the forms, such as `1-M`.
     package init(
-        forms: [String], former: [String] = [], terms: OpenTerms = OpenTerms(), node: any Asking, catalogue: Catalogue,
-        now: UInt64, counts: OpenCounts = OpenCounts()
+        forms: [String], terms: OpenTerms = OpenTerms(), node: any Asking, catalogue: Catalogue, now: UInt64
     ) async throws(ProblemAnswer) {
-        self.counts = counts
         self.terms = terms
         self.node = node
         self.catalogue = catalogue
         self.now = now
-        self.counts.duration = .zero
         // The node counts a page once for all languages.
-        var pages: [FormFigures] = []
-        for (key, period) in try await placed(forms + former) {
-            if let figures = try await placedFigures(key, period) { pages.append(figures) }
+        var pages: [[FormFigures]] = []
+        for (key, periods) in try await placed(forms) {
+            var own: [FormFigures] = []
+            for period in periods { if let figures = try await placedFigures(key, period) { own.append(figures) } }
+            if !own.isEmpty { pages.append(own) }
+            wholeFolders += Language.allCases.flatMap { language in
+                OffencePages.folders.map { "\(language.rawValue)/\(key)/\($0)" }
+            }
         }
-        self.counts.read(pages)
-        // It is written before the pages, so that it lacks none of them.
-        files.append(File(path: OpenCounts.file, bytes: self.counts.record))
-        var open: [FormFigures] = []
-        for figures in pages where figures.error == nil && forms.contains(figures.form.key) {
-            open.append(figures.forEverybody(self.counts))
+        let entries = pages.map {
+            OpenIndex.Entry(form: $0[0].form, periods: $0.map(\.period), offences: OffenceYears($0))
         }
-        for language in Language.allCases { addAll(open.map { $0.translated(to: language) }, language) }
+        for language in Language.allCases { addAll(pages, entries, language) }
+        files.append(Self.hiddenFile)
         files.append(File(path: "index.html", bytes: Array(Self.entrance.text.utf8)))
         files.append(File(path: "esep.css", bytes: Self.styleSheet))
     }
 
     /// Adds all pages of a language.
-    private mutating func addAll(_ open: [FormFigures], _ language: Language) {
-        // The list has the last two years. Older pages are written, too: a revision must bring back a deleted one.
-        let oldest = Day(milliseconds: now).adding(months: -24)
-        let shown = open.filter { $0.period.lastDay > oldest }
-        for var figures in open {
-            figures.addHistory(from: open)
-            add(figures, language)
-        }
+    ///
+    /// - Parameter pages: figures of each form, newest first.
+    private mutating func addAll(_ pages: [[FormFigures]], _ entries: [OpenIndex.Entry], _ language: Language) {
         let visit = visit(language)
-        add("index.html", list(shown, visit), language)
-        let tables = shown.map { OpenTable(FormView(visit: visit, figures: $0, isPublic: true, terms: terms)) }
+        // The feed has the last two years.
+        let oldest = Day(milliseconds: now).adding(months: -24)
+        var tables: [OpenTable] = []
+        for own in pages {
+            for page in own {
+                var figures = page.translated(to: language)
+                figures.addHistory(from: own)
+                let table = add(figures, language)
+                if page.period.lastDay > oldest { tables.append(table) }
+            }
+        }
+        for years in entries.compactMap(\.offences) {
+            files += OffencePages(years: years, visit: visit).files.map {
+                File(path: language.rawValue + "/" + $0.path, bytes: $0.bytes)
+            }
+        }
+        let index = OpenIndex(entries: entries, visit: visit).html
+        add("index.html", Self.document(visit(Self.title), index, "index.html", visit), language)
         add(OpenFeed.file, OpenFeed.feed(tables, title: visit(Self.title), visit), language)
         let about = visit(AboutOpenFigures.title)
-        add(
-            "about.html", Self.document(about, AboutOpenFigures.content(visit, counts), "about.html", visit), language)
+        add("about.html", Self.document(about, AboutOpenFigures.content(visit), "about.html", visit), language)
     }
 
     private func visit(_ language: Language) -> Visit {
@@ -92,44 +102,42 @@ package struct OpenSite: Sendable {
             language: language, path: "", visitor: nobody, formToken: "", node: node, catalogue: catalogue, now: now)
     }
 
-    /// Returns the periods of this year and of the four years before that can be placed, newest first.
-    ///
-    /// A year leaves the site as a whole. Its files stay, so a quarter that was judged without its first month could
-    /// give small counts of this month away.
-    private func placed(_ forms: [String]) async throws(ProblemAnswer) -> [(form: String, period: ReportPeriod)] {
-        guard !forms.isEmpty else { return [] }
-        let today = Day(milliseconds: now)
-        let first = Day(year: today.civil.year - 4, month: 1, day: 1)
-        let days = ["from": first.text, "to": today.adding(months: 2).text]
-        let due: [ReportDueAnswer] = try await node.list(.listDueReports, query: days)
-        // A form can be placed before it is due. `placedFigures` checks whether it is.
-        let found = due.filter { forms.contains($0.form) && $0.lacks == nil && !$0.isLate }.compactMap { row in
-            ReportPeriod(row.period).map { (form: row.form, period: $0) }
+    /// Returns these forms in the order of the catalogue, each with its placed periods, newest first.
+    private mutating func placed(_ keys: [String]) async throws(ProblemAnswer) -> [(String, [ReportPeriod])] {
+        guard !keys.isEmpty else { return [] }
+        let forms: [ReportFormAnswer] = try await node.list(.listReports)
+        // Such a node would also send the true counts of persons.
+        guard forms.allSatisfy({ $0.placed != nil }) else {
+            throw ProblemAnswer(
+                code: "refused", status: 422, title: "The rules do not allow this.",
+                detail: "The node runs an earlier release, which does not round figures. No form was written.",
+                remedy: "Upgrade the nodes of the centre, and repeat the command.")
         }
-        let ended = found.filter { first <= $0.period.firstDay && $0.period.lastDay < today }
-        return ended.sorted { $1.period < $0.period }
+        unnamedForms = forms.filter { !keys.contains($0.form) && $0.dueDay != nil && $0.placed != [] }.map(\.form)
+        return forms.filter { keys.contains($0.form) }.map { form in
+            let periods = (form.placed ?? []).compactMap { ReportPeriod($0) }
+            return (form.form, periods.sorted { ($1.lastDay, $1.firstDay) < ($0.lastDay, $0.firstDay) })
+        }
     }
 
-    /// Returns the figures of a form; nil if the form is not placed, or cannot be counted. Figures with an error may
-    /// not be published.
+    /// Returns the figures of a placed period; nil if they cannot be counted or may not be published.
     private mutating func placedFigures(
         _ key: String, _ period: ReportPeriod
     ) async throws(ProblemAnswer) -> FormFigures? {
-        var figures: FormFigures
+        let figures: FormFigures
         do throws(ProblemAnswer) {
             figures = try await FormFigures(
-                form: key, period: period, territory: nil, figure: nil, comparesPeriods: false, for: visit(.en))
+                form: key, period: period, territory: nil, figure: nil, comparesPeriods: false, isPublic: true,
+                for: visit(.en))
         } catch {
             // A form that cannot be counted must not stop the others. Any other problem says nothing about the form.
             guard error.isDefinite, [400, 404, 422].contains(error.status) else { throw error }
             refuse(key, period, error.detail.text)
             return nil
         }
-        guard !figures.report.placed.isEmpty else { return nil }
-        if let error = figures.error { refuse(key, period, "\(error.code) \(error.message)") }
-        let chosen = figures.chosen.code
-        if figures.isRevisedByFewCases(chosen) { figures.report.parts.removeAll { $0.indicator == chosen } }
-        return figures
+        guard let error = figures.error else { return figures.forSite }
+        refuse(key, period, "\(error.code) \(error.message)")
+        return nil
     }
 
     private mutating func refuse(_ key: String, _ period: ReportPeriod, _ reason: String) {
@@ -138,7 +146,7 @@ package struct OpenSite: Sendable {
     }
 
     /// Adds the page and the data of a form.
-    private mutating func add(_ open: FormFigures, _ language: Language) {
+    private mutating func add(_ open: FormFigures, _ language: Language) -> OpenTable {
         let visit = visit(language)
         let view = FormView(visit: visit, figures: open, isPublic: true, terms: terms)
         let name = "\(open.form.key)/\(open.period.text)"
@@ -152,6 +160,9 @@ package struct OpenSite: Sendable {
         for file in OpenFile.allCases {
             files.append(File(path: "\(language.rawValue)/\(name).\(file.rawValue)", bytes: file.bytes(table)))
         }
+        let book = OpenWorkbook.bytes(open, table, visit)
+        files.append(File(path: "\(language.rawValue)/\(name).\(OpenWorkbook.ending)", bytes: book))
+        return table
     }
 
     private mutating func add(_ path: String, _ page: HTML, _ language: Language) {
@@ -159,26 +170,6 @@ package struct OpenSite: Sendable {
     }
 
     // MARK: Pages
-
-    private func list(_ entries: [FormFigures], _ visit: Visit) -> HTML {
-        let title = visit(Self.title)
-        var forms: [Form] = []
-        for entry in entries where !forms.contains(where: { $0.key == entry.form.key }) { forms.append(entry.form) }
-        let parts: [HTML] = forms.map { form in
-            let links: [HTML] = entries.filter { $0.form.key == form.key }.map { entry in
-                "<li><a href=\"\(form.key)/\(entry.period.text).html\">\(visit.period(entry.period))</a></li>"
-            }
-            let name = FormTexts.name(of: form, visit.language)
-            return "<section class=\"panel after-table\"><h2>\(name)</h2><ul class=\"take\">\(links)</ul></section>"
-        }
-        let none: HTML = "<p class=\"panel\">\(visit(Self.nothing))</p>"
-        let head: HTML = "<div class=\"head\"><h1>\(title)</h1></div>"
-        let persons: HTML = """
-            <p class="panel"><a href="\(OpenPersons.name).html">\(visit(PublicList.title))</a></p>
-            """
-        return Self.document(
-            title, "<div class=\"wide\">\(head)\(parts)\(none, if: parts.isEmpty)\(persons)</div>", "index.html", visit)
-    }
 
     /// - Parameters:
     ///   - path: path of the page after the language.
@@ -230,7 +221,5 @@ package struct OpenSite: Sendable {
         return []
     }
 
-    private static let title = Labels(en: "Legal statistics", kk: "Құқықтық статистика", ru: "Правовая статистика")
-    private static let nothing = Labels(
-        en: "No form has been published yet.", kk: "Әзірге жарияланған нысан жоқ.", ru: "Пока нет опубликованных форм.")
+    static let title = Labels(en: "Legal statistics", kk: "Құқықтық статистика", ru: "Правовая статистика")
 }

@@ -4,8 +4,7 @@ import Reports
 
 /// Published table: the figures of a form by territory, with what their readers must know.
 ///
-/// The files for statistical programs are written from this value alone. So a figure that is hidden here is hidden in
-/// all of them.
+/// The files for statistical programs are written from this value alone. So all of them have the same figures.
 struct OpenTable: Sendable {
     /// Code with its names, for example of a territory.
     struct Name: Hashable, Sendable {
@@ -22,15 +21,16 @@ struct OpenTable: Sendable {
 
     enum Content: Hashable, Sendable {
         case number(Amount)
-        case hidden
-        /// Share or mean of no cases, or a figure that nobody has submitted.
+        /// Share of few persons, or sum or mean of few cases.
+        case tooFew
+        /// Share of no events, or a figure that nobody has submitted.
         case missing
 
         /// Code for the reason why there is no number (SDMX, code list `CL_OBS_STATUS`); nil for a number.
         var status: String? {
             switch self {
             case .number: nil
-            case .hidden: "Q"
+            case .tooFew: "Q"
             case .missing: "M"
             }
         }
@@ -74,7 +74,7 @@ struct OpenTable: Sendable {
     let terms: OpenTerms
     /// Filings of the table with the figures that they changed, oldest first.
     let revisions: [ReportRunAnswer.Placing]
-    /// Sentences that say which records count, which figures are hidden, and which data are missing.
+    /// Sentences that say which records count, which figures are rounded, and which data are missing.
     let method: String
     let indicators: [Indicator]
     /// The whole country, then its territories.
@@ -107,7 +107,7 @@ struct OpenTable: Sendable {
         nextDue = view.nextDue
         terms = view.terms
         revisions = figures.report.placed
-        method = ([view.countingRule, view.visit(AboutOpenFigures.hidden.1)] + view.gaps(most: .max))
+        method = ([view.countingRule, view.visit(PublicRule.words)] + view.gaps(most: .max))
             .joined(separator: " ")
         self.indicators = indicators
         self.territories = territories
@@ -121,20 +121,18 @@ struct OpenTable: Sendable {
             territories.map { territory in
                 Cell(
                     indicator: indicator, territory: territory,
-                    content: Self.content(
-                        figures.value(indicator.name.code, territory.code),
-                        FormFigures.Place(indicator: indicator.name.code, territory: territory.code), in: figures),
+                    content: Self.content(of: indicator.name.code, territory.code, in: figures),
                     isIncomplete: incomplete.contains(territory.code))
             }
         }
-        let cuts = figures.openCuts.map { Self.cut($0.head, in: figures) }
+        let cuts = figures.chosen.cuts.filter { $0.codeList != nil }.map { Self.cut($0, in: figures) }
         self.cuts = cuts
         parts = cuts.flatMap { cut in
             figures.parts(cut.name.code).map { part -> Cell in
                 let value = cut.values.first { $0.code == part.code } ?? Self.notStated
                 return Cell(
                     indicator: indicators[0], territory: territories[0], part: (cut: cut.name, value: value),
-                    content: Self.content(Amount(part.value), FormFigures.Place(part), in: figures),
+                    content: Amount(part.value).map(Content.number) ?? .missing,
                     isIncomplete: !missing.isEmpty)
             }
         }
@@ -151,9 +149,10 @@ struct OpenTable: Sendable {
         return Cut(name: Name(code: head.name, labels: head.labels), values: values + [notStated])
     }
 
-    private static func content(_ amount: Amount?, _ place: FormFigures.Place, in figures: FormFigures) -> Content {
-        if figures.hidden.contains(place) { return .hidden }
-        return amount.map { Content.number($0) } ?? .missing
+    private static func content(of indicator: String, _ territory: String, in figures: FormFigures) -> Content {
+        if let amount = figures.value(indicator, territory) { return .number(amount) }
+        let needsCases = figures.rules[indicator] == .sum || figures.rules[indicator] == .shareOfPersons
+        return needsCases && !figures.incomplete.contains(territory) ? .tooFew : .missing
     }
 
     /// Facts about the table, for formats that have no members of their own for them.

@@ -20,7 +20,8 @@ enum SDMXData {
             ]
             return """
                 <gen:Series><gen:SeriesKey>\(whole + parts)</gen:SeriesKey><gen:Obs>\
-                <gen:ObsDimension value="\(table.period.text)"/>\(content(of: cell))</gen:Obs></gen:Series>
+                <gen:ObsDimension value="\(SDMXStructure.period(of: table))"/>\
+                \(content(of: cell))</gen:Obs></gen:Series>
 
                 """
         }

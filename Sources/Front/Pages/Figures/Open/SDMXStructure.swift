@@ -67,7 +67,17 @@ enum SDMXStructure {
     static func concept(of cut: OpenTable.Cut) -> String { code(cut.name).uppercased() }
 
     static func frequency(of table: OpenTable) -> OpenTable.Name {
-        PeriodWords.length(table.period) == .quarter ? frequencies[1] : frequencies[0]
+        let length = PeriodWords.length(table.period)
+        return frequencies[length.flatMap(ReportPeriod.Length.allCases.firstIndex) ?? frequencies.count - 1]
+    }
+
+    /// Returns the period as SDMX writes it. The first months of a year are a first day and a duration.
+    static func period(of table: OpenTable) -> String {
+        let period = table.period
+        guard PeriodWords.length(period) != nil else {
+            return "\(period.firstDay.text)/P\(period.lastDay.civil.month)M"
+        }
+        return period.text.replacing("H", with: "S")
     }
 
     private static func dimensions(of table: OpenTable) -> [Coded] {
@@ -85,12 +95,18 @@ enum SDMXStructure {
         return whole + parts
     }
 
+    /// Frequencies in the order of `ReportPeriod.Length`, then that of the first months of a year.
     private static let frequencies: [OpenTable.Name] = [
         .init(code: "M", labels: Labels(en: "Monthly", kk: "Ай сайын", ru: "Ежемесячно")),
         .init(code: "Q", labels: Labels(en: "Quarterly", kk: "Тоқсан сайын", ru: "Ежеквартально")),
+        .init(code: "S", labels: Labels(en: "Half-yearly", kk: "Жарты жыл сайын", ru: "Раз в полгода")),
+        .init(code: "A", labels: Labels(en: "Annual", kk: "Жыл сайын", ru: "Ежегодно")),
+        .init(code: "I", labels: Labels(en: "From the start of the year", kk: "Жыл басынан", ru: "С начала года")),
     ]
     private static let statuses: [OpenTable.Name] = [
-        .init(code: "Q", labels: Labels(en: "Hidden", kk: "Жасырылған", ru: "Скрыто")),
+        .init(
+            code: "Q",
+            labels: Labels(en: "Too few persons or cases", kk: "Адам не іс тым аз", ru: "Слишком мало лиц или дел")),
         .init(
             code: "M",
             labels: Labels(

@@ -1,0 +1,56 @@
+import Contract
+import Law
+import Reports
+import Sheets
+
+/// Published table as a workbook, with names in place of codes. Unlike CSV, it opens alike with all settings of Excel.
+enum OpenWorkbook {
+    static let ending = "xlsx"
+    static let name = Labels(en: "Excel", kk: "Excel", ru: "Excel")
+    static let remark = Labels(en: "Remark", kk: "Ескертпе", ru: "Примечание")
+    private static let cut = Labels(en: "Breakdown", kk: "Бөлінісі", ru: "Разрез")
+    private static let part = Labels(en: "Part", kk: "Бөлігі", ru: "Часть")
+    private static let code = Labels(en: "Code", kk: "Коды", ru: "Код")
+    private static let sheets = Labels(en: "Figures", kk: "Сандар", ru: "Цифры")
+    private static let notes = Labels(en: "Notes", kk: "Түсіндірме", ru: "Пояснения")
+
+    static func bytes(_ figures: FormFigures, _ table: OpenTable, _ visit: Visit) -> [UInt8] {
+        var book = WorkbookWriter()
+        let heads = [FormTexts.figure, FormTexts.unit, FormTexts.territory, cut, part, code].map { visit($0) }
+        book.add((heads + [visit.period(figures.period), visit(remark)]).map { .text($0) })
+        let lacking = figures.territoriesLackingData.union(figures.report.missing.isEmpty ? [] : [figures.whole])
+        func add(_ figure: ReportRunAnswer.Figure, _ part: [String]) {
+            let names = [
+                figure.label.capitalizedFirst, visit(figures.edition.unitLabels(figure.unit)),
+                FormTexts.territory(figure.territory, visit),
+            ]
+            let remark = lacking.contains(figure.territory) ? visit(FormView.isIncomplete) : ""
+            book.add((names + part).map { .text($0) } + [cell(Amount(figure.value)), .text(remark)])
+        }
+        for figure in figures.report.figures { add(figure, ["", "", ""]) }
+        for part in figures.report.parts {
+            add(part.figure, [figures.cut(of: part).map { visit($0.labels) } ?? "", part.codeLabel, part.code])
+        }
+        return bytes(book, notes: [table.title, table.method, table.terms.contact, table.terms.licence], visit)
+    }
+
+    /// Returns the file of a table, with a second sheet for what its readers must know. The first note is the title.
+    static func bytes(_ table: WorkbookWriter, notes: [String], _ visit: Visit) -> [UInt8] {
+        var page = WorkbookWriter()
+        for note in notes.prefix(1) + notes.dropFirst().flatMap(lines) { page.add([.text(note)]) }
+        return WorkbookWriter.bytes(of: [table.sheet(named: visit(sheets)), page.sheet(named: visit(Self.notes))])
+    }
+
+    /// Splits a text into lines that fit the widest column.
+    private static func lines(_ text: String) -> [String] {
+        text.split(separator: " ").reduce(into: []) { lines, word in
+            if let last = lines.last, last.count + word.count < 56 {
+                lines[lines.count - 1] += " " + word
+            } else {
+                lines.append(String(word))
+            }
+        }
+    }
+
+    static func cell(_ amount: Amount?) -> WorkbookWriter.Cell { amount.map { .number($0.json.line) } ?? .text("") }
+}
