@@ -64,12 +64,12 @@ struct FactCount {
                 Layout(measure: plans[$0.plan].measure, groups: plans[$0.plan].groups)
             }
             for (layout, uses) in layouts {
-                let rows = selector.scratch.scope {
+                let rows = selector.memory.scope {
                     GroupTally(
                         selection, lanes: uses.reduce(0) { $0 | 1 << Lanes($1.lane) },
                         groups: layout.groups.map { group in
                             .init(column: selector.column(group.cell, of: kind), isByElement: group.isByElement)
-                        }, measure: Self.measure(layout.measure, of: kind, selector), selector.scratch
+                        }, measure: Self.measure(layout.measure, of: kind, selector), selector.memory
                     ).rows()
                 }
                 guard let rows else {
@@ -113,7 +113,7 @@ struct FactCount {
         }
         let selector = RowSelector(columns, tables)
         for batch in batches {
-            try selector.scratch.scope { try body(batch, selector.select(batch.filters), selector) }
+            try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
         }
     }
 
@@ -160,7 +160,7 @@ struct FactCount {
             selector.column(reference.key, of: kind), selector.column(FactCell(.name, isKey: true), of: other)
         )
         let persons = selector.column(FactCell(.subject(slot)), of: other)
-        let found = selector.scratch.zeros(references.values.count, of: Int.self)
+        let found = selector.memory.zeros(references.values.count, of: Int.self)
         let (named, nameCodes, personCodes) = (references.codes, names.codes, persons.codes)
         let numbers = persons.values.integers
         for row in selector.records(of: other).indices where references.values === names.values {

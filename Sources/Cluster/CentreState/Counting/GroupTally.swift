@@ -25,28 +25,28 @@ struct GroupTally {
     private let seconds: Int
     private var places: PairNumbers
     /// Key of each place, and the lanes with a row in it.
-    private let keys: Scratch.Buffer<Int>
-    private let present: Scratch.Buffer<Lanes>
+    private let keys: StepMemory.Buffer<Int>
+    private let present: StepMemory.Buffer<Lanes>
     /// Difference of each lane's figure to that of the lane before, for each place. A row that counts in all months
     /// from some month on changes one number, not one for each month.
-    private let steps: Scratch.Buffer<Int128>
+    private let steps: StepMemory.Buffer<Int128>
 
     /// Counts the rows of a selection.
     ///
     /// - Parameters:
     ///   - wanted: lanes to count.
     ///   - groups: at most two, and at most one by element.
-    init(_ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, _ scratch: Scratch) {
+    init(_ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, _ memory: StepMemory) {
         precondition(groups.count <= 2, "a figure has \(groups.count) groups instead of at most 2")
         self.groups = groups
         stride = Lanes.bitWidth - wanted.leadingZeroBitCount + 1
         seconds = groups.count > 1 ? groups[1].values.count : 1
         let possible = (groups.first?.values.count ?? 1) * seconds
-        let entries = Self.entries(of: selection, in: wanted, groups, seconds, scratch)
+        let entries = Self.entries(of: selection, in: wanted, groups, seconds, memory)
         let most = min(possible, entries.count)
-        places = PairNumbers(firsts: possible, most: most, scratch)
+        places = PairNumbers(firsts: possible, most: most, memory)
         (keys, present, steps) = (
-            scratch.buffer(most + 1), scratch.buffer(most + 1), scratch.buffer((most + 1) * stride)
+            memory.buffer(most + 1), memory.buffer(most + 1), memory.buffer((most + 1) * stride)
         )
         switch measure {
         case .rows:
@@ -56,8 +56,8 @@ struct GroupTally {
             for entry in entries { add(Int128(amounts[codes[Int(entry.row)]]), at: place(of: entry), in: entry.lanes) }
         case .distinct(let column):
             let codes = column.codes
-            var members = PairNumbers(firsts: column.values.count, most: entries.count, scratch)
-            let seen = scratch.zeros(entries.count + 1, of: Lanes.self)
+            var members = PairNumbers(firsts: column.values.count, most: entries.count, memory)
+            let seen = memory.zeros(entries.count + 1, of: Lanes.self)
             for entry in entries {
                 let (place, code) = (place(of: entry), codes[Int(entry.row)])
                 guard code != 0 else { continue }
@@ -76,9 +76,9 @@ struct GroupTally {
     }
 
     private static func entries(
-        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ seconds: Int, _ scratch: Scratch
-    ) -> Scratch.Buffer<Entry> {
-        let all = scratch.buffer(selection.count, of: Entry.self)
+        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ seconds: Int, _ memory: StepMemory
+    ) -> StepMemory.Buffer<Entry> {
+        let all = memory.buffer(selection.count, of: Entry.self)
         var count = 0
         for place in 0..<selection.count {
             let lanes = selection.lanes[place] & wanted
@@ -94,7 +94,7 @@ struct GroupTally {
             }
             let (members, ends) = (group.column.values.members, group.column.values.memberEnds)
             let total = entries.reduce(0) { $0 + ends[codes[Int($1.row)] + 1] - ends[codes[Int($1.row)]] }
-            let divided = scratch.buffer(total, of: Entry.self)
+            let divided = memory.buffer(total, of: Entry.self)
             var next = 0
             for entry in entries {
                 let set = codes[Int(entry.row)]

@@ -13,8 +13,8 @@ extension RowSelector {
         let join = joins[0]
         var test = LaneTest.matched(joins)
         if atOnce, join.keys.count == 1, join.later == nil, let keys = keys(of: join, kind) {
-            let found = scratch.zeros(keys.own[0].values.count, of: Lanes.self)
-            scratch.scope {
+            let found = memory.zeros(keys.own[0].values.count, of: Lanes.self)
+            memory.scope {
                 let others = select(joins.map(RowFilter.init))
                 let codes = keys.other[0].codes
                 for place in 0..<others.count { found[codes[Int(others.rows[place])]] |= others.lanes[place] }
@@ -29,12 +29,12 @@ extension RowSelector {
     }
 
     /// Finds the lanes in which each row of a selection has a matching row of the joined kind.
-    func match(_ joins: [FactJoin], with own: Selection, of kind: String, into result: Scratch.Buffer<Lanes>) {
+    func match(_ joins: [FactJoin], with own: Selection, of kind: String, into result: StepMemory.Buffer<Lanes>) {
         result.initialize(repeating: 0)
         guard let pairing = pair(joins, with: own, of: kind) else { return }
         let others = pairing.others
         guard let later = joins[0].later else {
-            let found = scratch.zeros(pairing.slots, of: Lanes.self)
+            let found = memory.zeros(pairing.slots, of: Lanes.self)
             for place in 0..<others.count { found[Int(pairing.ofOthers[place])] |= others.lanes[place] }
             found[0] = 0
             for place in 0..<own.count { result[place] = found[Int(pairing.ofOwn[place])] }
@@ -56,8 +56,8 @@ extension RowSelector {
     private struct Pairing {
         var others: Selection
         var slots: Int
-        var ofOwn: Scratch.Buffer<UInt32>
-        var ofOthers: Scratch.Buffer<UInt32>
+        var ofOwn: StepMemory.Buffer<UInt32>
+        var ofOthers: StepMemory.Buffer<UInt32>
     }
 
     /// Returns the columns of the keys; nil if their values cannot be equal, as those of a number and a text.
@@ -75,7 +75,7 @@ extension RowSelector {
         let ofOwn = codes(in: keys.own[0], of: own)
         var wanted: LaneTest?
         if Double(own.count) <= Self.selective * Double(firsts) {
-            let lanes = scratch.zeros(firsts, of: Lanes.self)
+            let lanes = memory.zeros(firsts, of: Lanes.self)
             for place in 0..<own.count { lanes[Int(ofOwn[place])] |= own.lanes[place] }
             lanes[0] = 0
             wanted = .byCode(keys.other[0], lanes)
@@ -86,7 +86,7 @@ extension RowSelector {
         guard keys.own.count > 1 else {
             return Pairing(others: others, slots: firsts, ofOwn: ofOwn, ofOthers: ofOthers)
         }
-        var pairs = PairNumbers(firsts: firsts, most: others.count, scratch)
+        var pairs = PairNumbers(firsts: firsts, most: others.count, memory)
         let (ownSeconds, otherSeconds) = (keys.own[1].codes, keys.other[1].codes)
         for place in 0..<others.count {
             let (first, second) = (Int(ofOthers[place]), otherSeconds[Int(others.rows[place])])
@@ -98,8 +98,8 @@ extension RowSelector {
         return Pairing(others: others, slots: pairs.count + 1, ofOwn: ofOwn, ofOthers: ofOthers)
     }
 
-    private func codes(in column: CodeColumn, of selection: Selection) -> Scratch.Buffer<UInt32> {
-        let (codes, result) = (column.codes, scratch.buffer(selection.count, of: UInt32.self))
+    private func codes(in column: CodeColumn, of selection: Selection) -> StepMemory.Buffer<UInt32> {
+        let (codes, result) = (column.codes, memory.buffer(selection.count, of: UInt32.self))
         for place in 0..<selection.count {
             result[place] = UInt32(truncatingIfNeeded: codes[Int(selection.rows[place])])
         }
@@ -108,7 +108,7 @@ extension RowSelector {
 
     private func latestDays(of pairing: Pairing, _ joins: [FactJoin]) -> LatestDays {
         let (join, others) = (joins[0], pairing.others)
-        var latest = LatestDays(slots: pairing.slots, expected: others.count, scratch)
+        var latest = LatestDays(slots: pairing.slots, expected: others.count, memory)
         if let later = join.later, later.other == nil {
             // The day of a searched row is the latest one that its own first join finds.
             let inner = joins.map { $0.joins[0] }
@@ -139,11 +139,11 @@ private struct LatestDays {
     }
 
     /// First entry of each slot. Entry 0 ends a list.
-    private let heads: Scratch.Buffer<UInt32>
+    private let heads: StepMemory.Buffer<UInt32>
     private var entries = [Entry(day: 0, lanes: 0, next: 0)]
 
-    init(slots: Int, expected: Int, _ scratch: Scratch) {
-        heads = scratch.zeros(slots)
+    init(slots: Int, expected: Int, _ memory: StepMemory) {
+        heads = memory.zeros(slots)
         entries.reserveCapacity(expected + 1)
     }
 

@@ -3,13 +3,13 @@ import Reports
 
 /// Rows of a table that pass at least one of some filters, and the lanes of these filters.
 struct Selection {
-    let rows: Scratch.Buffer<UInt32>
-    let lanes: Scratch.Buffer<Lanes>
+    let rows: StepMemory.Buffer<UInt32>
+    let lanes: StepMemory.Buffer<Lanes>
     private(set) var count = 0
 
     /// Selects from all rows of a table by the code in one column.
-    init(of rowCount: Int, _ codes: CodeColumn.Codes, _ passed: Scratch.Buffer<Lanes>, _ scratch: Scratch) {
-        let (rows, lanes) = (scratch.buffer(rowCount, of: UInt32.self), scratch.buffer(rowCount, of: Lanes.self))
+    init(of rowCount: Int, _ codes: CodeColumn.Codes, _ passed: StepMemory.Buffer<Lanes>, _ memory: StepMemory) {
+        let (rows, lanes) = (memory.buffer(rowCount, of: UInt32.self), memory.buffer(rowCount, of: Lanes.self))
         var kept = 0
         // Without a branch, the time does not depend on how well the processor predicts the test.
         for row in 0..<rowCount {
@@ -38,7 +38,7 @@ struct Selection {
 /// Test that is prepared for the lanes of some filters.
 indirect enum LaneTest {
     /// Lanes that pass, by the code in a column. Every test of a single column becomes such a table.
-    case byCode(CodeColumn, Scratch.Buffer<Lanes>)
+    case byCode(CodeColumn, StepMemory.Buffer<Lanes>)
     case all([LaneTest])
     case any([LaneTest])
     /// The opposite of a test in these lanes.
@@ -50,7 +50,7 @@ indirect enum LaneTest {
 
 /// Selects rows from loaded columns. Each step is one loop over a column, or over the rows that are left.
 final class RowSelector {
-    let scratch = Scratch()
+    let memory = StepMemory()
     private let loaded: FactColumns
     private let tables: [String: FactTable]
     /// Columns of persons that this count has made from columns of subjects.
@@ -95,13 +95,13 @@ final class RowSelector {
         guard case .byCode(let first, let passed) = steps[0].test else {
             preconditionFailure("the test of the accounting day is missing")
         }
-        var selection = Selection(of: records(of: kind).count, first.codes, passed, scratch)
+        var selection = Selection(of: records(of: kind).count, first.codes, passed, memory)
         for (test, _) in steps.dropFirst() where selection.count > 0 {
             if case .byCode(let column, let passed) = test {
                 let codes = column.codes
                 selection.keep { _, row in passed[codes[row]] }
             } else {
-                scratch.scope {
+                memory.scope {
                     let passed = lanes(passing: test, in: selection, of: kind)
                     selection.keep { place, _ in passed[place] }
                 }
@@ -135,7 +135,7 @@ final class RowSelector {
     }
 
     private func byInteger(in column: CodeColumn, _ lanes: (Int64) -> Lanes) -> LaneTest {
-        let (integers, passed) = (column.values.integers, scratch.zeros(column.values.count, of: Lanes.self))
+        let (integers, passed) = (column.values.integers, memory.zeros(column.values.count, of: Lanes.self))
         for code in integers.indices.dropFirst() { passed[code] = lanes(integers[code]) }
         return .byCode(column, passed)
     }
@@ -150,7 +150,7 @@ final class RowSelector {
         case .isLate: return byInteger(in: column(FactCell(.isLate), of: kind)) { $0 == 0 ? 0 : tests.allLanes }
         case .present(let fact):
             let column = column(fact.cell, of: kind)
-            let passed = scratch.buffer(column.values.count, of: Lanes.self)
+            let passed = memory.buffer(column.values.count, of: Lanes.self)
             passed.initialize(repeating: tests.allLanes)
             passed[0] = 0
             return .byCode(column, passed)
@@ -167,7 +167,7 @@ final class RowSelector {
 
     private func isOneOf(_ lists: [[FactValue]: Lanes], in column: CodeColumn) -> LaneTest {
         let values = column.values.elements ?? column.values
-        let wanted = scratch.zeros(values.count, of: Lanes.self)
+        let wanted = memory.zeros(values.count, of: Lanes.self)
         for (list, lanes) in lists {
             for value in list {
                 if case .text(let text) = value, values.form == .text { wanted[values.find(text)] |= lanes }
@@ -177,7 +177,7 @@ final class RowSelector {
         wanted[0] = 0
         guard column.values.form == .set else { return .byCode(column, wanted) }
         let (members, ends) = (column.values.members, column.values.memberEnds)
-        let passed = scratch.zeros(column.values.count, of: Lanes.self)
+        let passed = memory.zeros(column.values.count, of: Lanes.self)
         for code in passed.indices {
             for place in ends[code]..<ends[code + 1] { passed[code] |= wanted[Int(members[place])] }
         }
@@ -193,7 +193,7 @@ final class RowSelector {
 
     /// Returns a test that all parts hold, or that any does. Tables for the same column become one.
     func combined(_ parts: [LaneTest], isAll: Bool) -> LaneTest {
-        var tables: [ObjectIdentifier: Scratch.Buffer<Lanes>] = [:]
+        var tables: [ObjectIdentifier: StepMemory.Buffer<Lanes>] = [:]
         var left: [LaneTest] = []
         for part in parts.flatMap({ part in if isAll, case .all(let inner) = part { inner } else { [part] } }) {
             guard case .byCode(let column, let passed) = part, let first = tables[ObjectIdentifier(column)] else {
@@ -211,13 +211,13 @@ final class RowSelector {
     // MARK: Running tests
 
     /// Returns the lanes in which each row of a selection passes a test.
-    private func lanes(passing test: LaneTest, in selection: Selection, of kind: String) -> Scratch.Buffer<Lanes> {
+    private func lanes(passing test: LaneTest, in selection: Selection, of kind: String) -> StepMemory.Buffer<Lanes> {
         let (count, rows) = (selection.count, selection.rows)
-        let result = scratch.buffer(count, of: Lanes.self)
+        let result = memory.buffer(count, of: Lanes.self)
         func combine(_ parts: [LaneTest], from first: Lanes, _ operation: (Lanes, Lanes) -> Lanes) {
             result.initialize(repeating: first)
             for part in parts {
-                scratch.scope {
+                memory.scope {
                     let passed = lanes(passing: part, in: selection, of: kind)
                     for place in 0..<count { result[place] = operation(result[place], passed[place]) }
                 }
@@ -245,9 +245,9 @@ final class RowSelector {
     static let absent = Int64.min
 
     /// Returns the value of a term for each row of a selection.
-    func values(of term: FactTerm, in selection: Selection, of kind: String) -> Scratch.Buffer<Int64> {
+    func values(of term: FactTerm, in selection: Selection, of kind: String) -> StepMemory.Buffer<Int64> {
         let (count, rows) = (selection.count, selection.rows)
-        let result = scratch.zeros(count, of: Int64.self)
+        let result = memory.zeros(count, of: Int64.self)
         switch term {
         case .constant(let constant): result.update(repeating: constant)
         case .column(let fact):

@@ -2,7 +2,7 @@
 /// page than a step takes to fill it.
 ///
 /// Builds for tests check each access to a buffer. Optimised builds do not.
-final class Scratch {
+final class StepMemory {
     typealias Buffer<Element> = UnsafeMutableBufferPointer<Element>
 
     private var used: [UnsafeMutableRawBufferPointer] = []
@@ -44,9 +44,9 @@ final class Scratch {
 /// Pairs of codes, numbered from 1. Most first codes occur with only one second code, which an array finds.
 struct PairNumbers {
     /// Number of the first pair with each first code. Empty if the codes are too many for so few pairs.
-    private let direct: Scratch.Buffer<UInt32>
+    private let direct: StepMemory.Buffer<UInt32>
     /// Second code of each pair in `direct`, by its number.
-    private let seconds: Scratch.Buffer<UInt32>
+    private let seconds: StepMemory.Buffer<UInt32>
     private var others: [Pair: Int] = [:]
     private(set) var count = 0
 
@@ -58,9 +58,9 @@ struct PairNumbers {
     /// - Parameters:
     ///   - firsts: number of possible first codes.
     ///   - most: greatest number of pairs.
-    init(firsts: Int, most: Int, _ scratch: Scratch) {
-        direct = scratch.zeros(firsts <= 4_096 + 128 * most ? firsts : 0)
-        seconds = scratch.buffer(most + 1)
+    init(firsts: Int, most: Int, _ memory: StepMemory) {
+        direct = memory.zeros(firsts <= 4_096 + 128 * most ? firsts : 0)
+        seconds = memory.buffer(most + 1)
     }
 
     @inline(__always) mutating func insert(_ first: Int, _ second: Int) -> Int {
