@@ -107,7 +107,7 @@ struct DerivationTests {
                 ("code_lists.json", reason, #"{"code":"NEXT","labels":["other","басқа","иное"]},"# + reason),
                 ("", #""labels":[""#, #""labels":["New "#), ("", #""message":[""#, #""message":["New "#),
                 ("", #""text":[""#, #""text":["New "#), ("", #"["WANTED","wanted""#, #"["WANTED","sought""#),
-                ("forms.json", "1M.03", "1M.93"),
+                ("forms.json", "1M.03", "1M.93"), ("presentation.json", #""started""#, #""measure""#),
             ], in: fixture)
         #expect(try fixture.store.derivedPercent() == nil)
         #expect(try fixture.rows("SELECT code FROM due WHERE day = 0") == [])

@@ -289,26 +289,19 @@ def paper(stage):
         assert not lost, f"the paper of {kind} lacks {lost}"
 
 
-# Steps that the law gives to officers of the centre. The page must say so.
-OTHER_ROLES = {"RQ-2", "PD-2", "PB-2"}
-
-
 def all_kinds(stage):
-    """Each card kind has a page on which the catalogue's example is typed in and registered, if a clerk may do that."""
+    """Each card kind that a clerk is offered has a page on which the catalogue's example is typed in and registered."""
     window = stage.become("registrar")
     window.open(stage.address("cards"))
     kinds = window.script(
-        "return [...document.querySelectorAll('.kinds li > a:first-child')].map(one => one.href.split('/').pop())")
+        "return [...document.querySelectorAll('.kinds li > a')].map(one => one.href.split('/').pop())")
     assert len(kinds) >= 33, f"{len(kinds)} kinds"
     references = {}
     # Cards that others refer to come first.
     order = sorted(kinds, key=lambda kind: (kind[:2] == "IN", kind))
-    refused = {kind: text for kind in order if (text := refusal(stage, window, kind, references))}
-    # Programs sign these cards. A page has no field for a signature that a person could type.
-    signed = {kind for kind in kinds if "signature" in stage.example(kind)}
-    wrong = [text for kind, text in refused.items() if kind not in signed | OTHER_ROLES]
+    wrong = [text for kind in order if (text := refusal(stage, window, kind, references))]
     assert not wrong, "\n".join([f"{len(wrong)} of {len(kinds)} are not registered", *wrong])
-    return f"{len(kinds)} kinds; refused, as they must be: {', '.join(refused)}"
+    return f"{len(kinds)} kinds"
 
 
 def refusal(stage, window, kind, references):

@@ -2,7 +2,6 @@
 
 from browser.cards import Keys, fill, number
 from browser.clerk import offence, open_card
-from browser.places import ask
 from browser.stage import quoted
 from nodes import NATIONAL
 
@@ -63,8 +62,7 @@ def refuse_act(stage):
     window.press("#step .bar button.first")
     assert window.text(".known[role=status]"), f"not refused: {window.text('.notice')}"
     assert not window.all("#step"), "a form for another step is open"
-    window.press('main a[href$="/letter"]')
-    ask()(stage, window)
+    window.press('main form[action$="/letter"] button')
     assert norm in window.text(".letter"), f"the letter lacks the norm: {window.text('.letter')}"
     assert not (lost := window.lost_on_paper()), f"the printed letter lacks {lost}"
 

@@ -8,7 +8,7 @@ from browser.stage import quoted
 
 # Path, and the operations of `/v1` that the page needs. `ops/api.md` has the rights of each role.
 TERRITORY = {
-    "cards": ["submitDocuments"],
+    "cards": ["openProceeding"],
     "cards/CR-1": ["submitDocuments"],
     "cards/CR-1/zero": ["submitDocuments"],
     "import": ["submitDocuments"],
@@ -21,6 +21,8 @@ TERRITORY = {
     "password": ["resetOwnPassword"],
 }
 CENTRE = {
+    "cards": ["openProceeding"],
+    "cards/CR-1": ["submitDocuments"],
     "records": ["listRecords"],
     "records/transfer": ["transferRecords"],
     "records/join": ["joinRecords", "showRecord"],
@@ -78,10 +80,10 @@ class Place:
 
 def give_reasons(stage, window):
     """Fills in why records are read, if the page asks for it."""
-    if window.all("#reading-basis"):
+    if window.all("#reading-basis") and not window.all("#reasons"):
         window.type("#reading-basis", "75-1/2026")
         window.type("#reading-purpose", "тексеру")
-        window.press("main .bar button")
+        window.press('button[value="reading"]')
 
 
 def wrong_card(stage, window):
@@ -152,6 +154,9 @@ def all_places(stage):
     return [
         Place("desk", "registrar", ""),
         Place("cards", "registrar", "cards"),
+        Place("cards-found", "registrar", "cards?find=archive"),
+        Place("cards-dpo", "dpo", "cards"),
+        Place("card-short", "dpo", "cards/BR-1"),
         Place("card", "registrar", "cards/CR-1"),
         Place("card-wrong", "registrar", "cards/CR-1", wrong_card),
         Place("card-person", "registrar", "cards/CR-2"),
@@ -201,6 +206,8 @@ def all_places(stage):
         Place("answer-sheet", "supervisor", "disclose", ask(iin=person(stage))),
         Place("certificate", "supervisor", "certificate"),
         Place("approvals", "supervisor", "approvals"),
+        Place("proceedings-nation", "supervisor", "proceedings"),
+        Place("proceeding-nation", "supervisor", f"proceedings/{refused}", give_reasons),
         Place("record-nation", "supervisor", "records/" + disputed, give_reasons),
         Place("transfer", "supervisor", "records/transfer"),
         Place("join", "supervisor", "records/join"),

@@ -4,7 +4,8 @@ import Law
 enum JournalActions {
     /// Actions that show persons and records, for the choice in the form. `act.naming` finds acts that name a person.
     static let looks = [
-        "person.find", "record.show", "record.history", "account.show", "account.list", "discrepancy.show",
+        "person.find", "record.show", "record.list", "record.history", "account.show", "account.list",
+        "discrepancy.show",
         "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose", "journal.show",
         "feed.read", "officer.signed-in", "officer.refused", "act.naming",
     ]
