@@ -22,7 +22,7 @@ struct DeskTests {
         var desk = try ClerkDesk(answers: [.showDesk: Self.waiting.json])
         (desk.language, desk.role) = (language, .supervisor)
         let page = try await page(desk)
-        let paths = ["proceedings?late=true&amp;proceeding=own", "approvals", "help/editions", "conflicts"]
+        let paths = ["proceedings?late=true&amp;proceeding=own", "help/editions", "conflicts"]
         let places = try paths.map { path in
             try #require(page.firstRange(of: "<a href=\"/\(language.rawValue)/\(path)\">"), "\(path)").lowerBound
         }

@@ -88,12 +88,11 @@ struct HousePagesTests {
             verb: .retire, territory: "KZ-39", successor: "KZ-10", isDryRun: true,
             act: ActFields(number: "12-o", date: "2026-12-21", basis: "decree 887"))
         #expect(node.questions.map(\.body) == [request.json])
-        let problem = ProblemAnswer(
-            code: "needs-second-officer", status: 409, title: "Waits.", detail: "Request 7 is stored.")
+        let problem = ProblemAnswer.waiting
         let waiting = NationSession(
             node: PreparedNode(refusing: [.changeBody: problem]), language: .en, role: .operator, login: "closes")
         let closing = fields.merging(["verb": ""]) { $1 }
-        #expect(try await waiting.send(path, closing, names: names).address == "/en/approvals")
+        #expect(try await waiting.send(path, closing, names: names).address == "/en/approvals/7")
         let territory = try Visit.ofOperator(
             language, "cluster/KZ-62", names: ["territory": "KZ-62"], answers: Self.answers)
         #expect(try await ClusterTerritory().show(territory).html.contains("/cluster/KZ-62/close\""))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Pages
 
-/// Checks the pages for special accounts, doubtful pairs, the journal and second officers.
+/// Checks the pages for special accounts, senders and the journal.
 struct NationPagesTests {
     static let reasons = PersonPagesTests.reasons
 
@@ -113,116 +113,6 @@ struct NationPagesTests {
         #expect(form.contains("<option value=\"true\" selected>"))
     }
 
-    static let pair = ConflictAnswer(
-        code: "V109",
-        sides: [.init(subject: "17", name: "Ахметов Ержан"), .init(subject: "204", name: "Ахметова Айша")],
-        record: "2026/00000123", day: "2026-03-31")
-
-    @Test(arguments: Language.allCases)
-    func aDecisionAboutAPairIsShownInItsPlace(language: Language) async throws {
-        let node = PreparedNode([.listConflicts: .values([Self.pair]), .decidePersons: DecisionAnswer().json])
-        let session = NationSession(node: node, language: language, login: "pairs")
-        let list = try await session.send("conflicts", Self.reasons)
-        #expect(list.html.contains("Ахметова Айша") && list.html.contains("name=\"decision\""))
-
-        let key = try #require(list.address.split(separator: "=").last.map(String.init))
-        var fields = ["answer": key, "part": "17-204", "basis": "75-12/2026"]
-        let refused = try await session.send("conflicts", fields)
-        #expect(refused.status == 422 && refused.html.contains("value=\"75-12/2026\""))
-        #expect(node.questions.count == 1)
-
-        fields["decision"] = "unlink"
-        let decided = try await session.send("conflicts", fields)
-        #expect(!decided.html.contains("name=\"decision\"") && decided.html.contains("remark done"))
-        let request = PersonDecisionRequest(first: 17, second: 204, decision: "unlink", basis: "75-12/2026")
-        #expect(node.questions.last?.body == request.json)
-        // A double click decides once.
-        #expect(try await session.send("conflicts", fields).html == decided.html)
-        #expect(node.questions.count == 2)
-        #expect(try await session.open("candidates", list.address).status == 404)
-    }
-
-    @Test(arguments: Language.allCases)
-    func oneFormSortsAllPersonsOfAQuestion(language: Language) async throws {
-        func side(_ subject: String) -> ConflictAnswer.Side {
-            let card = ConflictAnswer.Card(
-                number: "2026/00000\(subject)", kind: "CR-1", territory: "KZ-39", sender: "POL-KZ-39",
-                name: "Ахметов Ержан", birth: "1985-07-07", iin: nil, papers: ["N\(subject)"])
-            return .init(subject: subject, name: "Ахметов Ержан", cards: [card])
-        }
-        let pairs = [("17", "204"), ("204", "305")].map { first, second in
-            ConflictAnswer(
-                code: "V110", sides: [side(first), side(second)], record: "2026/00000123", day: "2026-03-31",
-                question: "17", facts: ComparedFacts(same: ["name", "birth"], differs: ["paper"]))
-        }
-        let node = PreparedNode([.listConflicts: .values(pairs), .sortPersons: DecisionAnswer().json])
-        let session = NationSession(node: node, language: language, login: "sorting-\(language)")
-        let list = try await session.send("conflicts", Self.reasons)
-        for text in ["N17", "N204", "N305", "POL-KZ-39", ActRows.nameless[language]] {
-            #expect(list.html.contains(text))
-        }
-
-        let key = try #require(list.address.split(separator: "=").last.map(String.init))
-        var fields = ["answer": key, "part": "sort-17-204-305", "decision": "sort", "basis": "75-12/2026"]
-        (fields["subject-17"], fields["subject-204"]) = ("1", "1")
-        let refused = try await session.send("conflicts", fields)
-        #expect(refused.status == 400 && node.questions.count == 1)
-        fields["subject-305"] = "2"
-        #expect(try await session.send("conflicts", fields).html.contains("remark done"))
-        let request = PersonSortRequest(persons: [[17, 204], [305]], basis: "75-12/2026")
-        #expect(node.questions.last?.body == request.json)
-    }
-
-    @Test func aDecisionThatNeedsASecondOfficerIsNoError() async throws {
-        let problem = ProblemAnswer(
-            code: "needs-second-officer", status: 409, title: "Waits.", detail: "Request 7 is stored.")
-        let node = PreparedNode([.listConflicts: .values([Self.pair])], refusing: [.decidePersons: problem])
-        let session = NationSession(node: node, language: .en, login: "second")
-        let list = try await session.send("conflicts", Self.reasons)
-        let key = try #require(list.address.split(separator: "=").last.map(String.init))
-        let fields = ["answer": key, "part": "17-204", "basis": "75-12/2026", "decision": "link"]
-        let page = try await session.send("conflicts", fields)
-        #expect(page.status == 200 && page.html.contains("waits for a second officer"))
-    }
-
-    @Test(arguments: Language.allCases)
-    func similarRecordsAreComparedAndReviewed(language: Language) async throws {
-        let sides = [
-            CandidateAnswer.Side(number: "2026/00000123", kind: "MS-1"),
-            CandidateAnswer.Side(number: "2026/00000456", kind: "UC-1"),
-        ]
-        let pair = CandidateAnswer(sides: sides, likeness: 87, day: "2026-03-31", isReviewed: false)
-        let node = PreparedNode([.listCandidates: .values([pair]), .reviewCandidate: DecisionAnswer().json])
-        let session = NationSession(node: node, language: language, login: "similar")
-        let list = try await session.send("candidates", Self.reasons)
-        #expect(list.html.contains("87 %") && list.html.contains("2026/00000456"))
-        let key = try #require(list.address.split(separator: "=").last.map(String.init))
-        let part = "2026/00000123-2026/00000456"
-        let fields = ["answer": key, "part": part, "basis": "75-3/2026", "decision": "rejected"]
-        #expect(try await session.send("candidates", fields).html.contains("remark done"))
-        let request = CandidateReviewRequest(
-            first: "2026/00000123", second: "2026/00000456", verdict: "rejected", basis: "75-3/2026")
-        #expect(node.questions.last?.body == request.json)
-    }
-
-    @Test func twoSimilarRecordsAreReadOnceAndThenDecidedAbout() async throws {
-        let record = RecordAnswer(
-            number: "2026/00000123", provisional: "KZ-39/2026/MS-1/000001-P", kind: "MS-1", territory: "KZ-39",
-            state: "accounted", fields: .members(["region": .string("KZ-39")]), discrepancies: [], findings: [])
-        let node = PreparedNode([.showRecord: record.json, .reviewCandidate: DecisionAnswer().json])
-        let session = NationSession(node: node, login: "compare")
-        let numbers = ["first": "2026/00000123", "second": "2026/00000456"]
-        #expect(try await session.send("candidates/compare", numbers).status == 422, "the reasons are missing")
-        let page = try await session.send("candidates/compare", numbers.merging(Self.reasons) { $1 })
-        #expect(page.html.contains("<tr class=\"lit\">"))
-        #expect(node.questions.map(\.names) == ["2026/00000123", "2026/00000456"].map { ["number": $0] })
-        let key = try #require(page.address.split(separator: "=").last.map(String.init))
-        let part = "2026/00000123-2026/00000456"
-        let fields = ["answer": key, "part": part, "basis": "75-3/2026", "decision": "reviewed"]
-        #expect(try await session.send("candidates/compare", fields).html.contains("remark done"))
-        #expect(node.questions.last?.operation == .reviewCandidate)
-    }
-
     @Test(arguments: [(Language.kk, "Адамды іздеу"), (.ru, "Поиск лица"), (.en, "Search for a person")])
     func theJournalSaysWhoLooked(language: Language, action: String) async throws {
         var line = JournalAnswer(
@@ -265,55 +155,5 @@ struct NationPagesTests {
         let session = NationSession(node: node, language: .ru, role: .auditor, login: "purposes")
         let page = try await session.send("journal", [:])
         #expect(page.html.contains("<p>Просмотры по целям: проверка перед судом: 2; другая цель: 1.</p>"))
-    }
-
-    @Test(arguments: Language.allCases)
-    func aSecondOfficerSeesTheWholeRequestAndItsResult(language: Language) async throws {
-        let request = JSONValue.members(["login": .string("b.seitqali"), "quota": .integer(5)])
-        let approval = ApprovalAnswer(
-            number: 7, operation: "changeOfficer", role: "operator", officer: "officer:first", until: "2026-04-07",
-            state: "waiting", decidedBy: "", request: request)
-        let answer = JSONValue.members(["password": .string("only-once")])
-        let node = PreparedNode([.listApprovals: .values([approval]), .decideApproval: answer])
-        var session = NationSession(node: node, language: language, role: .operator, login: "agrees")
-        let list = try await session.open("approvals")
-        #expect(list.html.contains("b.seitqali") && list.html.contains("<dt>quota</dt><dd>5</dd>"))
-        #expect(list.html.contains("value=\"approve\"") && list.html.contains("07.04.2026"))
-
-        let done = try await session.send("approvals", ["number": "7", "verb": "approve"])
-        #expect(done.html.contains("only-once") && !done.address.contains("only-once"))
-        session.login = "first"
-        let own = try await session.open("approvals", done.address)
-        #expect(!own.html.contains("only-once") && !own.html.contains("value=\"approve\""))
-    }
-
-    /// Otherwise one operator could agree to the own request at the open desk of another.
-    @Test func onlyConsentToAChangeOfAnOfficerAsksForThePassword() async throws {
-        let approvals = [(UInt64(7), Contract.Operation.changeOfficer), (8, .changeConfig)].map { number, operation in
-            ApprovalAnswer(
-                number: number, operation: operation.id, role: "operator", officer: "officer:first",
-                until: "2026-04-07", state: "waiting", decidedBy: "", request: .members(["login": .string("b")]))
-        }
-        let node = PreparedNode([.listApprovals: .values(approvals), .decideApproval: .members([:])])
-        let session = NationSession(node: node, language: .en, role: .operator, login: "proves")
-        let list = try await session.open("approvals")
-        #expect(list.html.ranges(of: "type=\"password\"").count == 1 && list.html.contains("id=\"a7-password\""))
-        let fields = ["number": "7", "verb": "approve", "password": "own-words", "code": "123 456"]
-        let done = try await session.send("approvals", fields)
-        let sent = node.questions.last { $0.operation == .decideApproval }
-        #expect(sent?.body == ApprovalRequest(verb: "approve", password: "own-words", code: "123456").json)
-        #expect(!done.html.contains("own-words"))
-    }
-
-    @Test func aSecondOfficerCanOpenTheProceedingOfAStep() async throws {
-        let number = "KZ-39/2026/PB-1/000001-P"
-        let approval = ApprovalAnswer(
-            number: 8, operation: "takeStep", role: "supervisor", officer: "officer:first", until: "2026-04-07",
-            state: "waiting", decidedBy: "", request: .members(["number": .string(number)]))
-        let node = PreparedNode([.listApprovals: .values([approval])])
-        let session = NationSession(node: node, language: .en, role: .supervisor, login: "agrees")
-        let list = try await session.open("approvals")
-        #expect(list.html.contains("<dt>Number</dt><dd>\(number)</dd>"))
-        #expect(list.html.contains("proceedings/\(number)\">Show the proceeding</a>"))
     }
 }

@@ -61,7 +61,8 @@ struct OfficerPagesTests {
         let node = PreparedNode([.listOfficers: .values([Self.officer])], refusing: [.changeOfficer: problem])
         let session = NationSession(node: node, language: .en, role: .operator, login: "asks")
         let page = try await session.send("officers", Self.ending)
-        #expect(page.status == 409 && page.address.isEmpty && page.html.contains("Write down kmn-prs-tuw as"))
+        #expect(page.status == 200 && page.address.isEmpty && page.html.contains("Write down kmn-prs-tuw as"))
+        #expect(page.html.contains("waits for a second officer") && !page.html.contains("was not carried out"))
     }
 
     /// The sessions of the officer end with the old password, so a redirect would lose the new one.

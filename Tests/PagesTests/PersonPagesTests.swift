@@ -157,11 +157,11 @@ struct PersonPagesTests {
         let session = NationSession(node: Self.node([subject, namesake]), language: .en, login: "linked")
         let list = try await session.send("persons", Self.asked(["surname": "Ахметов", "name": "Ержан"]))
         let page = try await session.open("persons", list.address + "&subject=17")
-        #expect(page.html.contains("value=\"17-204\"") && page.html.contains("value=\"204-305\""))
-        #expect(!page.html.contains("17-305"))
-        // A refused decision about two linked subjects shows the same person again.
+        #expect(page.html.contains("value=\"17, 204\"") && page.html.contains("value=\"204, 305\""))
+        #expect(!page.html.contains("17, 305"))
+        // A refused decision shows the same person again.
         let key = try #require(list.address.split(separator: "=").last.map(String.init))
-        let refused = try await session.send("persons", ["answer": key, "part": "204-305", "decision": "unlink"])
+        let refused = try await session.send("persons", ["answer": key, "part": "17-cards", "decision": "part"])
         #expect(refused.status == 422 && refused.html.contains(Self.iin))
     }
 
@@ -179,7 +179,7 @@ struct PersonPagesTests {
         let page = try await session.send("persons", Self.asked(["document": "N 1234567"]))
         #expect(session.node.questions[0].body?["document"] == .string("N 1234567"))
         let facts = FactWords.comparison(subject.perhaps[0].facts, in: language)
-        #expect(page.html.contains(facts.replacing("'", with: "&#39;")) && page.html.contains("value=\"17-204\""))
+        #expect(page.html.contains(facts.replacing("'", with: "&#39;")) && page.html.contains("value=\"17, 204\""))
         let found = Labels(en: "Found by", kk: "Сәйкес келгені", ru: "Найдено по признакам")[language]
         #expect(page.html.contains("<dt>\(found)</dt><dd class=\"num\">"), "the name of the row says it, and only once")
         #expect(page.html.contains(FactWords.tooMany[language]))

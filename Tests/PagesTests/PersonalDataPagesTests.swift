@@ -238,19 +238,26 @@ struct PersonalDataPagesTests {
     @Test func theSecondOfficerSeesWhoseDataAreDestroyed() async throws {
         let request = JSONValue.members([
             "matter": .integer(12), "person_count": .integer(1), "act": .string("12-p"),
+            "kinds": .texts(["CR-2: 2"]), "accounts": .texts(["3 WANTED: 1"]),
         ])
-        let approval = ApprovalAnswer(
-            number: 7, operation: "changePersonal", role: "dpo", officer: "officer:first", until: "2026-04-07",
-            state: "waiting", decidedBy: "", request: request)
-        let node = PreparedNode([.listApprovals: .values([approval]), .planPersonal: Self.plan.json])
+        var plan = Self.plan
+        plan.persons = [
+            .init(
+                subject: "17", names: ["Ахметов Ержан"], number: nil, birth: nil, records: [Self.number], accounts: [])
+        ]
+        let node = PreparedNode([
+            .listApprovals: .values([ApprovalAnswer(.changePersonal, request, role: .dpo)]), .planPersonal: plan.json,
+        ])
         let session = NationSession(node: node, language: .en, role: .dpo, login: "agrees")
-        let list = try await session.open("approvals")
-        #expect(list.html.contains("cannot be restored") && list.html.contains("name=\"matter\" value=\"12\""))
-        #expect(list.html.contains("<dt>Number of persons</dt><dd>1</dd>"))
-        #expect(list.html.contains("if they name a person"), "the words of an act stay")
+        let page = try await session.openRequest()
+        #expect(page.html.contains("cannot be restored") && page.html.contains("Ахметов Ержан"))
+        #expect(page.html.contains("<dt>Number of persons</dt><dd>1</dd>"))
+        #expect(!page.html.contains("3 WANTED") && !page.html.contains("CR-2: 2"))
+        #expect(page.html.contains("if they name a person"), "the words of an act stay")
+        let look = node.questions.last?.body
+        #expect(look?["matter"] == .integer(12) && look?["basis"] == .string("Second officer, № 7"))
         let fields = ["matter": "12", "basis": "Second officer, № 7", "purpose": "check before a decision"]
-        let found = try await session.send("personal/new", fields)
-        #expect(node.questions.last?.body?["matter"] == .integer(12) && !found.html.contains("name=\"ground\""))
+        #expect(try await !session.send("personal/new", fields).html.contains("name=\"ground\""))
     }
 
     @Test func aSupervisorBarsTheDestructionUntilADay() async throws {
@@ -270,8 +277,7 @@ struct PersonalDataPagesTests {
 
     @Test(arguments: Language.allCases)
     func aDestructionWaitsForTheSecondOfficer(language: Language) async throws {
-        let problem = ProblemAnswer(
-            code: "needs-second-officer", status: 409, title: "Waits.", detail: "Request 7 is stored.")
+        let problem = ProblemAnswer.waiting
         let node = PreparedNode([.showPersonal: Self.matter("blocked").json], refusing: [.changePersonal: problem])
         let session = NationSession(node: node, language: language, role: .dpo, login: "destroys")
         let names = ["matter": "12"]
@@ -280,7 +286,7 @@ struct PersonalDataPagesTests {
         #expect(page.html.contains("remark warn") && page.html.contains("01.04.2026"), "the term has passed")
         let fields = ["verb": "destroy", "act": "15-p", "basis": "court act 2-114"]
         let waits = try await session.send("personal/{matter}", fields, names: names)
-        #expect(waits.status == 200 && waits.html.contains("/\(language.rawValue)/approvals\""))
+        #expect(waits.address == "/\(language.rawValue)/approvals/7")
         #expect(node.questions.contains { $0.body?["matter"] == .integer(12) })
         let refused = try await session.send("personal/{matter}", ["verb": "destroy", "act": "15-p"], names: names)
         #expect(refused.status == 422 && refused.html.contains("value=\"15-p\""))
@@ -291,7 +297,7 @@ struct PersonalDataPagesTests {
             .decideApproval: Self.matter("destroyed").json, .listApprovals: .values([] as [ApprovalAnswer]),
         ])
         let session = NationSession(node: node, language: .ru, role: .dpo, login: "agrees")
-        let page = try await session.send("approvals", ["number": "7", "verb": "approve"])
+        let page = try await session.answerRequest(["verb": "approve"])
         #expect(page.html.contains("href=\"/ru/personal/12\"") && !page.html.contains("destroyed_at_centre"))
     }
 

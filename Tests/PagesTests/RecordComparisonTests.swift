@@ -15,8 +15,8 @@ struct RecordComparisonTests {
         let records = [("2026/00000123", "17-1"), ("2026/00000456", "17-2")].map { number, text in
             Self.record("CR-1", number, .members(["registration_no": .string(text), "region": .string("KZ-39")]))
         }
-        let table = JoinRecords.table(records, try CardDesk().visit("records/join")).text
-        for cell in ["17-1", "17-2", "әртүрлі"] { #expect(table.contains(">\(cell)</td>")) }
+        let table = RecordComparison(records: records, visit: try CardDesk().visit("records/join")).values.text
+        for cell in ["17-1", "17-2", "әртүрлі"] { #expect(table.contains(">\(cell)</")) }
         #expect(table.split(separator: "<tr class=\"lit\">").count - 1 == 1, "the region is the same")
     }
 
@@ -36,8 +36,8 @@ struct RecordComparisonTests {
                 "sex": .string("F"), "age.min": .integer(45), "age.max": .integer(55), "region": .string("KZ-39"),
                 "description.scars": .string("тыртық, қол"),
             ]))
-        let comparison = RecordComparison(records: [missing, found], visit: desk.visit("candidates/compare"))
-        let table = comparison.table.text
+        let comparison = RecordComparison(records: [missing, found], visit: desk.visit("conflicts/compare"))
+        let table = comparison.features.text
         #expect(table.contains(">2026/00000123<") && table.contains(">2026/00000456<"))
         #expect(table.contains(">40</td>") && table.contains(">45 – 55</td>"), "the ages differ")
         #expect(table.split(separator: "<tr class=\"lit\">").count - 1 == 3, "sex, region and scars agree")

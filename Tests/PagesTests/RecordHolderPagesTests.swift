@@ -36,11 +36,10 @@ struct RecordHolderPagesTests {
             "number": Self.number, "other": "2026/00000456", "basis": "letter 75-12/2026",
             "compared": Self.number + " 2026/00000456",
         ]
-        let problem = ProblemAnswer(
-            code: "needs-second-officer", status: 409, title: "Waits.", detail: "Request 7 is stored.")
+        let problem = ProblemAnswer.waiting
         let waiting = NationSession(
             node: PreparedNode(refusing: [.joinRecords: problem]), language: .en, login: "joins")
-        #expect(try await waiting.send("records/join", fields).address == "/en/approvals")
+        #expect(try await waiting.send("records/join", fields).address == "/en/approvals/7")
         let node = PreparedNode([.joinRecords: DecisionAnswer().json])
         let alone = NationSession(node: node, language: .en, login: "joins")
         #expect(try await alone.send("records/join", fields).address == "/en/records/" + Self.number)

@@ -28,7 +28,8 @@ struct WantedPageTests {
         )
         let html = try await Self.page(PersonFindAnswer(freshness: [], subjects: [person]), language, "first")
         let head = Labels(en: "WANTED: DETAIN", kk: "ІЗДЕУДЕ: ҰСТАУ", ru: "В РОЗЫСКЕ: ЗАДЕРЖАТЬ")[language]
-        #expect(html.contains("answered\"><section class=\"wanted wanted\"") && html.contains(">\(head)</h2>"))
+        #expect(html.contains("answered\"><section class=\"wanted wanted\"") && html.contains(">\(head)</h1>"))
+        #expect(html.ranges(of: "<h1").count == 1)
         #expect(html.contains("Police &lt;b&gt;") && !html.contains("Police <b>"))
         let rows = try ["3/2026/00000052", "1/2026/00000001"].map { number in
             try #require(html.firstRange(of: "class=\"num\">\(number)")).lowerBound

@@ -14,7 +14,13 @@ struct Desk: Page {
         // Each part is optional: a question that only the centre can answer must not hide the others.
         var desk: DeskAnswer? = DeskAnswer(lines: [])
         if visit.may(.showDesk) { desk = try? await visit.node.ask(.showDesk) }
-        let waiting: HTML = "\(WaitingList(words: words, desk: desk).panel)\(UnsentList(words: words).panel)"
+        let requests = await RequestList(visit)
+        if requests != nil { desk?.lines.removeAll { $0.work == DeskAnswer.Work.approvals.rawValue } }
+        let isOnlyWork = requests?.needsVisitor == true && desk?.lines.contains { $0.count > 0 || $0.isMore } == false
+        let waiting: HTML = """
+            \(requests?.waiting ?? .empty)\(WaitingList(words: words, desk: desk).panel, if: !isOnlyWork)\
+            \(UnsentList(words: words).panel)\(requests?.earlier ?? .empty)
+            """
         guard visit.may(.submitDocuments) else {
             let link: HTML = "<a class=\"button first\" href=\"\(visit.link("persons"))\">\(visit(Self.findPerson))</a>"
             let card: HTML = "<a class=\"button\" href=\"\(visit.link("cards"))\">\(visit(ChooseKind.name))</a>"

@@ -23,7 +23,10 @@ struct JoinRecords: Page {
         do throws(ProblemAnswer) {
             guard !request.basis.isEmpty else { throw ActRows.missing("basis", LookForm.noBasis) }
             guard visit.field(Self.compared) == Self.numbers(of: request) else {
-                return comparison(of: try await records(request, visit), request, visit)
+                let records = try await RecordComparison.ask(
+                    [("number", request.number), ("other", request.other)],
+                    reasons: ["basis": request.basis, "purpose": visit(Self.title)], visit)
+                return comparison(of: records, request, visit)
             }
             let _: DecisionAnswer = try await visit.node.ask(.joinRecords, body: request)
             return .redirect(ClerkWords(visit).address(ofRecord: request.number))
@@ -36,26 +39,7 @@ struct JoinRecords: Page {
 
     private static func numbers(of request: RecordJoinRequest) -> String { request.number + " " + request.other }
 
-    private func records(
-        _ request: RecordJoinRequest, _ visit: Visit
-    ) async throws(ProblemAnswer) -> [RecordAnswer] {
-        let query = ["basis": request.basis, "purpose": visit(Self.title)]
-        var records: [RecordAnswer] = []
-        for (field, number) in [("number", request.number), ("other", request.other)] {
-            do throws(ProblemAnswer) {
-                let record: RecordAnswer = try await visit.node.ask(
-                    .showRecord, names: ["number": number], query: query)
-                records.append(record)
-            } catch {
-                var problem = error
-                problem.field = field
-                throw problem
-            }
-        }
-        return records
-    }
-
-    private func comparison(of records: [RecordAnswer], _ request: RecordJoinRequest, _ visit: Visit) -> PageReply {
+    private func comparison(of records: RecordComparison, _ request: RecordJoinRequest, _ visit: Visit) -> PageReply {
         let sent = [
             ("number", request.number), ("other", request.other), ("basis", request.basis),
             (Self.compared, Self.numbers(of: request)),
@@ -63,36 +47,9 @@ struct JoinRecords: Page {
         let fields: [HTML] = sent.map { LookForm.hidden($0.0, $0.1) }
         let bar: HTML = "<div class=\"bar\"><button class=\"button first\">\(visit(Self.join))</button></div>"
         let content: HTML =
-            "\(fields)<div class=\"sheet\"><section>\(Self.table(records, visit))</section>\(bar)</div>"
+            "\(fields)<div class=\"sheet\"><section>\(records.values)</section>\(bar)</div>"
         let head = LookText.head(visit(Self.title), "\(visit(Self.meaning))")
         return .page(title: visit(Self.title), "\(head)<div class=\"wide\">\(visit.form(to: path, content))</div>")
-    }
-
-    /// Returns all values of two records side by side. Values that differ are marked.
-    static func table(_ records: [RecordAnswer], _ visit: Visit) -> HTML {
-        let words = ClerkWords(visit)
-        let views = records.map { words.view(of: $0) }
-        var paths: [String] = []
-        for record in records {
-            guard case .object(let members) = record.fields else { continue }
-            for member in members where !paths.contains(member.name) { paths.append(member.name) }
-        }
-        let rows: [HTML] = paths.map { path in
-            let values = records.map { $0.fields[path] }
-            let cells: [HTML] = zip(values, views).map { value, view in
-                let text = value.map { view?.text($0, at: path) ?? $0.line } ?? "–"
-                return "<td>\(text)</td>"
-            }
-            let names = views.compactMap { $0?.name(of: path) }
-            let name = names.first { $0 != path } ?? path
-            let isSame = Set(values).count == 1
-            let mark = isSame ? "" : visit(differs)
-            return "<tr\(" class=\"lit\"", if: !isSame)><th scope=\"row\">\(name)</th>\(cells)<td>\(mark)</td></tr>"
-        }
-        let numbers: [HTML] = records.map { "<td>\(words.link(toRecord: $0.number ?? $0.provisional))</td>" }
-        let head: HTML = "<tr><th scope=\"row\">\(visit(RecordComparison.record))</th>\(numbers)<td></td></tr>"
-        let heads: [Labels?] = [field, RecordComparison.first, RecordComparison.second, difference]
-        return LookText.table(visit(title), heads, [head] + rows, visit)
     }
 
     private func page(_ form: LookForm) -> HTML {
@@ -111,16 +68,13 @@ struct JoinRecords: Page {
 
     static let title = Labels(
         en: "Join with another record", kk: "Басқа жазбамен біріктіру", ru: "Объединить с другой записью")
-    private static let meaning = Labels(
+    static let meaning = Labels(
         en: "For two cards about one matter with the same sender and document id. This cannot be undone.",
         kk: "Жіберушісі мен құжат нөмірі бірдей, бір іс туралы екі карточка үшін. Мұны кері қайтару мүмкін емес.",
         ru: "Для двух карточек об одном деле с тем же отправителем и номером документа. Отменить это нельзя.")
     private static let join = Labels(
         en: "Join these records", kk: "Осы жазбаларды біріктіру", ru: "Объединить эти записи")
-    private static let field = Labels(en: "Field", kk: "Өріс", ru: "Поле")
-    private static let difference = Labels(en: "Difference", kk: "Айырмашылық", ru: "Различие")
-    private static let differs = Labels(en: "differs", kk: "әртүрлі", ru: "различается")
-    private static let numberHint = Labels(
+    static let numberHint = Labels(
         en: "The confirmed number: 2026/00000123", kk: "Расталған нөмірі: 2026/00000123",
         ru: "Подтверждённый номер: 2026/00000123")
 }

@@ -37,13 +37,21 @@ struct RecordSheet {
     func reply() -> PageReply {
         let number = record.number ?? record.provisional
         let over = record.kind + " · " + words.kind(record.kind)
-        let head = words.head(number, over: over, below: isCancelled ? .empty : acts)
+        let head = words.head(
+            answer.map { visit($0) + ": " + number } ?? number, over: over, below: isCancelled ? .empty : acts)
         let parts: HTML =
             "\(notice)\(numbers)\(values)\(RecordHistory(words: words, record: record, lines: history).panel)"
         return .page(title: number, "\(head)<div class=\"wide\">\(parts)</div>")
     }
 
     // MARK: Top
+
+    /// State that the heading names; nil for a record that counts and needs nothing.
+    private var answer: Labels? {
+        if isCancelled { return Self.cancelled }
+        if !record.discrepancies.isEmpty { return Self.disputed }
+        return record.number == nil ? Self.unsent : nil
+    }
 
     /// Links to what the officer may do with the record.
     private var acts: HTML {
@@ -187,6 +195,11 @@ extension RecordSheet {
     private static let cancel = Labels(en: "Cancel the record", kk: "Жазбаның күшін жою", ru: "Аннулировать запись")
     private static let next = Labels(
         en: "Next card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")
+    private static let cancelled = Labels(en: "Cancelled", kk: "Күші жойылған", ru: "Аннулирована")
+    private static let disputed = Labels(
+        en: "Waits for a decision on a value", kk: "Мәні бойынша шешім күтуде", ru: "Ждёт решения о значении")
+    private static let unsent = Labels(
+        en: "Waits for the centre", kk: "Орталықтың растауын күтуде", ru: "Ждёт подтверждения центра")
     private static let isGone = Labels(
         en: "This record is cancelled. Reports do not count it.",
         kk: "Бұл жазбаның күші жойылған. Ол есептерге кірмейді.",

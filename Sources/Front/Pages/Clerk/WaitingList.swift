@@ -60,7 +60,7 @@ extension DeskAnswer.Work {
     /// Page with the cases, after the language.
     var path: String {
         switch self {
-        case .approvals: "approvals"
+        case .approvals: ""
         case .lateProceedings: "proceedings?late=true&proceeding=" + Proceeding.own
         case .dueProceedings: "proceedings?proceeding=" + Proceeding.own
         case .discrepancies: DiscrepancyList.address

@@ -3,11 +3,11 @@ import Law
 
 /// Decision of an official that cards are about somebody else than they name, or are about this person after all.
 enum CardDecision {
-    private static let part = DecisionForm.Choice(
+    static let part = DecisionForm.Choice(
         "part",
         Labels(
             en: "They are about somebody else", kk: "Олар басқа адам туралы", ru: "Они о другом лице"))
-    private static let restore = DecisionForm.Choice(
+    static let restore = DecisionForm.Choice(
         "restore",
         Labels(
             en: "They are about the person whom they name (takes a decision back)",
@@ -17,14 +17,12 @@ enum CardDecision {
 
     /// Returns the form beside a found person.
     static func html(_ subject: String, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
-        let decision = DecisionForm.html("\(subject)-\(mark)", [part, restore], kept, form) { form in
+        let decision = DecisionForm.html("\(subject)-\(mark)", [part, restore], kept, form, isFolded: true) { form in
             form.row("records", records, width: "w-n", hint: example)
                 + form.row("about", about, hint: unknown, isOptional: true)
         }
         return "<section class=\"panel\"><h2>\(form.visit(title))</h2>\(decision)</section>"
     }
-
-    static func isMeant(_ visit: Visit) -> Bool { visit.field("part").hasSuffix("-" + mark) }
 
     static func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
         let records = visit.field("records").split { $0 == "," || $0.isWhitespace }.map(String.init)

@@ -1,137 +1,122 @@
 import Contract
 import Law
 
-/// Page with two similar records side by side, and the form for the decision about them.
+/// Persons, or records of persons without a name, side by side, with the form for the decision about them.
 struct ComparePage: LookPage {
-    let path = "candidates/compare"
-    let look = Contract.Operation.showRecord
-    let operations: [Contract.Operation] = [.showRecord, .listCandidates]
+    let path = "conflicts/compare"
+    let look = Contract.Operation.listConflicts
+    let operations: [Contract.Operation] = [.listConflicts, .showRecord]
+    let button = Self.compare
 
-    private static let numbers = ["first", "second"]
+    private static let subjects = "subjects"
+    private static let records = ["first", "second"]
 
-    /// Returns a button that compares a pair of a kept list for the same reasons.
-    static func button(_ pair: [String], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
-        let fields = zip(numbers, pair).map { LookForm.hidden($0, $1) }
-        let content: HTML = "\(fields)\(LookForm.sameReasons(kept))<button class=\"button\">\(visit(compare))</button>"
-        return visit.form(to: ComparePage().path, content)
+    /// Returns a button that compares persons of a kept answer for the same reasons.
+    static func button(subjects: [String], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
+        button([(Self.subjects, subjects.joined(separator: ", "))], kept, visit)
     }
 
-    func title(_ visit: Visit) -> String { visit(Self.compare) }
+    static func button(records: [String], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
+        button(Array(zip(Self.records, records)), kept, visit)
+    }
+
+    private static func button(_ fields: [(String, String)], _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
+        guard visit.may(.listConflicts) else { return .empty }
+        let which: HTML = "<span class=\"hidden\"> \(fields.map(\.1).joined(separator: ", "))</span>"
+        let button: HTML = "<button class=\"button small\">\(visit(compare))\(which)</button>"
+        let hidden = fields.map { LookForm.hidden($0.0, $0.1) }
+        return visit.form(to: ComparePage().path, "\(hidden)\(LookForm.sameReasons(kept))\(button)")
+    }
+
+    func title(_ visit: Visit) -> String { visit(ConflictsPage.question) }
 
     func fields(_ form: LookForm) -> HTML {
-        form.row(Self.numbers[0], RecordComparison.first) + form.row(Self.numbers[1], RecordComparison.second)
+        """
+        \(form.row(Self.subjects, Self.subjectNumbers, hint: Self.example))<h3>\(form.visit(Self.orRecords))</h3>\
+        \(form.row(Self.records[0], RecordComparison.first, hint: JoinRecords.numberHint))\
+        \(form.row(Self.records[1], RecordComparison.second))
+        """
     }
 
     func problems(_ visit: Visit) -> [LookProblem] {
-        Self.numbers.filter { visit.field($0).isEmpty }.map { LookProblem($0, visit(Self.noNumber)) }
+        let given = Self.records.count { !visit.field($0).isEmpty }
+        let isValid = visit.field(Self.subjects).isEmpty ? given == 2 : given == 0 && Self.numbers(visit).count > 1
+        return isValid ? [] : [LookProblem(Self.subjects, visit(Self.noPair))]
+    }
+
+    /// Returns no numbers if one of them is wrong.
+    private static func numbers(_ visit: Visit) -> [UInt64] {
+        let parts = visit.field(subjects).split { $0 == "," || $0.isWhitespace }
+        let numbers = parts.compactMap { UInt64($0) }
+        return numbers.count == parts.count ? numbers : []
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        var records: [JSONValue] = []
-        for name in Self.numbers {
-            let number = ["number": visit.field(name)]
-            records.append(try await visit.node.ask(look, names: number, query: LookQuery.of(visit), body: nil))
+        let reasons = LookQuery.of(visit)
+        guard visit.field(Self.subjects).isEmpty else {
+            return .values(try await SubjectComparison.ask(Self.numbers(visit), reasons: reasons, visit).pairs)
         }
-        return .array(records)
+        let numbers = Self.records.map { ($0, visit.field($0)) }
+        return .values(try await RecordComparison.ask(numbers, reasons: reasons, visit).records)
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
         let visit = form.visit
-        let comparison = RecordComparison(records: try RecordAnswer.list(kept.answer), visit: visit)
-        let part = Self.numbers.map(kept.field).joined(separator: "-")
-        let decision = DecisionForm.html(part, CandidatesPage.choices, kept, form)
-        let mayDecide = visit.may(.reviewCandidate)
-        return "<section class=\"panel\">\(comparison.table)\(decision, if: mayDecide)</section>"
-    }
-
-    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels { try await CandidatesPage().decide(visit) }
-
-    static let compare = Labels(
-        en: "Compare the records", kk: "Жазбаларды салыстыру", ru: "Сравнить записи")
-    private static let noNumber = Labels(
-        en: "Give the number of the record.", kk: "Жазбаның нөмірін көрсетіңіз.", ru: "Укажите номер записи.")
-}
-
-/// Table of the features by which records are similar. Features that agree are marked.
-struct RecordComparison {
-    let records: [RecordAnswer]
-    let visit: Visit
-
-    var table: HTML {
-        let words = LookWords(visit)
-        let numbers = records.map { record -> HTML in
-            "<td>\(words.record(record.number ?? record.provisional))<br>\(words.kind(record.kind))</td>"
+        guard !kept.field(Self.subjects).isEmpty else {
+            let comparison = RecordComparison(records: try RecordAnswer.list(kept.answer), visit: visit)
+            let part = comparison.records.map { $0.number ?? $0.provisional }.joined(separator: "-")
+            let decision = DecisionForm.html(part, [Self.reviewed, Self.rejected], kept, form)
+            return
+                "<section class=\"panel\">\(comparison.features)\(decision, if: visit.may(.reviewCandidate))</section>"
         }
-        let head: HTML = "<tr><th scope=\"row\">\(visit(Self.record))</th>\(numbers)<td></td></tr>"
-        let rows = visit.catalogue.edition(on: visit.today).likeness.features.compactMap(row)
-        let heads: [Labels?] = [Self.feature, Self.first, Self.second, Self.agreement]
-        return LookText.table(visit(Self.feature), heads, [head] + rows, visit)
+        let comparison = SubjectComparison(pairs: try ConflictAnswer.list(kept.answer))
+        let sides = comparison.sides
+        let choices =
+            (comparison.pairs.contains(where: \.isJoined) ? [] : [SubjectDecision.one]) + [SubjectDecision.two]
+        let decision =
+            sides.count > 2
+            ? PersonSorting.html(sides, kept, form)
+            : DecisionForm.html(sides.map(\.subject).joined(separator: "-"), choices, kept, form)
+        return """
+            <section class="panel">\(comparison.html(visit))\(comparison.warning(visit))\
+            \(decision, if: visit.may(.decidePersons))</section>
+            """
     }
 
-    private struct Side {
-        var name = ""
-        var text = "–"
-        var values: [JSONValue] = []
-    }
-
-    /// Returns nil if neither record has the feature.
-    private func row(_ feature: LikenessRules.Feature) -> HTML? {
-        let sides = records.map { side($0, feature) }
-        guard let name = sides.first?.name, sides.contains(where: { !$0.values.isEmpty }) else { return nil }
-        let agree = sides.count == 2 && Self.agree(sides[0].values, sides[1].values, feature.comparison)
-        let cells = sides.map { side -> HTML in "<td>\(side.text)</td>" }
-        let mark = agree ? visit(Self.agrees) : ""
-        return "<tr\(" class=\"lit\"", if: agree)><th scope=\"row\">\(name)</th>\(cells)<td>\(mark)</td></tr>"
-    }
-
-    private func side(_ record: RecordAnswer, _ feature: LikenessRules.Feature) -> Side {
-        let words = ClerkWords(visit)
-        guard let kind = words.edition(of: record.kind).kind(record.kind), let view = words.view(of: record) else {
-            return Side()
+    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
+        let decision = visit.field("decision")
+        if decision == PersonSorting.decision { return try await PersonSorting.decide(visit) }
+        guard [Self.reviewed.value, Self.rejected.value].contains(decision) else {
+            return try await SubjectDecision.decide(visit)
         }
-        let fields = (feature.fields[record.kind] ?? []).compactMap { kind.field($0) }
-        var side = Side(name: fields.map { view.name(of: $0.path) }.joined(separator: ", "))
-        var texts: [String] = []
-        for field in fields {
-            guard let value = record.fields[field.path], value != .null else { continue }
-            texts.append(view.text(value, at: field.path))
-            if case .string(let code) = value, feature.unknown.contains(code) { continue }
-            side.values.append(value)
-        }
-        if !texts.isEmpty { side.text = texts.joined(separator: feature.comparison == .range ? " – " : "; ") }
-        return side
+        let numbers = visit.field("part").split(separator: "-").map(String.init)
+        guard numbers.count == 2 else { throw .invalid("The form names no two records. Nothing was changed.") }
+        let request = CandidateReviewRequest(
+            first: numbers[0], second: numbers[1], verdict: decision, basis: visit.field("basis"))
+        let _: DecisionAnswer = try await visit.node.ask(.reviewCandidate, body: request)
+        return decision == Self.rejected.value ? Self.removed : Self.compared
     }
 
-    /// True if two records have equal codes, ranges with a common part, or a common word.
-    private static func agree(
-        _ first: [JSONValue], _ second: [JSONValue], _ comparison: LikenessRules.Comparison
-    ) -> Bool {
-        switch comparison {
-        case .same: return !first.isEmpty && first == second
-        case .range:
-            guard let first = range(first), let second = range(second) else { return false }
-            return first.overlaps(second)
-        case .order: return false
-        case .words: return !self.words(first).isDisjoint(with: self.words(second))
-        }
-    }
-
-    private static func range(_ values: [JSONValue]) -> ClosedRange<Int64>? {
-        let numbers = values.compactMap { value -> Int64? in
-            if case .integer(let number) = value { number } else { nil }
-        }
-        return numbers.min().flatMap { least in numbers.max().map { least...$0 } }
-    }
-
-    private static func words(_ values: [JSONValue]) -> Set<String> {
-        let text = values.map(\.line).joined(separator: " ").lowercased()
-        return Set(text.split { !$0.isLetter }.filter { $0.count > 2 }.map(String.init))
-    }
-
-    static let first = Labels(en: "First record", kk: "Бірінші жазба", ru: "Первая запись")
-    static let second = Labels(en: "Second record", kk: "Екінші жазба", ru: "Вторая запись")
-    static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
-    private static let feature = Labels(en: "Feature", kk: "Белгі", ru: "Признак")
-    private static let agreement = Labels(en: "Agreement", kk: "Сәйкестік", ru: "Совпадение")
-    private static let agrees = Labels(en: "agrees", kk: "сәйкес", ru: "совпадает")
+    static let compare = Labels(en: "Compare", kk: "Салыстыру", ru: "Сравнить")
+    static let compared = Labels(
+        en: "An official has compared the papers.", kk: "Қызметкер құжаттарды салыстырды.",
+        ru: "Сотрудник сверил документы.")
+    private static let subjectNumbers = Labels(
+        en: "Numbers of subjects", kk: "Субъектілердің нөмірлері", ru: "Номера субъектов")
+    private static let example = Labels(en: "For example 17, 204", kk: "Мысалы, 17, 204", ru: "Например, 17, 204")
+    private static let orRecords = Labels(en: "Or two records", kk: "Немесе екі жазба", ru: "Или две записи")
+    private static let noPair = Labels(
+        en: "Give the numbers of two or more subjects, or of two records.",
+        kk: "Кемінде екі субъектінің немесе екі жазбаның нөмірін көрсетіңіз.",
+        ru: "Укажите номера двух или более субъектов либо двух записей.")
+    private static let reviewed = DecisionForm.Choice(
+        "reviewed",
+        Labels(
+            en: "Compared: may be one person", kk: "Салыстырылды: бір адам болуы мүмкін",
+            ru: "Сверено: возможно, одно лицо"))
+    private static let rejected = DecisionForm.Choice("rejected", SubjectDecision.two.label)
+    private static let removed = Labels(
+        en: "Decided: two different persons. The pair leaves the list.",
+        kk: "Шешім қабылданды: екі бөлек адам. Жұп тізімнен алынады.",
+        ru: "Решено: два разных лица. Пара убрана из списка.")
 }

@@ -1,43 +1,55 @@
 import Contract
 import Law
 
-/// Pairs of subjects that may be one person and wait for a decision.
+/// List of all who may be one person: subjects that wait for a decision, then similar records of persons without a
+/// name. Each line leads to `ComparePage`.
 struct ConflictsPage: LookPage {
     let path = "conflicts"
     let look = Contract.Operation.listConflicts
+    let operations: [Contract.Operation] = [.listConflicts, .listCandidates]
     let menu: MenuEntry? = MenuEntry(
         Labels(en: "One person or two", kk: "Бір адам ба, екеу ме", ru: "Одно лицо или два"), place: 120)
 
-    func title(_ visit: Visit) -> String {
-        visit(Labels(en: "One person or two?", kk: "Бір адам ба, әлде екеу ме?", ru: "Одно лицо или два?"))
-    }
+    func title(_ visit: Visit) -> String { visit(Self.question) }
 
-    func intro(_ visit: Visit) -> HTML {
-        let text = Labels(
-            en: "The program joins no doubtful pair by itself. Compare the papers and decide.",
-            kk: "Бағдарлама күмәнді жұптарды өзі біріктірмейді. Құжаттарды салыстырып, шешім қабылдаңыз.",
-            ru: "Программа сама не объединяет сомнительные пары. Сверьте документы и примите решение.")
-        return "\(visit(text))"
-    }
+    func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
     func fields(_ form: LookForm) -> HTML {
         let visit = form.visit
-        let choices = [("", visit(Self.contradictions)), ("true", visit(Self.divided))]
+        let choices = [("", visit(Self.all)), ("true", visit(Self.divided))]
         // The desk leads to either list. A submitted choice comes first.
         var chosen = form
         chosen.visit.form.append(FormField("divided", visit.query["divided"] ?? ""))
-        return chosen.choice("divided", Self.which, choices, isOptional: false) + LineLimit.row(form)
+        return chosen.choice("divided", Self.which, choices, isOptional: false)
+            + form.row("number", Self.number, hint: JoinRecords.numberHint, isOptional: true) + LineLimit.row(form)
     }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        let query = LookQuery.of(visit, ["divided": visit.field("divided")])
-        return try await visit.node.ask(look, names: [:], query: query, body: nil)
+        let (divided, number) = (visit.field("divided"), visit.field("number"))
+        var lists: [JSONValue] = [.array([]), .array([])]
+        if number.isEmpty {
+            let query = LookQuery.of(visit, ["divided": divided])
+            lists[0] = try await visit.node.ask(look, names: [:], query: query, body: nil)
+        }
+        if divided.isEmpty || !number.isEmpty {
+            let query = LookQuery.of(visit, ["number": number])
+            lists[1] = try await visit.node.ask(.listCandidates, names: [:], query: query, body: nil)
+        }
+        return .members(["subjects": lists[0], "records": lists[1]])
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        let pairs = try ConflictAnswer.list(kept.answer)
+        let pairs = try ConflictAnswer.list(kept.answer["subjects"] ?? .null)
+        let similar = try CandidateAnswer.list(kept.answer["records"] ?? .null)
         let visit = form.visit
-        guard !pairs.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
+        let rows = Self.questions(pairs).map { row($0, kept, visit) } + similar.map { row($0, kept, visit) }
+        guard !rows.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
+        let table = LookText.table(visit(Self.question), [Self.who, Self.why, Self.since, nil], rows, visit)
+        return "<div class=\"panel\">\(table)</div>\(LineLimit.note(max(pairs.count, similar.count), kept, visit))"
+    }
+
+    /// Groups the pairs that one decision answers. A question about too many persons is asked pair by pair.
+    private static func questions(_ pairs: [ConflictAnswer]) -> [SubjectComparison] {
         var questions: [[ConflictAnswer]] = []
         for pair in pairs {
             if let question = pair.question, questions.last?.first?.question == question {
@@ -46,85 +58,62 @@ struct ConflictsPage: LookPage {
                 questions.append([pair])
             }
         }
-        let parts: [HTML] = questions.map { pairs in
-            let count = Set(pairs.flatMap(\.sides).map(\.subject)).count
-            let isSorted = (3...Limits.sortedSubjects).contains(count)
-            return isSorted ? several(pairs, kept, form) : "\(pairs.map { pair($0, kept, form) })"
+        return questions.map { SubjectComparison(pairs: $0) }.flatMap { question in
+            question.sides.count <= Limits.sortedSubjects
+                ? [question] : question.pairs.map { SubjectComparison(pairs: [$0]) }
         }
-        return "\(parts)\(LineLimit.note(pairs.count, kept, visit))"
     }
 
-    private func pair(_ pair: ConflictAnswer, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
-        let visit = form.visit
+    private func row(_ question: SubjectComparison, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
         let words = LookWords(visit)
-        let sides = pair.sides.map { self.side($0, words) }
-        let part = pair.sides.map(\.subject).joined(separator: "-")
-        let decision = DecisionForm.html(part, [SubjectDecision.one, SubjectDecision.two], kept, form)
-        return """
-            <section class="panel pair"><div class="cols even">\(sides)</div>\(reason(pair, words))\
-            \(decision, if: visit.may(.decidePersons))</section>
-            """
-    }
-
-    /// Returns a question about more than two persons, with one form for all of them.
-    private func several(_ pairs: [ConflictAnswer], _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
-        let words = LookWords(form.visit)
-        var sides: [ConflictAnswer.Side] = []
-        for side in pairs.flatMap(\.sides) where !sides.contains(where: { $0.subject == side.subject }) {
-            sides.append(side)
+        let names: [HTML] = question.sides.map { side in
+            var sought = side
+            sought.accounts.removeAll { !$0.isOpenSearch }
+            let name = side.name.isEmpty ? visit(PersonPage.noName) : side.name
+            return "<p>\(name)</p>\(SubjectComparison.entries(of: sought, words))"
         }
-        let reasons = pairs.map { reason($0, words) }
-        let decision = PersonSorting.html(sides, kept, form)
-        return """
-            <section class="panel pair"><div class="cols even">\(sides.map { side($0, words) })</div>\(reasons)\
-            \(decision, if: form.visit.may(.sortPersons))</section>
-            """
-    }
-
-    /// Returns what the cards say about one person, and who sent them.
-    private func side(_ side: ConflictAnswer.Side, _ words: LookWords) -> HTML {
-        let visit = words.visit
-        let cards: [HTML] = side.cards.map { card in
-            let facts = [card.name, card.birth.map(words.day), card.iin].compactMap(\.self) + card.papers
-            return """
-                <li>\(facts.filter { !$0.isEmpty }.joined(separator: ", "))<br><span class="hint">\
-                \(words.record(card.number)) \(card.kind), \(card.sender), \(words.territory(card.territory))</span>\
-                </li>
-                """
+        let reasons: [HTML] = Set(question.pairs.map(\.code)).sorted().map { code in
+            "<p>\(code.isEmpty ? visit(Self.divided) : words.rule(code))</p>"
         }
+        let records = words.records(Set(question.pairs.map(\.record)).sorted())
+        let button = ComparePage.button(subjects: question.sides.map(\.subject), kept, visit)
         return """
-            <div><b>\(side.name)</b><br><span class="hint">\(visit(Self.subject)) \(side.subject)</span>\
-            \("<ul>\(cards)</ul>", if: !cards.isEmpty)</div>
+            <tr><th scope="row">\(names)</th><td>\(reasons)\(records)</td>\
+            <td>\(words.day(question.pairs.map(\.day).min() ?? ""))</td><td>\(button)</td></tr>
             """
     }
 
-    private func reason(_ pair: ConflictAnswer, _ words: LookWords) -> HTML {
-        let visit = words.visit
-        let sides = pair.sides.map(\.subject).joined(separator: " – ")
-        let facts: HTML = pair.facts.map { "<br>\(sides): \(FactWords.comparison($0, in: visit.language))." } ?? ""
-        let rule = pair.code.isEmpty ? visit(Self.divided) : words.rule(pair.code)
+    private func row(_ pair: CandidateAnswer, _ kept: KeptAnswers.Kept, _ visit: Visit) -> HTML {
+        let words = LookWords(visit)
+        let sides: [HTML] = pair.sides.map { "<p>\(words.record($0.number)) \(words.kind($0.kind))</p>" }
+        let state = pair.isReviewed ? visit(ComparePage.compared) : ""
         return """
-            <p class="note">\(rule). \(visit(Self.since)) \(words.day(pair.day)), \
-            \(visit(Self.record)) \(words.record(pair.record)) <code>\(pair.code)</code>\(facts)</p>
+            <tr><th scope="row">\(sides)</th><td>\(visit(Self.likeness)): \(Int(pair.likeness)) %. \(state)</td>\
+            <td>\(words.day(pair.day))</td>\
+            <td>\(ComparePage.button(records: pair.sides.map(\.number), kept, visit))</td></tr>
             """
     }
 
-    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        let isSorting = visit.field("decision") == PersonSorting.decision
-        return isSorting ? try await PersonSorting.decide(visit) : try await SubjectDecision.decide(visit)
-    }
-
+    static let question = Labels(en: "One person or two?", kk: "Бір адам ба, әлде екеу ме?", ru: "Одно лицо или два?")
+    private static let meaning = Labels(
+        en: "The program joins no doubtful pair by itself. Compare the papers and decide.",
+        kk: "Бағдарлама күмәнді жұптарды өзі біріктірмейді. Құжаттарды салыстырып, шешім қабылдаңыз.",
+        ru: "Программа сама не объединяет сомнительные пары. Сверьте документы и примите решение.")
     private static let none = Labels(
         en: "No pair waits for a decision", kk: "Шешім күтетін жұп жоқ", ru: "Нет пар, ожидающих решения")
     private static let which = Labels(en: "Which persons", kk: "Қандай адамдар", ru: "Какие лица")
-    private static let contradictions = Labels(
-        en: "Their cards contradict each other", kk: "Карточкалары бір-біріне қайшы",
-        ru: "Их карточки противоречат друг другу")
+    private static let all = Labels(
+        en: "All who wait for a decision", kk: "Шешім күтіп тұрғандардың бәрі", ru: "Все, кто ждёт решения")
     private static let divided = Labels(
-        en: "They were one person before the upgrade to level 4",
-        kk: "4-деңгейге көшкенге дейін бір адам болып есептелген",
-        ru: "До перехода на уровень 4 считались одним лицом")
-    private static let subject = Labels(en: "subject", kk: "субъект", ru: "субъект")
-    private static let since = Labels(en: "Since", kk: "Анықталған күні:", ru: "Выявлено")
-    private static let record = Labels(en: "record", kk: "жазба", ru: "запись")
+        en: "They were one person before the upgrade", kk: "Жаңартуға дейін бір адам болып есептелген",
+        ru: "До обновления считались одним лицом")
+    private static let number = Labels(
+        en: "Only records like this one", kk: "Тек осы жазбаға ұқсастары", ru: "Только записи, похожие на эту")
+    private static let who = Labels(en: "Who", kk: "Кім", ru: "Кто")
+    private static let why = Labels(en: "Why", kk: "Себебі", ru: "Причина")
+    private static let since = Labels(en: "Since", kk: "Анықталған күні", ru: "Выявлено")
+    private static let likeness = Labels(
+        en: "Similar records of missing or unnamed persons",
+        kk: "Хабарсыз кеткен не аты белгісіз адамдардың ұқсас жазбалары",
+        ru: "Похожие записи о пропавших или безымянных лицах")
 }

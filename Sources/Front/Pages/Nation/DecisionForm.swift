@@ -19,9 +19,10 @@ enum DecisionForm {
     ///   - part: name of the part within the answer, such as `17-204`.
     ///   - choices: possible decisions; none if `fields` has the decision.
     ///   - form: has the submitted fields and their problems if a decision was just refused.
+    ///   - isFolded: true if the page has another purpose than this decision.
     ///   - fields: returns further fields of the form.
     static func html(
-        _ part: String, _ choices: [Choice], _ kept: KeptAnswers.Kept, _ form: LookForm,
+        _ part: String, _ choices: [Choice], _ kept: KeptAnswers.Kept, _ form: LookForm, isFolded: Bool = false,
         fields: (LookForm) -> HTML = { _ in "" }
     ) -> HTML {
         let visit = form.visit
@@ -36,7 +37,7 @@ enum DecisionForm {
             <button class="button first">\(visit(record))</button>
             """
         return """
-            <details id="\(own.id)"\(" open", if: form.id == own.id)><summary>\(visit(decide))</summary>\
+            <details id="\(own.id)"\(" open", if: !isFolded || form.id == own.id)><summary>\(visit(decide))</summary>\
             \(visit.form(to: LookText.path(visit), content))</details>
             """
     }

@@ -19,7 +19,7 @@ protocol LookPage: Page {
     /// Returns problems of the submitted fields that are visible without the node.
     func problems(_ visit: Visit) -> [LookProblem]
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue
-    /// Returns the part of the answer that stands above everything else; empty if there is none.
+    /// Returns the part of the answer that has the heading of the page; empty if the title is the heading.
     func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML
     /// Returns the answer as a page. The form has the problems of a refused decision.
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML
@@ -94,21 +94,13 @@ extension LookPage {
         form.problems = DecisionForm.problems(visit)
         guard form.problems.isEmpty else { return .page(title: title, try page(title, kept, form), status: 422) }
         do throws(ProblemAnswer) {
-            await visit.answers.note(try await outcome(visit), about: part, in: key)
+            await visit.answers.note(try await decide(visit), about: part, in: key)
             return .redirect(answered)
         } catch {
+            // The centre stores a repeated request once.
+            if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
             form.problems = [LookProblem(error, visit)]
             return .page(title: title, try page(title, kept, form), status: error.status)
-        }
-    }
-
-    /// Decides, or returns that the decision waits for a second officer.
-    private func outcome(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        do throws(ProblemAnswer) {
-            return try await decide(visit)
-        } catch {
-            guard error.code == "needs-second-officer" else { throw error }
-            return DecisionForm.waits
         }
     }
 
@@ -141,8 +133,10 @@ extension LookPage {
         }
         let visit = form.visit
         let matter = visit.matter ?? kept.field(ReadingReasons.field)
+        let back: HTML = matter.isEmpty ? .empty : ProceedingWords(visit).back(to: matter)
+        let over: HTML = "<div class=\"head wide\"><p class=\"over\">\(title) \(back)</p></div>"
         return """
-            \(LookText.head(title, matter.isEmpty ? "" : ProceedingWords(visit).back(to: matter)))<div class="wide answered">\(form.summary)\(first)\
+            \(first.isEmpty ? LookText.head(title, back) : over)<div class="wide answered">\(form.summary)\(first)\
             \(LookText.origin(kept, visit))\(content)</div>
             """
     }

@@ -1,7 +1,7 @@
 /// Pages for national officers: persons, special accounts, the journal and requests for a second officer.
 enum NationPages {
     static let all: [any Page] = [
-        PersonPage(), AccountsPage(), AccountListPage(), AccountEntryPage(), ConflictsPage(), CandidatesPage(),
+        PersonPage(), AccountsPage(), AccountListPage(), AccountEntryPage(), ConflictsPage(),
         ComparePage(), DisclosurePage(), CertificatePage(), PersonalMattersPage(), PersonalMatterPage(),
         RestrictionPage(), PersonalExpiredPage(),
         PublicListPage(), JournalPage(), ProofsPage(), EvidencePage(), ApprovalsPage(), OutboxPage(), SendersPage(),

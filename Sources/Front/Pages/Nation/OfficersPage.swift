@@ -11,7 +11,9 @@ struct OfficersPage: Page {
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         var issued = HTML.empty
         if let key = visit.query["answer"], let kept = await visit.answers.answer(key, for: visit) {
-            issued = ApprovalsPage.answer(kept, visit(ApprovalsPage.carriedOut), visit)
+            let title: HTML = "<h2>\(visit(ApprovalsPage.carriedOut))</h2>"
+            issued =
+                "<section class=\"panel\" role=\"status\">\(title)\(RequestResult(kept: kept).html(visit))</section>"
         }
         return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: issued))
     }
@@ -25,16 +27,28 @@ struct OfficersPage: Page {
             let key = await visit.answers.keep(answer.json, for: shown)
             return .redirect(visit.link(path) + "?answer=" + key)
         } catch {
-            var problem = LookProblem(error, visit)
-            if error.code == "needs-second-officer" {
-                // Only this answer has the first half of a new password or token.
-                var next = error
-                next.detail = ""
-                problem.details = ProblemText.sentences(of: next)
+            guard error.code != ApprovalsPage.waits else {
+                return .page(
+                    title: visit(Self.name),
+                    try await page(LookForm(visit: shown, id: ""), above: Self.waiting(error, visit)))
             }
-            let form = LookForm(visit: shown, problems: [problem], id: visit.field("verb"))
+            let form = LookForm(visit: shown, problems: [LookProblem(error, visit)], id: visit.field("verb"))
             return .page(title: visit(Self.name), try await page(form), status: error.status)
         }
+    }
+
+    /// Says that the request waits. No redirect leads to it, because only this answer has the first half of a new
+    /// password or token.
+    private static func waiting(_ problem: ProblemAnswer, _ visit: Visit) -> HTML {
+        var next = problem
+        next.detail = ""
+        let advice: [HTML] = ProblemText.sentences(of: next).map { "\(visit.language.sentence($0)) " }
+        let address = ApprovalsPage.address(problem.approval, visit)
+        return """
+            <section class="panel" role="status"><h2>\(visit(DecisionForm.waits))</h2>\
+            \("<p class=\"remark warn\">\(advice)</p>", if: !advice.isEmpty)\
+            <p><a href="\(address)">\(visit(ApprovalsPage.show))</a></p></section>
+            """
     }
 
     private func page(_ form: LookForm, above: HTML = .empty) async throws(ProblemAnswer) -> HTML {

@@ -13,7 +13,6 @@ extension PersonPage {
     private func chosen(in found: PersonFindAnswer, _ visit: Visit) -> SubjectAnswer? {
         let part = visit.field("part").split(separator: "-").first.map(String.init)
         guard let number = visit.query["subject"] ?? part else { return nil }
-        // A decision can be about two subjects that are linked with the chosen one.
         return found.subjects.first { ([$0.subject] + $0.linked).contains(number) }
     }
 

@@ -71,9 +71,7 @@ struct PersonPage: LookPage {
         return try await visit.node.ask(look, names: [:], query: [:], body: request.json)
     }
 
-    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels {
-        try await CardDecision.isMeant(visit) ? CardDecision.decide(visit) : SubjectDecision.decide(visit)
-    }
+    func decide(_ visit: Visit) async throws(ProblemAnswer) -> Labels { try await CardDecision.decide(visit) }
 }
 
 extension PersonPage {

@@ -38,7 +38,7 @@ enum PersonSorting {
         return done
     }
 
-    private static let person = Labels(en: "Person", kk: "Адам", ru: "Лицо")
+    static let person = Labels(en: "Person", kk: "Адам", ru: "Лицо")
     private static let meaning = Labels(
         en: "Give the same person to subjects that are one person.",
         kk: "Бір адам болып табылатын субъектілерге бірдей адамды таңдаңыз.",

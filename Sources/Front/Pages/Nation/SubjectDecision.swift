@@ -26,7 +26,7 @@ enum SubjectDecision {
         en: "Decided: one person. Their accounts are shown together now.",
         kk: "Шешім қабылданды: бір адам. Есепке алу жазбалары енді бірге көрсетіледі.",
         ru: "Решено: одно лицо. Записи учётов теперь показываются вместе.")
-    private static let stillJoined = Labels(
+    static let stillJoined = Labels(
         en: "This link is undone, but other links still join the two. Search again to see them.",
         kk: "Бұл байланыс жойылды, бірақ екеуін басқа байланыстар әлі біріктіреді. Оларды көру үшін қайта іздеңіз.",
         ru: "Эта связь отменена, но двоих ещё объединяют другие связи. Чтобы увидеть их, повторите поиск.")

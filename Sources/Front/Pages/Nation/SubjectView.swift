@@ -49,22 +49,19 @@ struct SubjectView {
             """
     }
 
-    /// Pairs of subjects that decisions have joined, each with a form that separates them again.
+    /// Pairs of subjects that decisions have joined, each with the way to separate them again.
     private var linked: HTML {
         // An older centre names no pairs.
         let pairs =
             subject.bonds.isEmpty ? subject.linked.map { SubjectPair(subject.subject, $0) } : subject.bonds
         let parts: [HTML] = pairs.map { pair in
-            let decision = DecisionForm.html(
-                "\(pair.first)-\(pair.second)", [SubjectDecision.two], kept, form)
-            return """
-                <p>\(visit(Self.joined)) \(pair.first), \(pair.second).</p>\(decision, if: visit.may(.decidePersons))
-                """
+            let compare = ComparePage.button(subjects: [pair.first, pair.second], kept, visit)
+            return "<p>\(visit(Self.joined)) \(pair.first), \(pair.second).</p>\(compare)"
         }
         return "\(parts)"
     }
 
-    /// Other persons who are perhaps the same, each with a form for the decision.
+    /// Other persons who are perhaps the same, each with the way to the decision.
     private var perhaps: HTML {
         let parts: [HTML] = subject.perhaps.map { other in
             let states: [HTML] = other.accounts.map { account in
@@ -78,12 +75,10 @@ struct SubjectView {
                     \(button(account))</div>
                     """
             }
-            let decision = DecisionForm.html(
-                "\(subject.subject)-\(other.subject)", [SubjectDecision.one, SubjectDecision.two], kept, form)
             return """
                 <div class="remark warn"><b>\(visit(FactWords.perhaps))</b>: \(visit(Self.subjectWord)) \
                 \(other.subject)\(states)\(FactWords.comparison(other.facts, in: visit.language))</div>\
-                \(decision, if: visit.may(.decidePersons))
+                \(ComparePage.button(subjects: [subject.subject, other.subject], kept, visit))
                 """
         }
         let note: HTML = "<p class=\"remark warn\">\(visit(FactWords.tooMany))</p>"
@@ -162,7 +157,7 @@ struct SubjectView {
 
     // MARK: Texts
 
-    private static let iin = Labels(en: "IIN", kk: "ЖСН", ru: "ИИН")
+    static let iin = Labels(en: "IIN", kk: "ЖСН", ru: "ИИН")
     private static let bin = Labels(en: "BIN", kk: "БСН", ru: "БИН")
     private static let otherNames = Labels(en: "Other names", kk: "Басқа аты-жөндері", ru: "Другие имена")
     static let number = Labels(en: "Subject number", kk: "Субъект нөмірі", ru: "Номер субъекта")

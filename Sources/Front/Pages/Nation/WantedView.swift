@@ -21,7 +21,7 @@ struct WantedView {
         let parts: [HTML] = first.parts.map { "<li>\($0.capitalizedFirst)</li>" }
         return """
             <section class="wanted \(wanted.state.rawValue)" id="wanted" aria-labelledby="wanted-head">\
-            <h2 id="wanted-head">\(first.head)</h2>\("<ul>\(parts)</ul>", if: !parts.isEmpty)\
+            <h1 id="wanted-head">\(first.head)</h1>\("<ul>\(parts)</ul>", if: !parts.isEmpty)\
             \("<ol start=\"2\">\(further)</ol>", if: !further.isEmpty)</section>
             """
     }

@@ -10,6 +10,7 @@ struct ProceedingPage: Page {
         let found = try await Self.found(visit)
         let card = await OpeningCard(found, visit)
         var view = ProceedingView(visit: visit, found: found, card: card)
+        view.request = await ProceedingHeading.request(in: found, visit)
         if let (form, reason) = Self.refused(visit) {
             (view.form, view.refused) = (form, reason)
         } else {
@@ -58,9 +59,9 @@ struct ProceedingPage: Page {
             visit.unsent.removeSent(form.draft)
             return .redirect(address + "?taken=" + PercentCoding.encode(taken.number))
         } catch {
-            if error.code == "needs-second-officer" {
+            if let waiting = ApprovalsPage.waiting(error, visit) {
                 visit.unsent.removeSent(form.draft)
-                return .redirect(address + "?waits=true")
+                return waiting
             }
             guard visit.unsent.keep(CardPage(draft: form.draft, trouble: error)) else {
                 return try await page(form.refused(error.problems), visit, refused: error)

@@ -10,14 +10,15 @@ struct ProceedingView {
     var form: StepForm?
     /// Reason why a step was not registered.
     var refused: ProblemAnswer?
+    /// Number of the request for a step that waits for a second officer.
+    var request: UInt64?
 
     private var words: ProceedingWords { ProceedingWords(visit) }
     private var line: ProceedingListAnswer.Line { found.line }
 
     func reply() -> PageReply {
         let title = line.name.capitalizedFirst
-        let over: HTML = "<p class=\"over\">\(line.number ?? line.provisional)</p>"
-        let head: HTML = "<div class=\"head wide\">\(over)<h1>\(title)</h1></div>"
+        let head = ProceedingHeading(found: found, visit: visit, request: request).html
         let content: HTML = "\(notice)\(state)\(fork)\(grounds)\(history)\(steps)\(card.html)"
         return .page(
             title: title, "\(head)<div class=\"wide answered\">\(content)</div>")
@@ -33,7 +34,7 @@ struct ProceedingView {
         if found.steps.contains(where: { $0.number == taken }) {
             return done("\(visit(Self.registered)) <span class=\"num\">\(taken)</span>")
         }
-        return visit.query["waits"] == nil ? .empty : done("\(visit(DecisionForm.waits))")
+        return .empty
     }
 
     private func done(_ text: HTML) -> HTML {

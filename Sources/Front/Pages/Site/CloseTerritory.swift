@@ -54,7 +54,7 @@ struct CloseTerritory: Page {
             """, status: status)
     }
 
-    private static func outcome(_ answer: BodyAnswer, _ visit: Visit) -> HTML {
+    static func outcome(_ answer: BodyAnswer, _ visit: Visit) -> HTML {
         let rows: [HTML] = answer.closes.map { node in
             let unsent = node.backlog.map { visit.number(Int(clamping: $0)) } ?? visit(unknown)
             return "<tr><th scope=\"row\">\(node.name)</th><td>\(unsent)</td></tr>"

@@ -15,12 +15,13 @@ struct Cluster: Page {
         let state: HTML =
             switch status {
             case .centre(let centre):
-                arrivals(centre, visit) + members(centre, visit) + territories(centre.territories, visit)
-            case .territory(let own): territory(own, isStalled: node.health?.stalledSeconds != nil, visit)
+                members(centre, visit) + territories(centre.territories, visit)
+            case .territory(let own): territory(own, visit)
             }
+        let heading = Self.heading(status, node).map { visit($0) }.joined(separator: " ")
         let isOnWall = visit.query["screen"] != nil
         let content: HTML = """
-            <div class="head wide"><h1>\(visit(Self.title))</h1></div>
+            \(ClerkWords(visit).head(heading, over: visit(Self.title)))
             <div class="wide stack"\(" data-reload=\"60\"", if: isOnWall)>\(state)\
             \(NodePanel(node: node, visit: visit).html)
             <p class="note"><a href="\(visit.link(isOnWall ? path : path + "?screen"))">\
@@ -30,18 +31,30 @@ struct Cluster: Page {
         return .page(title: visit(Self.title), content)
     }
 
+    /// Returns whether cards arrive. A stopped centre comes first, because no territory has a line then.
+    private static func heading(_ status: ClusterStatusAnswer, _ node: NodeStatusAnswer) -> [Labels] {
+        switch status {
+        case .centre(let centre):
+            let (voters, live, spare) = voters(of: centre)
+            guard spare >= 0 else { return [hasStopped] }
+            return (live < voters ? [ClusterWords.lost(voters - live, of: voters)] : [])
+                + ClusterWords.heading(Arrivals(centre.territories))
+        case .territory(let own):
+            return [node.health?.stalledSeconds != nil ? stalledLine : own.isConnected ? hasLine : hasNoLine]
+        }
+    }
+
     // MARK: Centre
 
-    /// Returns a heading if the cards of a territory do not arrive. A healthy group says nothing about that.
-    private func arrivals(_ centre: CentreStatusAnswer, _ visit: Visit) -> HTML {
-        let heading = ClusterWords.heading(Arrivals(centre.territories)).map { visit($0) }.joined(separator: " ")
-        return heading.isEmpty ? .empty : "<section class=\"panel\"><h2>\(heading)</h2></section>"
+    /// Counts the voters, the live ones, and those that can still fail. The last is negative if the centre has stopped.
+    private static func voters(of centre: CentreStatusAnswer) -> (all: Int, live: Int, spare: Int) {
+        let voters = centre.members.filter { $0.role == "voter" }
+        let live = voters.count { $0.state != unreachable }
+        return (voters.count, live, centre.leader == nil ? -1 : live - (voters.count / 2 + 1))
     }
 
     private func members(_ centre: CentreStatusAnswer, _ visit: Visit) -> HTML {
-        let voters = centre.members.filter { $0.role == "voter" }
-        let live = voters.count { $0.state != Self.unreachable }
-        let spare = live - (voters.count / 2 + 1)
+        let (voters, live, spare) = Self.voters(of: centre)
         // A node that cannot be reached is first and marked. Its last known position says nothing now.
         let lost = centre.members.filter { $0.state == Self.unreachable }
         let rows: [HTML] = (lost + centre.members.filter { $0.state != Self.unreachable }).map { member in
@@ -59,11 +72,11 @@ struct Cluster: Page {
                 """
         }
         let table = table([Self.node, Self.role, Self.state, Self.applied], rows, visit)
-        let verdict = centre.leader == nil || spare < 0 ? Self.stopped : spare == 0 ? Self.noSpare : Self.healthy
+        let verdict = spare < 0 ? Self.stopped : spare == 0 ? Self.noSpare : Self.healthy
         return """
             <section class="panel"><h2>\(visit(Self.centre))</h2>
             <div class="known"><p\(" class=\"warn\"", if: spare <= 0)><b>\(visit(verdict))</b> \
-            \(visit(Self.connected)) \(live) / \(voters.count).</p></div>\
+            \(visit(Self.connected)) \(live) / \(voters).</p></div>\
             \(LookWords(visit).derivation(centre.derivedPercent))\(table)
             <p class="note"><a href="\(visit.link("cluster/members"))">\(visit(ClusterMembers.title))</a></p></section>
             """
@@ -109,16 +122,14 @@ struct Cluster: Page {
 
     // MARK: Territory
 
-    private func territory(_ own: TerritoryStatusAnswer, isStalled: Bool, _ visit: Visit) -> HTML {
-        let line = visit(isStalled ? Self.stalledLine : own.isConnected ? Self.hasLine : Self.hasNoLine)
-        return """
-            <section class="panel"><h2>\(ClusterWords.place(own.territory, visit))</h2>
-            <div class="known"><p\(" class=\"warn\"", if: isStalled || !own.isConnected)>\(line)</p></div>\
-            <dl class="given">
-            <dt>\(visit(Self.waiting))</dt><dd>\(visit.number(Int(clamping: own.backlog)))</dd>
-            <dt>\(visit(Self.lastEntry))</dt><dd>\(visit.number(Int(clamping: own.last)))</dd>
-            <dt>\(visit(Self.address))</dt><dd>\(own.centreAddress)</dd></dl></section>
-            """
+    private func territory(_ own: TerritoryStatusAnswer, _ visit: Visit) -> HTML {
+        """
+        <section class="panel"><h2>\(ClusterWords.place(own.territory, visit))</h2>
+        <dl class="given">
+        <dt>\(visit(Self.waiting))</dt><dd>\(visit.number(Int(clamping: own.backlog)))</dd>
+        <dt>\(visit(Self.lastEntry))</dt><dd>\(visit.number(Int(clamping: own.last)))</dd>
+        <dt>\(visit(Self.address))</dt><dd>\(own.centreAddress)</dd></dl></section>
+        """
     }
 
     private static let unreachable = "unreachable"
@@ -140,6 +151,8 @@ struct Cluster: Page {
         en: "The centre has stopped: start the unreachable nodes. Territories go on registering.",
         kk: "Орталық тоқтап тұр: қолжетімсіз тораптарды іске қосыңыз. Аумақтар тіркей береді.",
         ru: "Центр остановился: запустите недоступные узлы. Территории продолжают регистрацию.")
+    private static let hasStopped = Labels(
+        en: "The centre has stopped.", kk: "Орталық тоқтап тұр.", ru: "Центр остановился.")
     private static let connected = Labels(
         en: "Voters connected:", kk: "Байланыстағы дауыс беруші тораптар:", ru: "Голосующих узлов на связи:")
     private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")

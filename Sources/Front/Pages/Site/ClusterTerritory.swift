@@ -16,10 +16,13 @@ struct ClusterTerritory: Page {
         let place = ClusterWords.place(code, visit)
         let close: HTML = "<p><a href=\"\(visit.link("cluster/\(code)/close"))\">\(visit(CloseTerritory.title))</a></p>"
         let mayClose = visit.may(.changeBody) && nodes.contains { $0.flow != .closed }
+        let worst = nodes.max { $0.flow < $1.flow }.map { ClusterWords.stateName($0, visit) } ?? ""
+        let heading = place + ": " + worst
         let content: HTML = """
             <div class="head wide"><p class="over"><a href="\(visit.link("cluster"))">\(visit(Cluster.title))</a> \
             · \(code)</p>
-            <h1>\(place)</h1></div><div class="wide stack">\(nodes.map { panel($0, visit) })\(close, if: mayClose)</div>
+            <h1>\(heading)</h1></div>\
+            <div class="wide stack">\(nodes.map { panel($0, visit) })\(close, if: mayClose)</div>
             """
         return .page(title: place, content)
     }

@@ -19,13 +19,30 @@ enum ClusterWords {
             en: "\(stalled) of \(total) territories with cards that do not arrive.",
             kk: "\(total) аумақтың ішінде карточкалары жетпей тұрғаны: \(stalled).",
             ru: "Карточки не доходят от территорий: \(stalled) из \(total).")
+        let fine = Labels(
+            en: "\(total) of \(total) territories connected.", kk: "Байланыстағы аумақтар: \(total) / \(total).",
+            ru: "На связи территорий: \(total) из \(total).")
+        let none = Labels(
+            en: "No territory has a node.", kk: "Бірде-бір аумақта торап жоқ.", ru: "Ни у одной территории нет узла.")
+        guard away + stalled > 0 else { return [total > 0 ? fine : none] }
         return (away > 0 ? [withoutLine] : []) + (stalled > 0 ? [notArriving] : [])
+    }
+
+    static func lost(_ count: Int, of voters: Int) -> Labels {
+        Labels(
+            en: "\(count) of \(voters) voters of the centre unreachable.",
+            kk: "Орталықтың қолжетімсіз тораптары: \(count) / \(voters).",
+            ru: "Недоступно узлов центра: \(count) из \(voters).")
     }
 
     /// Returns the state of a territory's node, marked if its cards do not arrive.
     static func state(_ node: TerritoryAnswer, _ visit: Visit) -> HTML {
-        let name = node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
+        let name = stateName(node, visit)
         return node.flow > .arriving ? "<span class=\"remark bad\">\(name)</span>" : "\(name)"
+    }
+
+    static func stateName(_ node: TerritoryAnswer, _ visit: Visit) -> String {
+        node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
     }
 
     /// Returns the time since the last contact, such as `3 days ago`.

@@ -6,6 +6,8 @@ struct MovedAddress: Page {
     /// Released path and its successor, both after the language. The successor can repeat names of the path, such as
     /// `{form}`, and can have a query. The query of the request is appended.
     static let all: [MovedAddress] = [
+        MovedAddress("approvals", to: ""), MovedAddress("candidates", to: "conflicts"),
+        MovedAddress("candidates/compare", to: "conflicts/compare"),
         MovedAddress("missing", to: "due"), MovedAddress("punctuality", to: "due"),
         MovedAddress("discrepancies", to: DiscrepancyList.address),
     ]

@@ -30,13 +30,7 @@ struct PersonalMatterPage: Page {
             let _: PersonalMatterAnswer = try await visit.node.ask(act.operation, body: request)
             return .redirect(visit.link(LookText.path(visit)))
         } catch {
-            guard error.code != "needs-second-officer" else {
-                let note: HTML = """
-                    <p class="remark done" role="status">\(visit(DecisionForm.waits)) \
-                    <a href="\(visit.link("approvals"))">\(visit(ApprovalsPage.name))</a></p>
-                    """
-                return try await page(LookForm(visit: visit, id: ""), above: note, status: 200)
-            }
+            if let waiting = ApprovalsPage.waiting(error, visit) { return waiting }
             form.problems = [LookProblem(error, visit)]
             return try await page(form, above: form.summary, status: error.status)
         }
@@ -75,8 +69,8 @@ struct PersonalMatterPage: Page {
             ),
             (PersonalWords.destroyedRecords, "\(matter.destroyedRecords > 0 ? String(matter.destroyedRecords) : "")"),
             (PersonalWords.awaitedNodes, "\(matter.awaitedNodes.joined(separator: ", "))"),
-            (PersonalWords.kinds, "\(matter.kinds.joined(separator: ", "))"),
-            (PersonalWords.accounts, "\(matter.accounts.joined(separator: ", "))"),
+            (PersonalWords.kinds, "\(ApprovalWords.kinds(matter.kinds, visit))"),
+            (PersonalWords.accounts, "\(ApprovalWords.entries(matter.accounts, visit))"),
             (PersonalWords.later, "\(later)"),
         ]
         let rows: [HTML] = lines.filter { !$0.1.isEmpty }.map { "<dt>\(visit($0.0))</dt><dd>\($0.1)</dd>" }

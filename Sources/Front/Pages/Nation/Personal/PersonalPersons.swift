@@ -4,14 +4,16 @@ import Law
 /// Persons whose data were found. If several persons have one number, the officer chooses one of them.
 struct PersonalPersons {
     let persons: [PersonalPlanAnswer.Person]
-    let kept: KeptAnswers.Kept
+    /// Answer with the question that has found them; nil if an act has named them already.
+    let kept: KeptAnswers.Kept?
     let visit: Visit
 
     private static let numbers = ["iin", "bin"]
 
     /// True if an act could mean several persons.
     var mustChoose: Bool {
-        persons.count > 1 && Self.numbers.count { !kept.field($0).isEmpty } == 1 && kept.field("subject").isEmpty
+        guard let kept else { return false }
+        return persons.count > 1 && Self.numbers.count { !kept.field($0).isEmpty } == 1 && kept.field("subject").isEmpty
             && kept.field("records").isEmpty
     }
 
@@ -19,7 +21,7 @@ struct PersonalPersons {
         guard !persons.isEmpty else { return "" }
         let words = LookWords(visit)
         let rows: [HTML] = persons.map { one in
-            let accounts = one.accounts.map { "\($0.type): \(words.state($0.state, of: $0.type))" }
+            let accounts = one.accounts.map { words.entry($0.state, of: $0.type) }
             let perhaps = "\(visit(FactWords.perhaps)): \(one.perhaps.joined(separator: ", "))"
             let others: HTML = "<span class=\"remark warn block\">\(perhaps)</span>"
             let misused: HTML = """
@@ -46,6 +48,7 @@ struct PersonalPersons {
 
     /// Returns a button that asks again for one person alone, with the same reasons.
     private func choice(of person: PersonalPlanAnswer.Person) -> HTML {
+        guard let kept else { return .empty }
         let fields: [HTML] = Self.numbers.map { LookForm.hidden($0, kept.field($0)) }
         let content: HTML = """
             \(fields)\(LookForm.hidden("subject", person.subject))\(LookForm.sameReasons(kept))\

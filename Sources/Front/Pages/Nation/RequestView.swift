@@ -1,0 +1,204 @@
+import Contract
+import Law
+
+/// Content of a waiting request: what it decides, and the data on which the first officer has decided.
+///
+/// Persons and cards are read in the visitor's name, so the journal has each of these looks.
+struct RequestView {
+    let approval: ApprovalAnswer
+    let visit: Visit
+
+    private var request: JSONValue { approval.request }
+    private var basis: String { ApprovalsPage.name(of: String(approval.number), visit) }
+    private var reasons: [String: String] { ["basis": basis, "purpose": visit(PersonalWords.check)] }
+
+    /// Cards of a misused identity that stand side by side. Links lead to all.
+    private static let comparedCards = 3
+
+    /// - Throws: `ProblemAnswer` if the data cannot be read now.
+    func html() async throws(ProblemAnswer) -> HTML {
+        switch approval.known {
+        case .decidePersons?, .sortPersons?: return try await persons()
+        case .partCards?: return try await partedCards()
+        case .joinRecords?:
+            let join: RecordJoinRequest = try read()
+            let records = try await RecordComparison.ask(
+                [("", join.number), ("", join.other)], reasons: reasons, visit)
+            return panel(except: ["number", "other"], warning(JoinRecords.meaning) + records.values)
+        case .changePersonal?: return try await destruction()
+        case .takeStep?: return try await step()
+        case .enactEdition?: return try edition()
+        case .changeConfig?:
+            let present = ClusterSettings.list(try await visit.node.ask(.showConfig), visit)
+            return panel("<h3>\(visit(Self.present))</h3>\(present)")
+        case .changeBody?:
+            var change: BodyChangeRequest = try read()
+            change.isDryRun = true
+            return panel() + CloseTerritory.outcome(try await visit.node.ask(.changeBody, body: change), visit)
+        case .changeOfficer?:
+            let officers: [OfficerAnswer] = try await visit.node.list(.listOfficers)
+            let named = officers.filter { request["login"] == .string($0.login) }
+            return panel(named.isEmpty ? .empty : "<h3>\(visit(Self.present))</h3>\(OfficersPage.table(named, visit))")
+        default: return panel()
+        }
+    }
+
+    private func read<Request: ContractValue>() throws(ProblemAnswer) -> Request {
+        do { return try Request(json: request) } catch { throw ActRows.missing("", Self.unreadable) }
+    }
+
+    /// Returns the request under its title, and further content.
+    ///
+    /// - Parameter shown: members that title and content show.
+    private func panel(titled title: String? = nil, except shown: Set<String> = [], _ content: HTML = .empty) -> HTML {
+        """
+        <section class="panel"><h2>\(title ?? visit.name(of: .request, approval.operation))</h2>\
+        \(ApprovalWords.html(request, except: shown.union(["dry_run"]), visit))\(content)</section>
+        """
+    }
+
+    private func warning(_ text: Labels) -> HTML { "<p class=\"remark warn\">\(visit(text))</p>" }
+
+    // MARK: Persons
+
+    private func persons() async throws(ProblemAnswer) -> HTML {
+        let groups: [[UInt64]]
+        if approval.known == .sortPersons {
+            groups = (try read() as PersonSortRequest).persons
+        } else {
+            let pair: PersonDecisionRequest = try read()
+            let isOne = pair.decision == SubjectDecision.one.value
+            groups = isOne ? [[pair.first, pair.second]] : [[pair.first], [pair.second]]
+        }
+        let comparison = try await SubjectComparison.ask(groups.flatMap(\.self), reasons: reasons, visit)
+        let isPair = groups.joined().count == 2
+        let lines: [HTML] = groups.enumerated().map { place, subjects in
+            let numbers = subjects.map { visit(SubjectComparison.subject) + " \($0)" }.joined(separator: ", ")
+            return "<dt>\(visit(PersonSorting.person)) \(place + 1)</dt><dd>\(numbers)</dd>"
+        }
+        let decision = groups.count == 1 ? SubjectDecision.one : SubjectDecision.two
+        let content: HTML = """
+            \("<dl class=\"given\">\(lines)</dl>", if: !isPair)\(comparison.html(visit))\
+            \(comparison.warning(visit), if: groups.contains { $0.count > 1 })
+            """
+        return panel(
+            titled: isPair ? visit(decision.label) : nil, except: ["first", "second", "decision", "persons"], content)
+    }
+
+    private func partedCards() async throws(ProblemAnswer) -> HTML {
+        let part: CardPartRequest = try read()
+        let cards = try await RecordComparison.ask(
+            part.records.prefix(Self.comparedCards).map { ("", $0) }, reasons: reasons, visit)
+        guard let subject = part.subject else {
+            return panel(titled: visit(CardDecision.restore.label), cards.values)
+        }
+        let persons = try await SubjectComparison.ask(
+            [subject, part.about].compactMap(\.self), reasons: reasons, visit)
+        return panel(persons.html(visit)) + "<div class=\"panel\">\(cards.values)</div>"
+    }
+
+    private func destruction() async throws(ProblemAnswer) -> HTML {
+        let matter = request["matter"].flatMap { UInt64($0.line) }
+        let records = matter == nil ? request["records"]?.strings ?? [] : []
+        let question = PersonalPlanRequest(
+            iin: nil, bin: nil, subject: nil, matter: matter, records: records, basis: basis,
+            purpose: visit(PersonalWords.check))
+        let plan: PersonalPlanAnswer = try await visit.node.ask(.planPersonal, body: question)
+        let data = matter.map { ("matter", String($0)) } ?? ("records", records.joined(separator: " "))
+        return panel(except: ["verb"], warning(Self.final) + PersonalWords.whose(data, basis: basis, visit))
+            + PersonalPersons(persons: plan.persons, kept: nil, visit: visit).html
+    }
+
+    // MARK: Steps
+
+    private func step() async throws(ProblemAnswer) -> HTML {
+        guard case .string(let number)? = request["number"], let fields = request["fields"] else {
+            throw ActRows.missing("", Self.unreadable)
+        }
+        let found: ProceedingAnswer = try await visit.node.ask(
+            .showProceeding, names: ["number": number], query: ["language": visit.language.rawValue])
+        let next = found.next.first { next in
+            next.needsSecondOfficer && [nil, .null, .string(next.kind)].contains(request["kind"])
+                && next.field.map { fields[$0] == .string(next.state) } ?? true
+        }
+        let isAsSeen = found.restsOn.map { [nil, .string($0)].contains(request["rests_on"]) } ?? true
+        guard let next, isAsSeen else { throw ActRows.missing("", Self.moved) }
+        let opening: RecordAnswer = try await visit.node.ask(
+            .showRecord, names: ["number": found.line.provisional], query: reasons)
+        let words = ProceedingWords(visit)
+        let name = found.line.name.capitalizedFirst + " " + (found.line.number ?? found.line.provisional)
+        let link: HTML = "<p><a href=\"\(words.address(number))\">\(name)</a>: \(found.line.stateName)</p>"
+        let step = card(next.kind) { kind, view in view.rows(of: .object(Self.byPath(fields, of: kind))) }
+        let card = card(opening.kind) { _, view in view.sections(of: opening.fields) }
+        let act = words.act(next)
+        return """
+            \(panel(titled: act, except: ["number", "kind", "after", "rests_on", "fields"], link))\
+            <div class="sheet">\(card)</div><div class="sheet"><section><h2>\(act)</h2>\(step)</section></div>
+            """
+    }
+
+    private func card(_ code: String, _ content: (CardKind, CardView) -> HTML) -> HTML {
+        let edition = ProceedingWords(visit).edition(with: code)
+        return edition.kind(code).map { content($0, CardView($0, edition: edition, visit: visit)) } ?? .empty
+    }
+
+    /// Returns values by their dotted paths. Programs can also nest them as in a document.
+    private static func byPath(_ fields: JSONValue, of kind: CardKind, in parent: String = "") -> [JSONValue.Member] {
+        guard case .object(let members) = fields else { return [] }
+        return members.flatMap { member -> [JSONValue.Member] in
+            let path = parent + member.name
+            guard case .object = member.value, kind.field(path: path) == nil else { return [.init(path, member.value)] }
+            return byPath(member.value, of: kind, in: path + ".")
+        }
+    }
+
+    // MARK: Editions
+
+    private func edition() throws(ProblemAnswer) -> HTML {
+        guard case .array(let changes)? = request["changes"] else { throw ActRows.missing("", Self.unreadable) }
+        let rows: [HTML] = changes.map { change in
+            let place = ((change["file"]?.strings ?? []) + (change["place"]?.strings ?? [])).joined(separator: " › ")
+            let cells: [HTML] = ["before", "after"].map { "<td>\(change[$0]?.strings.first ?? "–")</td>" }
+            return "<tr><th scope=\"row\">\(place)</th>\(cells)</tr>"
+        }
+        let table = LookText.table(visit(Self.place), [Self.place, Self.before, Self.after], rows, visit)
+        let cut = request["changes_left_out"] == nil ? .empty : warning(Self.cut)
+        return panel(except: ["files", "changes"], rows.isEmpty ? warning(Self.same) : cut + table)
+    }
+}
+
+extension RequestView {
+    private static let present = Labels(en: "At present", kk: "Қазір", ru: "Сейчас")
+    private static let final = Labels(
+        en: "Destroyed data cannot be restored.", kk: "Жойылған деректерді қалпына келтіру мүмкін емес.",
+        ru: "Уничтоженные данные восстановить нельзя.")
+    private static let unreadable = Labels(
+        en: "The centre has not described the request. Open the page again later.",
+        kk: "Орталық өтінімді сипаттап бермеді. Бетті кейінірек қайта ашыңыз.",
+        ru: "Центр не описал запрос. Откройте страницу позже.")
+    private static let moved = Labels(
+        en: "The proceeding or its cards have changed since the request. Withdraw it, and decide again.",
+        kk: "Өтінімнен бері іс жүргізу не оның карточкалары өзгерді. Өтінімді қайтарып алып, қайта шешіңіз.",
+        ru: "После запроса производство или его карточки изменились. Отзовите запрос и примите решение заново.")
+    private static let place = Labels(en: "What changes", kk: "Не өзгереді", ru: "Что меняется")
+    private static let before = Labels(en: "Before", kk: "Бұрын", ru: "Было")
+    private static let after = Labels(en: "In the new edition", kk: "Жаңа редакцияда", ru: "В новой редакции")
+    private static let same = Labels(
+        en: "No value differs from the edition before.", kk: "Бұрынғы редакциядан ешбір мән өзгеше емес.",
+        ru: "Ни одно значение не отличается от прежней редакции.")
+    private static let cut = Labels(
+        en: "Only the first changes are shown. Ask the first officer for the changed files, and read them.",
+        kk: "Тек алғашқы өзгерістер көрсетілген. Өзгерген файлдарды бірінші қызметкерден сұрап, оқып шығыңыз.",
+        ru: "Показаны только первые изменения. Попросите изменённые файлы у первого сотрудника и прочтите их.")
+}
+
+extension JSONValue {
+    /// The text itself, or the texts of a list.
+    fileprivate var strings: [String] {
+        switch self {
+        case .string(let text): [text]
+        case .array(let elements): elements.flatMap(\.strings)
+        default: []
+        }
+    }
+}
