@@ -45,8 +45,6 @@ package final class CentreStore: Sendable {
     let hasClosures = Mutex(false)
     /// Available between two transactions, when the law and the index have followed the last commit.
     private let idle = DispatchSemaphore(value: 1)
-    /// Available while no figures are counted at an earlier position.
-    let recounting = DispatchSemaphore(value: 1)
 
     /// - Parameters:
     ///   - centre: name of the centre's first node, which is the first author.

@@ -50,6 +50,7 @@ struct ReportRun: Command {
               esep report run 1-M --period 2025-12..2026-11 --indicator 1M.01 --data centre
               esep report run 1-M --period 2026-11 --compare 2025-11 --data centre
               esep report run 1-M --period 2026 --section 1 --territory KZ-39 --data centre
+              esep report run 1-M --period 2026-03 --at filed --data centre
               esep report run DTP-1 --period 2026-Q1 --format csv --data centre > dtp.csv
               esep report run 1-M --period 2026-11 --format excel --data centre > 1-m.xlsx
             """)
@@ -70,6 +71,13 @@ struct ReportRun: Command {
     var cuts = false
     @Flag(help: "Fail, and name the territories, if some may still have documents of the period to send.")
     var complete = false
+    @Option(
+        help: """
+            Count at this earlier position of the centre's log, and list the cards that have changed the figures \
+            since. `filed` is the position of the newest filing.
+            """)
+    var at: String?
+    @Option(help: "With --at: the greatest number of listed cards. Default: \(Limits.listLines).") var limit: Int?
     @Option(help: "The language of names and labels: en, kk, ru.") var language = "en"
     @Option(help: "table, json, csv, or excel: a workbook (.xlsx).") var format = ReportFormat.table
     @OptionGroup var connection: Connection
@@ -80,6 +88,7 @@ struct ReportRun: Command {
         if format == .excel, !json, Console.isTerminal(1) {
             throw ValidationError("A workbook cannot be shown on a terminal. Write it to a file: > report.xlsx")
         }
+        if limit != nil, at == nil { throw ValidationError("--limit needs --at.") }
         if let compare, compare == period || (period + compare).contains("..") {
             throw ValidationError(
                 "--compare needs two different single periods: --period 2026-11 --compare 2025-11.")
@@ -95,7 +104,7 @@ struct ReportRun: Command {
                     ("period", compare.map { "\(period),\($0)" } ?? period), ("indicator", indicator),
                     ("territory", territory), ("section", section),
                     ("complete", complete ? "true" : nil),
-                    ("language", language),
+                    ("language", language), ("at", at), ("limit", limit.map(String.init)),
                 ])
             return (report, format == .table ? await client.heldBackNote() : "")
         }
@@ -103,6 +112,10 @@ struct ReportRun: Command {
         if let section, report.section == nil {
             throw Failure(
                 "The node has not counted section \(section).", remedy: "Upgrade all nodes of the centre.")
+        }
+        if at != nil, report.recount == nil {
+            throw Failure(
+                "The centre cannot count at an earlier position.", remedy: "Upgrade all nodes of the centre.")
         }
         let shown = report.withoutZerosOfMissingData
         switch format {
@@ -135,8 +148,8 @@ struct ReportRun: Command {
             \(report.gaps.map { $0 + "\n" }.joined())
             \(figures)
 
-            \(parts)\(checksText(report.checks))\(questionsText(report))\(placedText(report.placed))\
-            \(sectionsText(report))\(frontiersText(report.freshness))
+            \(parts)\(checksText(report.checks))\(report.recount?.text(checks: report.checks) ?? "")\
+            \(questionsText(report))\(placedText(report.placed))\(sectionsText(report))\(frontiersText(report.freshness))
             """
     }
 
@@ -154,7 +167,8 @@ struct ReportRun: Command {
         placed.map { one in
             let note = one.note.isEmpty ? "" : ": \(one.note)"
             let what = one.revision == 1 ? "placed" : "revision \(one.revision)"
-            return "\(what) by act \(one.act) of \(one.date)\(note)\n"
+            let position = one.position.map { "  count it again with --at \($0)\n" } ?? ""
+            return "\(what) by act \(one.act) of \(one.date)\(note)\n\(position)"
         }.joined()
     }
 

@@ -3,6 +3,7 @@ import Law
 import Reports
 
 /// Form of one period with its charts, maps and tables. With an ending such as `.csv`, its figures as a file.
+/// With `?at=`, the form at an earlier position of the log.
 struct FormOfPeriod: Page {
     let path = "forms/{form}/{period}"
     let operations = [Contract.Operation.runReport]
@@ -18,6 +19,13 @@ struct FormOfPeriod: Page {
             return Self.notCounted(known, visit)
         }
         let territory = visit.query["territory"].flatMap { $0.isEmpty ? nil : $0 }
+        if let position = visit.query["at"] {
+            let view = try await RecountView(form: form, period: period, territory: territory, at: position, for: visit)
+            guard let file else { return view.reply }
+            guard let bytes = view.bytes(of: file) else { throw .noSuchPage(visit) }
+            let name = [form, period.text, territory, "at\(view.report.position)"].compactMap(\.self)
+            return .file(name: name.joined(separator: "_") + "." + file.rawValue, type: file.type, bytes)
+        }
         let figures = try await FormFigures(
             form: form, period: period, territory: territory, figure: visit.query["figure"],
             comparesPeriods: file == nil,

@@ -21,7 +21,8 @@ struct FormView {
 
     var page: HTML {
         """
-        <div class="wide">\(head)\(choices, if: !isPublic)<div class="known">\(notes)\(placeLink)</div>\
+        <div class="wide">\(head)\(choices, if: !isPublic)<div class="known">\(notes)\(placeLink)\
+        \(RecountView.links(to: figures.report, visit), if: !isPublic)</div>\
         <div class="panel"><dl class="sums">\(sums)</dl></div>\
         <div class="cols">\(trend)\(mainParts)</div>\(maps)\(allFigures)\(byTerritory)\(otherParts)\
         <div class="cols even">\(downloads)\(method)</div>\(revisions, if: isPublic)\(publication, if: isPublic)</div>
