@@ -195,7 +195,8 @@ struct JobPagesTests {
         #expect(closed.contains("reading-basis") && !closed.contains(Self.iin))
         #expect(officer.queries(of: .showRecord).isEmpty)
         try await officer.giveReasons(at: visit(Self.claim), to: ProceedingPage())
-        for number in [Self.claim, "2026/00000007"] {
+        // A reload is no second look.
+        for number in [Self.claim, Self.claim, "2026/00000007"] {
             #expect(try await officer.text(ProceedingPage(), visit(number)).contains(Self.iin))
         }
         #expect(officer.queries(of: .showRecord) == [Self.reasons, Self.reasons])

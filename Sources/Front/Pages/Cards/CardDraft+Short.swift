@@ -21,7 +21,7 @@ extension CardDraft {
             case .eventDay: implied[field.path] = typed[kind.field(role: .documentDay)?.path ?? ""]
             // Letters are signed by the officer whom the card names by the login.
             case .official where isOwn: implied[field.path] = "officer:" + visit.visitor.login
-            default: if isOwn, field.namesSender { implied[field.path] = visit.visitor.place ?? "centre" }
+            default: if isOwn, field.namesSender { implied[field.path] = visit.visitor.place ?? ClerkWords.centreCode }
             }
         }
         return implied

@@ -52,8 +52,8 @@ struct ClerkWords {
         official.isEmpty ? self.sender(sender) : self.sender(sender) + ", " + LookWords(visit).officer(official)
     }
 
-    /// Sender of the corrections that officers of the centre make.
-    private static let centreCode = "centre"
+    /// Sender of the cards that officers of the centre write.
+    static let centreCode = "centre"
     private static let centre = Labels(en: "Centre", kk: "Орталық", ru: "Центр")
 
     /// Returns the words for a reason of a correction.

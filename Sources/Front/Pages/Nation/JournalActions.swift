@@ -5,9 +5,8 @@ enum JournalActions {
     /// Actions that show persons and records, for the choice in the form. `act.naming` finds acts that name a person.
     static let looks = [
         "person.find", "record.show", "record.list", "record.history", "account.show", "account.list",
-        "discrepancy.show",
-        "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose", "journal.show",
-        "feed.read", "officer.signed-in", "officer.refused", "act.naming",
+        "discrepancy.show", "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose",
+        "journal.show", "feed.read", "officer.signed-in", "officer.refused", "act.naming",
     ]
 
     /// Returns the name of an action. An unknown action keeps its code.

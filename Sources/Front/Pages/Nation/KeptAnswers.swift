@@ -72,6 +72,14 @@ package actor KeptAnswers {
         kept(key, for: visit).flatMap { $0.isTaken ? nil : $0 }
     }
 
+    /// Returns the answer that this session has got for the same form on the same page; nil if it has ended.
+    func answer(toFormOf visit: Visit) -> Kept? {
+        tend(for: visit)
+        return shelf.items.last {
+            !$0.isTaken && $0.owner == Owner(visit) && $0.path == visit.path && $0.form == visit.form
+        }
+    }
+
     /// Returns the results of decisions about an answer. They outlast the answer, because the officer's own decision
     /// can be the act that ends it.
     func outcomes(of key: String, for visit: Visit) -> [Labels] {

@@ -32,11 +32,27 @@ struct OpeningCard {
             return
         }
         do throws(ProblemAnswer) {
-            content = .values(
-                try await visit.node.ask(.showRecord, names: ["number": found.line.provisional], query: reasons))
+            content = .values(try await Self.look(at: found, reasons, visit))
         } catch {
             content = .refused(error)
         }
+    }
+
+    /// Reads the card. A look with a basis can give the person a notice, so the pages of one decision share it while
+    /// the card is unchanged.
+    private static func look(
+        at found: ProceedingAnswer, _ reasons: [String: String], _ visit: Visit
+    ) async throws(ProblemAnswer) -> RecordAnswer {
+        var question = visit
+        question.form = reasons.sorted(by: <).map { FormField($0.key, $0.value) }
+        question.form.append(FormField(StepForm.Control.seen, found.restsOn ?? ""))
+        let kept = await visit.answers.answer(toFormOf: question)
+        if let record = kept.flatMap({ try? RecordAnswer(json: $0.answer) }) { return record }
+        let acts = visit.unsent.acts
+        let record: RecordAnswer = try await visit.node.ask(
+            .showRecord, names: ["number": found.line.provisional], query: reasons)
+        if reasons["basis"] != nil { _ = await visit.answers.keep(record.json, for: question, acts: acts) }
+        return record
     }
 
     /// IIN of the person whom the card names; nil if the card has none, or is not shown.
