@@ -88,10 +88,10 @@ package final class DatabaseFile: Sendable {
     ///
     /// - Parameters:
     ///   - synced: false if another log can repeat this transaction, so that the commit needs no sync.
-    ///   - mark: position in that other log after this transaction. `durableMark` tells which positions are on the
-    ///     disk.
+    ///   - mark: position in that other log after this transaction, evaluated after `body`. `durableMark` tells which
+    ///     positions are on the disk.
     package func turn<Result>(
-        synced: Bool = true, mark: UInt64? = nil, _ body: (Connection) throws -> Result
+        synced: Bool = true, mark: @autoclosure () -> UInt64? = nil, _ body: (Connection) throws -> Result
     ) throws(StorageError) -> Result {
         let relaxed = !synced && promise == .durable
         let (result, hasWritten) = try whileOpen {
@@ -104,7 +104,7 @@ package final class DatabaseFile: Sendable {
                 return (try inTransaction(connection, body), growth.commits > before)
             }
         }
-        marks.withLock { $0.committed(mark, synced: !relaxed && hasWritten) }
+        marks.withLock { $0.committed(mark(), synced: !relaxed && hasWritten) }
         return result
     }
 
