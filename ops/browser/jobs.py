@@ -34,17 +34,17 @@ def compare_values(stage):
     """From the desk, a clerk compares two values of one field, and types the right one. Nothing is left to decide."""
     record = quoted(stage.disagree())
     window = stage.become("registrar")
-    found(stage, window, "", 'main tr a[href$="/discrepancies"]')
-    window.press('main tr a[href$="/discrepancies"]')
+    found(stage, window, "", 'main tr a[href$="of=discrepancies"]')
+    window.press('main tr a[href$="of=discrepancies"]')
     link = f'main a[href*="/discrepancies/{record}?"]'
-    found(stage, window, "discrepancies", link)
+    found(stage, window, "findings?of=discrepancies", link)
     window.press(link)
     values = window.script("return [...document.querySelectorAll('.choices b')].map(one => one.textContent)")
     assert {"3", "5"} <= set(values), f"the choices are {values}"
     fill(window, {"choice": "other", "victims_count": 4, "correction_reason": "ERR"})
     window.press("main .bar button.first")
     assert f"/records/{record}" in window.address, f"not decided: {window.text('.notice')}"
-    window.open(stage.address("discrepancies"))
+    window.open(stage.address("findings?of=discrepancies"))
     assert not window.all(link), "the discrepancy is still listed"
 
 
