@@ -2,6 +2,7 @@ package import Admin
 package import CentreState
 import Consensus
 package import Contract
+import Dispatch
 package import Law
 package import NodeBase
 import Records
@@ -56,16 +57,23 @@ package struct ReportOperations {
 
     /// Returns one counting for each period. For a single period, the year before follows.
     private func countings(of question: ReportQuestion) throws(NodeError) -> (ReportSeries, [FormCounting]) {
+        guard !ReportSeries.isTooLong(question.period) else {
+            throw NodeError(
+                .invalid, "\(question.period) has more than \(ReportSeries.most) periods. Nothing was counted.",
+                remedy: "Give a shorter span, or count by quarters or years.", field: "period")
+        }
         guard let series = ReportSeries(question.period) else {
             throw NodeError(
                 .invalid, "\(question.period) is not a period.", remedy: "Give \(Self.periodWords).", field: "period")
         }
         var countings: [FormCounting] = []
-        for period in series.periods { countings.append(try counting(question, period)) }
+        for period in series.periods {
+            countings.append(try counting(question, period, hasCuts: series.periods.count == 1))
+        }
         if series.periods.count == 1 {
             // The same form and edition also count the year before, from the same snapshot.
             let only = countings[0]
-            countings.append(try Self.counting(only.form, only.edition, series.periods[0].yearBefore))
+            countings.append(try Self.counting(only.form.withTotalsOnly, only.edition, series.periods[0].yearBefore))
         }
         return (series, countings)
     }
@@ -99,7 +107,16 @@ package struct ReportOperations {
         try await run(question).answer
     }
 
+    /// Thread of all counts. A count can take seconds while it loads columns, and the next one waits for it.
+    private static let counts = BlockingThread("esep.counts", qos: .default)
+
     private func run(
+        _ question: ReportQuestion
+    ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
+        try await withTaskExecutorPreference(Self.counts) { () throws(NodeError) in try await answer(question) }
+    }
+
+    private func answer(
         _ question: ReportQuestion
     ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
         let (series, countings) = try countings(of: question)
@@ -300,7 +317,9 @@ package struct ReportOperations {
     static let nation = "KZ"
 
     /// Returns the plans of the form as in force at the end of the period.
-    private func counting(_ question: ReportQuestion, _ period: ReportPeriod) throws(NodeError) -> FormCounting {
+    private func counting(
+        _ question: ReportQuestion, _ period: ReportPeriod, hasCuts: Bool
+    ) throws(NodeError) -> FormCounting {
         let edition = law.catalogue.edition(on: period.lastDay)
         guard var form = edition.form(question.form) else {
             throw NodeError(
@@ -324,7 +343,7 @@ package struct ReportOperations {
                     remedy: "Run the form without --indicator: the first column lists the codes.", field: "indicator")
             }
         }
-        return try Self.counting(form, edition, period)
+        return try Self.counting(hasCuts ? form : form.withTotalsOnly, edition, period)
     }
 
     private static func counting(
@@ -337,7 +356,7 @@ package struct ReportOperations {
         }
     }
 
-    /// Counts all plans from one snapshot and reads each table once. The last answers are those of `others`.
+    /// Counts all plans from one snapshot. The last answers are those of `others`.
     private func counted(
         _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan]
     ) throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]]) {
