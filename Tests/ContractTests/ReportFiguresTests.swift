@@ -1,10 +1,9 @@
 import ClientCommands
 import Contract
-import Sheets
 import Terminal
 import Testing
 
-/// Tests of the figures of a form as a table and as a workbook.
+/// Tests of the figures of a form as a table and as CSV.
 struct ReportFiguresTests {
     private func report(_ period: String, _ figures: [(String?, JSONValue)]) -> ReportRunAnswer {
         ReportRunAnswer(
@@ -26,8 +25,6 @@ struct ReportFiguresTests {
             rows: [.init(code: "CC-188", label: "theft", depth: 1, values: [0, nil])])
         let grid = try #require(ReportSectionGrid(report))
         #expect(grid.text.contains("  CC-188  0  –  theft") && grid.text.contains("8  Some [unknown: no field]"))
-        let workbook = String(decoding: grid.workbook, as: UTF8.self)
-        #expect(workbook.contains("<v>0</v>") && workbook.contains(">–</t>") && workbook.contains("unknown: no field"))
         #expect(
             report.csv().split(separator: "\r\n").dropFirst() == [
                 "1-M,2026-11,2024-01-01,1.2,All,OFFENCE,KZ,row,CC-188,0",
@@ -45,19 +42,6 @@ struct ReportFiguresTests {
         // A series of months has no column for the change.
         let series = ReportFigures(report("2026-10..2026-11", [("2026-10", .integer(9)), ("2026-11", .integer(12))]))
         #expect(series.columns.map(\.title).suffix(2) == ["2026-10", "2026-11"])
-    }
-
-    @Test func aWorkbookHasNumbersAsNumbersAndTextAsText() throws {
-        let bytes = ReportFigures.workbook(report("2026-11", [(nil, .integer(12))]))
-        let file = try ZipFile(bytes)
-        let sheet = try #require(try Workbook(file)?.sheets.first)
-        #expect(sheet.rows.map(\.texts).contains(["1M.01", "=Registered", "offence", "KZ", "12"]))
-        let markup = String(
-            decoding: try #require(try file.part("xl/worksheets/sheet1.xml", limit: 10_000)), as: UTF8.self)
-        let compared = report("2025-11,2026-11", [("2025-11", .integer(9)), ("2026-11", .integer(12))])
-        let rows = try #require(try Workbook(ZipFile(ReportFigures.workbook(compared)))?.sheets.first).rows
-        #expect(rows.last?.texts.suffix(3) == ["9", "12", "3"], "the change has no plus sign")
-        #expect(markup.contains("<v>12</v>") && markup.contains("<t xml:space=\"preserve\">=Registered</t>"))
     }
 
     /// A territory without a line may have had cases.
@@ -92,11 +76,6 @@ struct ReportFiguresTests {
                 + "unread,3,",
         ]
         #expect(report.csv() == complete + lines.map { $0 + "\r\n" }.joined())
-        let sheet = try #require(try Workbook(ZipFile(ReportFigures.workbook(report)))?.sheets.first)
-        let heading = sheet.rows.flatMap(\.texts)
-        #expect(heading.contains { $0.contains("KZ-10 Abai Region, COURT-75 City court") })
-        #expect(heading.contains { $0.contains("2026-11 is not over") })
-        #expect(heading.contains { $0.hasPrefix("INCOMPLETE") })
         #expect(try ReportRunAnswer(json: report.json) == report)
     }
 }

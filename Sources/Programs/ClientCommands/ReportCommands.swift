@@ -1,7 +1,9 @@
 package import ArgumentParser
 import Client
 import Contract
+import Foundation
 import Law
+import Pages
 import Terminal
 
 package struct ReportCommands: AsyncParsableCommand {
@@ -79,7 +81,7 @@ struct ReportRun: Command {
     var at: String?
     @Option(help: "With --at: the greatest number of listed cards. Default: \(Limits.listLines).") var limit: Int?
     @Option(help: "The language of names and labels: en, kk, ru.") var language = "en"
-    @Option(help: "table, json, csv, or excel: a workbook (.xlsx).") var format = ReportFormat.table
+    @Option(help: "table, json, csv, or excel: the form to sign as a workbook (.xlsx).") var format = ReportFormat.table
     @OptionGroup var connection: Connection
     @Flag(help: "The same as --format json.") var json = false
 
@@ -121,11 +123,23 @@ struct ReportRun: Command {
         switch format {
         case .json: Console.say(report.json)
         case .csv: Console.write(Array(shown.csv().utf8), to: 1)
-        case .excel: Console.write(ReportSectionGrid(shown)?.workbook ?? ReportFigures.workbook(shown), to: 1)
+        case .excel: Console.write(try await workbook(of: report), to: 1)
         case .table: Console.say(Self.table(shown, cuts: cuts) + heldBack)
         }
         // A script that checks only the exit status must not accept figures that break a rule of error severity.
         if report.checks.contains(where: { $0.severity == "E" }) { throw ExitCode(1) }
+    }
+
+    /// Returns the workbook that the page of the form gives.
+    private func workbook(of report: ReportRunAnswer) async throws -> [UInt8] {
+        let catalogue = try await ProductBuild.editions(connection)
+        let now = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
+        return try await connection.withClient { client in
+            try await FormSheet(
+                report, territory: territory, in: Language(rawValue: language) ?? .en,
+                node: AskingClient(client: client), catalogue: catalogue, now: now
+            ).workbook
+        }
     }
 
     static func table(_ report: ReportRunAnswer, cuts: Bool) -> String {
@@ -149,7 +163,8 @@ struct ReportRun: Command {
             \(figures)
 
             \(parts)\(checksText(report.checks))\(report.recount?.text(checks: report.checks) ?? "")\
-            \(questionsText(report))\(placedText(report.placed))\(sectionsText(report))\(frontiersText(report.freshness))
+            \(questionsText(report))\(placedText(report.placed))\(sectionsText(report))\
+            \(frontiersText(report.freshness))
             """
     }
 

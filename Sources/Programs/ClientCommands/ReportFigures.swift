@@ -1,7 +1,6 @@
 package import Contract
 import Law
 import Foundation
-import Sheets
 package import Terminal
 
 /// Grid of a report's figures: a row for each indicator and territory, and a column for each period. A comparison of
@@ -12,8 +11,6 @@ package struct ReportFigures {
         .text("indicator"), .text("what"), .text("unit"), .text("territory"),
     ]
     package private(set) var rows: [[String]] = []
-    private let firstNumber = 4
-    private let endOfNumbers: Int
 
     package init(_ report: ReportRunAnswer) {
         let figures = report.figures
@@ -22,7 +19,6 @@ package struct ReportFigures {
         let isComparison = periods.count == 2 && report.period.contains(",")
         let showsOrigin = figures.contains { $0.handedInBy != nil }
         columns += periods.map { .number($0 ?? "figure") } + (isComparison ? [.number("change")] : [])
-        endOfNumbers = columns.count
         if showsOrigin { columns.append(.text("origin")) }
         var values: [[String?]: String] = [:]
         for figure in figures {
@@ -40,40 +36,6 @@ package struct ReportFigures {
         var table = Table(columns)
         for row in rows { table.add(row) }
         return table
-    }
-
-    /// Returns the report as a workbook: the figures, then the breakdown of each figure.
-    package static func workbook(_ report: ReportRunAnswer) -> [UInt8] {
-        let figures = ReportFigures(report)
-        var book = WorkbookWriter()
-        book.add([.text("\(report.form) \(report.name)")])
-        book.add([.text(report.period), .text("edition \(report.edition)")])
-        for gap in report.gaps { book.add([.text(gap)]) }
-        book.add([])
-        book.add(figures.columns.map { .text($0.title) })
-        for row in figures.rows {
-            book.add(
-                row.enumerated().map { place, cell in
-                    (figures.firstNumber..<figures.endOfNumbers).contains(place) ? number(cell) : .text(cell)
-                })
-        }
-        if !report.parts.isEmpty {
-            book.add([])
-            book.add(["indicator", "what", "unit", "territory", "figure", "cut", "code", "part"].map { .text($0) })
-        }
-        for part in report.parts {
-            let figure = part.figure
-            book.add(
-                [figure.indicator, figure.label, figure.unit, figure.territory].map { .text($0) }
-                    + [number(FieldText.text(figure.value))] + [part.cut, part.code, part.codeLabel].map { .text($0) })
-        }
-        return book.bytes(sheet: "report")
-    }
-
-    /// Returns a number cell, or a text cell for the dash of an unknown figure. Workbooks store numbers without a plus.
-    private static func number(_ text: String) -> WorkbookWriter.Cell {
-        Decimal(string: text, locale: Locale(identifier: "en_US_POSIX")) == nil
-            ? .text(text) : .number(text.hasPrefix("+") ? String(text.dropFirst()) : text)
     }
 
     private static func change(_ values: [String]) -> String {

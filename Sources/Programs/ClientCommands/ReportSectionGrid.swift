@@ -1,10 +1,8 @@
 package import Contract
-import Sheets
 import Terminal
 
-/// Section of a report as a table for the terminal, and as a workbook.
+/// Section of a report as a table for the terminal.
 package struct ReportSectionGrid {
-    private let report: ReportRunAnswer
     private let section: ReportSection
 
     /// Mark of a figure that is unknown.
@@ -13,7 +11,6 @@ package struct ReportSectionGrid {
     /// Returns nil if the report has no section.
     package init?(_ report: ReportRunAnswer) {
         guard let section = report.section else { return nil }
-        self.report = report
         self.section = section
     }
 
@@ -36,27 +33,6 @@ package struct ReportSectionGrid {
             table.add([indent + row.code] + cells(of: row).map { $0.map(String.init) ?? Self.unknown } + [row.label])
         }
         return [DisplayText.printable(title), table.text, legend.text].joined(separator: "\n\n")
-    }
-
-    package var workbook: [UInt8] {
-        var book = WorkbookWriter()
-        book.add([.text("\(report.form) \(report.name), \(title)")])
-        book.add([.text(report.period), .text("edition \(report.edition)")])
-        for gap in report.gaps { book.add([.text(gap)]) }
-        book.add([])
-        book.add((["row", "what"] + section.columns.map(\.label)).map { .text($0) })
-        book.add([.text(""), .text("")] + section.columns.map { .number(String($0.number)) })
-        for row in section.rows {
-            let figures = cells(of: row).map {
-                $0.map { .number(String($0)) } ?? WorkbookWriter.Cell.text(Self.unknown)
-            }
-            book.add([.text(row.code), .text(row.label)] + figures)
-        }
-        book.add([])
-        for column in section.columns {
-            if let lacks = column.lacks { book.add([.text("column \(column.number)"), .text("unknown: \(lacks)")]) }
-        }
-        return book.bytes(sheet: "section")
     }
 
     private func cells(of row: ReportSection.Row) -> [Int64?] {

@@ -56,7 +56,7 @@ struct CollectionBookTests {
 
     @Test func aFigureHasTheYearBeforeAndItsParts() async throws {
         let text = try await book("CRIME", "2026-Q3")
-        #expect(text.contains("2025-Q3") && text.contains("<v>23000</v>") && text.contains("<v>4600</v>"))
+        #expect(text.contains("3 квартал 2025") && text.contains("<v>23000</v>") && text.contains("<v>4600</v>"))
         #expect(text.contains("тяжкое преступление"))
     }
 

@@ -1,6 +1,7 @@
 import Contract
 import Foundation
 import Law
+import Reports
 import TestSupport
 import Testing
 
@@ -109,18 +110,28 @@ struct FormPageTests {
             return
         }
         #expect(sheet.text.ranges(of: "not over").count == 1)
-        #expect(sheet.text.contains("<p>Signature: \(OfficialPaper.blank)</p><p>Date: \(OfficialPaper.blank)</p>"))
+        #expect(sheet.text.contains("<p class=\"room\">Signature:</p><p class=\"room\">Date:</p>"))
     }
 
-    @Test func aTrendNamesTheTerritoriesThatItLacks() async throws {
-        var node = CountedNode(edition: try Self.edition.get(), counts: [200])
-        node.gaps = [.init(code: "KZ-10", name: "Abai Region", territory: "KZ-10")]
-        let visit = node.visit(.en, names: ["indicator": "1M.01"])
-        guard case .page(_, let trend, 200) = try await Trends().show(visit) else {
-            Issue.record("the figure has no trend")
-            return
-        }
-        #expect(trend.text.contains("from these territories: Abai Region."))
+    @Test func theTrendOfAFormHasTheChosenYearsAndItsReleasedAddress() async throws {
+        let node = CountedNode(edition: try Self.edition.get(), counts: [200])
+        let usual = try await page(node, .en)
+        #expect(usual.contains("<details><summary>The numbers") && !usual.contains(">2024</th>"))
+        #expect(usual.contains("/en/forms/1-M/2026-11?years=10#trend"))
+        let longer = try await page(node, .en, query: ["years": "3"])
+        #expect(longer.contains("<details open><summary>The numbers") && longer.contains(">2024</th>"))
+        let december = try #require(ReportPeriod("2026-12"))
+        let longest = Trend.first(of: december, years: try #require(Trend.spans.last))
+        #expect(ReportSeries(longest.text + "..2026-12")?.periods.count == 120)
+        let old = node.visit(.en, names: ["form": "1M.02"], query: ["years": "3"])
+        #expect(try await FormChoice().show(old) == .redirect("/en/forms/1-M/2026-11?figure=1M.02&years=3"))
+    }
+
+    @Test func theFirstMonthsOfAYearAreAmongThePeriods() async throws {
+        let text = try await page(CountedNode(edition: try Self.edition.get(), counts: [200]), .ru)
+        #expect(text.contains("<option value=\"2026-11M\">Январь–ноябрь 2026</option>"))
+        let values = text.matches(of: /<option value="(20[^"]+)"/).map(\.output.1)
+        #expect(Set(values).count == values.count && values.contains("2026-H1") && values.contains("2025-11M"))
     }
 
     @Test func aTrendSaysFromWhichDayOnItsFiguresAreNotComparable() async throws {
@@ -135,9 +146,10 @@ struct FormPageTests {
         try change("regions.json", #""from":"2022-06-08""#, to: #""from":"2025-06-08""#)
         let node = CountedNode(edition: try Self.edition.get(), counts: [200])
         func trend(_ indicator: String, _ query: [String: String] = [:]) async throws -> String {
-            var visit = node.visit(.en, names: ["indicator": indicator], query: query)
+            let choices = query.merging(["figure": indicator]) { $1 }
+            var visit = node.visit(.en, names: ["form": "1-M", "period": "2026-11"], query: choices)
             visit.catalogue = Catalogue(editions: [node.edition, try source.load()])
-            guard case .page(_, let content, 200) = try await Trends().show(visit) else { return "" }
+            guard case .page(_, let content, 200) = try await FormOfPeriod().show(visit) else { return "" }
             return content.text
         }
         let changed = try await trend("1M.01")
@@ -347,7 +359,7 @@ struct FormPageTests {
             return
         }
         #expect(page.text.contains("Приказ № 5 от 1 марта 2027 года") && !page.text.contains("не утверждён"))
-        #expect(page.text.contains("<th scope=\"rowgroup\" class=\"long\" colspan=\"6\">Зарегистрировано</th>"))
+        #expect(page.text.contains("<th scope=\"rowgroup\" colspan=\"6\">Зарегистрировано</th>"))
     }
 
     @Test func aFormOnPaperHasTheFigureBesideItsParts() async throws {
@@ -357,7 +369,9 @@ struct FormPageTests {
             Issue.record("the form is no page")
             return
         }
-        #expect(page.text.contains("<td>23\u{A0}000</td><td>4\u{A0}600</td>"), "\(page.text)")
+        #expect(
+            page.text.contains("<td>23\u{A0}000</td><td>22\u{A0}860</td><td>+0,6</td><td>4\u{A0}600</td>"),
+            "\(page.text)")
         #expect(page.text.contains("№ 1-М") && page.text.contains("тяжкое преступление</th>"))
         let book = try await FormSheetPage().show(node.visit(.ru, names: names, query: ["file": "xlsx"]))
         guard case .file("1-M_2026-11.xlsx", PageReply.workbookType, let bytes) = book else {
@@ -416,7 +430,6 @@ struct FormPageTests {
         ]
         let pages: [(any Page, [String: String], String)] = [
             (FormList(), [:], "1-M"), (DueDates(), [:], "05.01.2027"), (DueDates(), [:], "Police &lt;39&gt;"),
-            (TrendList(), [:], "trends/1M.01"), (Trends(), ["indicator": "1M.01"], "<svg"),
         ]
         for (page, names, text) in pages {
             guard case .page(let title, let content, 200) = try await page.show(node.visit(language, names: names))

@@ -31,7 +31,9 @@ struct SectionSheetTests {
         #expect(page.text.contains("188-1. Theft of cattle</th><td>1,808</td><td>0</td><td>–</td>"), "\(page.text)")
         #expect(page.text.contains("Unknown: no &lt;place&gt;.") && page.text.contains("file=xlsx&amp;section=1"))
         let workbook = String(decoding: bytes, as: UTF8.self)
-        #expect(workbook.contains("<v>1808</v>") && workbook.contains(">–</t>") && workbook.contains("26. Unknown"))
+        #expect(
+            workbook.contains("<v>1808</v>") && workbook.contains(">–</t>")
+                && workbook.contains("26. In public. Unknown"))
     }
 
     @Test func thePublicSiteHasNothingOfASection() async throws {

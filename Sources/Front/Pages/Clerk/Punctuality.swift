@@ -18,7 +18,7 @@ struct Punctuality {
     /// Returns the section of the page. Officers who see missing cards begin with the last finished month.
     static func section(_ visit: Visit) async throws(ProblemAnswer) -> HTML {
         let seesMissing = visit.may(.listMissing)
-        let choice = MonthChoice(visit, path: address, newest: seesMissing ? 1 : 0, hasLonger: true)
+        let choice = MonthChoice(visit, path: address, usual: seesMissing ? 1 : 0)
         var senders = Punctuality(visit: visit, period: choice.period)
         let query = ["period": choice.period.text]
         if visit.may(.listPunctuality) { senders.counts = try await visit.node.list(.listPunctuality, query: query) }

@@ -32,36 +32,38 @@ package struct CollectionBook: Sendable {
         bytes = Self.bytes(of: row, forms)
     }
 
+    /// Returns a tab for each section. The first one has the letterhead.
     private static func bytes(of row: DueCollection, _ forms: [String: FiledForm]) -> [UInt8] {
-        var book = WorkbookWriter()
-        // The first row is a title and takes no room in its column.
-        book.add([together(row.collection.labels)])
-        book.add(both(PeriodWords.name(row.period)))
-        for section in row.collection.sections {
-            guard let form = forms[section.form] else { continue }
-            book.add([])
-            book.add(both(section.labels))
-            book.add(both(form.standing))
-            var heads = both(FormTexts.figure)
-            heads.append(together(FormTexts.unit))
-            for period in [row.period, row.period.yearBefore] { heads.append(.text(period.text)) }
-            heads.append(together(FormTexts.change))
-            book.add(heads)
-            for line in section.figures.flatMap(form.lines) { book.add(line) }
+        let periods = [row.period, row.period.yearBefore].map { together(PeriodWords.name($0)) }
+        let heads =
+            [FormTexts.figure.kk, FormTexts.figure.ru, together(FormTexts.unit)] + periods + [
+                together(FormTexts.change)
+            ]
+        let sections = row.collection.sections.enumerated().compactMap { place, section -> Paper.Annex? in
+            guard let form = forms[section.form] else { return nil }
+            let rows = section.figures.flatMap(form.lines).map { PaperTable.Row(cells: $0) }
+            let table = PaperTable(columns: heads.map { .init(name: $0) }, rows: rows)
+            let notes = [form.standing.kk, form.standing.ru].filter { !$0.isEmpty }.map { Paper.Block.text($0) }
+            return Paper.Annex(
+                tab: "\(place + 1). \(section.labels.kk.capitalizedFirst)",
+                blocks: [.heading(together(section.labels))] + notes + [.table(table)])
         }
-        book.add([])
-        for words in [PublicRule.words, GravestArticle.words, SettlementBands.words] { book.add(both(words)) }
-        return book.bytes(sheet: String(row.collection.key.prefix(31)))
+        var paper = Paper(language: .kk, title: together(row.collection.labels), isWide: true)
+        (paper.office, paper.subtitles) = (together(OfficialPaper.anyOffice), [periods[0]])
+        let rules = [PublicRule.words, GravestArticle.words, SettlementBands.words].flatMap { [$0.kk, $0.ru] }
+        paper.blocks = [.legend(rules)] + (sections.first?.blocks ?? [])
+        paper.annexes = Array(sections.dropFirst())
+        return WorkbookWriter.bytes(of: paper.sheets(tab: sections.first?.tab ?? row.collection.key))
     }
 
     /// Returns the cells of a text in Kazakh and in Russian.
-    fileprivate static func both(_ labels: Labels) -> [WorkbookWriter.Cell] {
-        [.text(labels.kk.capitalizedFirst), .text(labels.ru.capitalizedFirst)]
+    fileprivate static func both(_ labels: Labels) -> [PaperTable.Cell] {
+        [.init(text: labels.kk.capitalizedFirst), .init(text: labels.ru.capitalizedFirst)]
     }
 
-    /// Returns one cell with a text in both languages.
-    fileprivate static func together(_ labels: Labels) -> WorkbookWriter.Cell {
-        .text(labels.kk + " / " + labels.ru)
+    /// Returns a text in both languages.
+    fileprivate static func together(_ labels: Labels) -> String {
+        labels.kk.capitalizedFirst + " / " + labels.ru.capitalizedFirst
     }
 }
 
@@ -142,7 +144,7 @@ private struct FiledForm {
     }
 
     /// Returns the row of a figure, and a row for each part of its breakdowns.
-    func lines(of figure: ElectronicCollection.Figure) -> [[WorkbookWriter.Cell]] {
+    func lines(of figure: ElectronicCollection.Figure) -> [[PaperTable.Cell]] {
         guard let head = figures.heads.first(where: { $0.code == figure.indicator }) else { return [] }
         let whole = figures.whole
         let now = figures.value(head.code, whole)
@@ -151,20 +153,21 @@ private struct FiledForm {
         // A percentage of few cases says nothing.
         let change = now != nil && before?.unscaled ?? 0 >= 10 ? figures.change(head, whole) : nil
         var line = CollectionBook.both(head.labels)
-        line.append(CollectionBook.together(figures.edition.unitLabels(head.unit)))
+        line.append(.init(text: CollectionBook.together(figures.edition.unitLabels(head.unit))))
         for amount in [now, before, change] { line.append(Self.cell(amount)) }
         var lines = [line]
+        let empty = PaperTable.Cell(text: "")
         for name in figure.cuts {
             guard let cut = head.cuts.first(where: { $0.name == name }) else { continue }
             for band in figures.bands where cut.isSettlement && band.indicator == head.code {
                 let names = CollectionBook.both(band.settlement.labels.prefixed(by: cut.labels))
-                lines.append(names + [.text(""), .text(SettlementBands.text(of: band.lowest))])
+                let range = PaperTable.Cell(text: SettlementBands.text(of: band.lowest), isFigure: true)
+                lines.append(names + [empty, range, empty, empty])
             }
             for part in figures.report.parts
             where part.cut == name && part.indicator == head.code && part.territory == whole {
                 line = CollectionBook.both(labels(of: part.code, in: cut).prefixed(by: cut.labels))
-                line.append(.text(""))
-                line.append(Self.cell(Amount(part.value)))
+                line += [empty, Self.cell(Amount(part.value)), empty, empty]
                 lines.append(line)
             }
         }
@@ -181,8 +184,9 @@ private struct FiledForm {
         return Labels(en: code, kk: code, ru: code)
     }
 
-    private static func cell(_ amount: Amount?) -> WorkbookWriter.Cell {
-        guard let amount else { return .text("–") }
-        return .number(amount.json.line)
+    private static func cell(_ amount: Amount?) -> PaperTable.Cell {
+        // Only the length of the text counts here: it needs room for the gaps between groups of digits.
+        let digits = amount?.json.line ?? "–"
+        return .init(text: digits + String(repeating: " ", count: digits.count / 4), amount: amount, isFigure: true)
     }
 }

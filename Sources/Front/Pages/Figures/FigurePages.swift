@@ -1,7 +1,7 @@
-/// Pages for report forms, trends and due dates.
+/// Pages for report forms, collections and due dates.
 enum FigurePages {
     static let all: [any Page] = [
-        FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), FilingForm(), DueDates(), TrendList(), Trends(),
+        FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), FilingForm(), DueDates(),
         CollectionList(), CollectionOfPeriod(),
     ]
 }

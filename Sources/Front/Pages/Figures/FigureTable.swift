@@ -30,8 +30,8 @@ struct FigureDrawing {
     var title: String
     var drawing: HTML
     var note = ""
-    /// Link below the drawing.
-    var link: HTML = .empty
+    /// Further content below the drawing.
+    var below: HTML = .empty
     /// True if a narrow screen shows the right end first.
     var beginsRight = false
 
@@ -40,8 +40,6 @@ struct FigureDrawing {
         let frame: HTML = "<div class=\"scroll chart\(newest)\" tabindex=\"0\" role=\"group\" aria-label=\"\(title)\">"
         let words: HTML = "<p class=\"note\">\(note)</p>"
         let caption: HTML = "<figcaption>\(title)</figcaption>"
-        let more: HTML = "<p class=\"note\">\(link)</p>"
-        let below: HTML = "\(words, if: !note.isEmpty)\(more, if: !link.isEmpty)"
-        return "<figure class=\"panel\">\(caption)\(frame)\(drawing)</div>\(below)</figure>"
+        return "<figure class=\"panel\">\(caption)\(frame)\(drawing)</div>\(words, if: !note.isEmpty)\(below)</figure>"
     }
 }

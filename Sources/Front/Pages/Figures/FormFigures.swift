@@ -13,7 +13,7 @@ struct FormFigures: Sendable {
     var report: ReportRunAnswer
     /// Same months of the year before; nil if the node cannot count them.
     var earlier: ReportRunAnswer?
-    /// Chosen indicator for each period since the start of the year before; nil if the node cannot count them.
+    /// Chosen indicator for each period of its trend; nil if the node cannot count them.
     var series: ReportRunAnswer?
 
     struct Place: Hashable, Sendable {
@@ -32,21 +32,20 @@ struct FormFigures: Sendable {
     private var before: [Place: Amount] = [:]
 
     /// - Parameters:
-    ///   - section: code of a section to count, too.
+    ///   - counted: the report, if the caller has asked for it already.
     ///   - comparesPeriods: false for a file, which has only the figures of its period.
     ///   - isPublic: true for figures that leave the body.
     /// - Throws: `ProblemAnswer` if the form or the period does not exist, or if the form cannot be counted.
     init(
-        form key: String, period: ReportPeriod, territory: String?, figure: String?, section: String? = nil,
+        form key: String, period: ReportPeriod, territory: String?, figure: String?, counted: ReportRunAnswer? = nil,
         comparesPeriods: Bool = true, isPublic: Bool = false, for visit: Visit
     ) async throws(ProblemAnswer) {
         let names = ["form": key]
         var query = ["period": period.text, "language": visit.language.rawValue]
         query["territory"] = territory
-        query["section"] = section
         if isPublic { query["public"] = "true" }
-        let report: ReportRunAnswer = try await visit.node.ask(.runReport, names: names, query: query)
-        query["section"] = nil
+        let report: ReportRunAnswer =
+            if let counted { counted } else { try await visit.node.ask(.runReport, names: names, query: query) }
         edition = visit.catalogue.edition(on: period.lastDay)
         guard let form = edition.form(key),
             let heads = try? FormCounting(form: form, edition: edition, period: period).heads,
@@ -60,7 +59,7 @@ struct FormFigures: Sendable {
         if comparesPeriods {
             query["period"] = period.yearBefore.text + "," + period.text
             earlier = await Self.optional(visit, names, query)
-            query["period"] = Self.firstOfSeries(period).text + ".." + period.text
+            query["period"] = Trend.first(of: period, years: Trend.years(visit)).text + ".." + period.text
             query["indicator"] = chosen.code
             series = await Self.optional(visit, names, query)
         } else {
@@ -91,16 +90,6 @@ struct FormFigures: Sendable {
         } catch {
             return nil
         }
-    }
-
-    /// Returns the first period of the year before, or the fourth year before for periods that a year has once.
-    static func firstOfSeries(_ period: ReportPeriod) -> ReportPeriod {
-        if let length = PeriodWords.length(period), length != .year,
-            let first = ReportPeriod(year: period.year - 1, length: length, ordinal: 1)
-        {
-            return first
-        }
-        return (0..<4).reduce(period) { period, _ in period.yearBefore }
     }
 
     /// Territory of the totals: the whole country, or the only territory that was asked for.

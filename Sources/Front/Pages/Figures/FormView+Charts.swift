@@ -9,19 +9,44 @@ extension FormView {
     // MARK: Trend
 
     var trend: HTML {
-        guard let series = figures.series else { return .empty }
+        guard let series = figures.series else {
+            return "\("<p class=\"panel\" id=\"trend\">\(visit(Self.noTrend)) \(spans)</p>", if: !isPublic)"
+        }
         let trend = Trend(series, whole: figures.whole)
-        let chart = trend.chart(visit, title: chosenName)
-        let address = visit.link("trends/\(PercentCoding.encode(figures.chosen.code))")
-        let link: HTML = "<a href=\"\(address)\">\(visit(Self.threeYears))</a>"
         return FigureDrawing(
-            title: visit(Self.byPeriod) + ": " + chosenName, drawing: chart, link: isPublic ? .empty : link,
-            beginsRight: trend.endsRight
+            title: visit(Self.byPeriod) + ": " + chosenName, drawing: trend.chart(visit, title: chosenName),
+            below: isPublic ? .empty : numbers(of: trend), beginsRight: trend.endsRight
         ).html
     }
 
-    private static let threeYears = Labels(
-        en: "Three years in numbers", kk: "Үш жылдың сандары", ru: "Три года в цифрах")
+    /// Returns the choice of the years, the days from which on figures are not comparable, and the table of the chart.
+    private func numbers(of trend: Trend) -> HTML {
+        let first = Trend.first(of: figures.period, years: Trend.years(visit))
+        let breaks: [HTML] = SeriesBreaks(
+            form: figures.form.key, indicator: figures.chosen.code,
+            territory: visit.visitor.territory ?? visit.query["territory"],
+            days: first.firstDay...figures.period.lastDay, visit: visit
+        ).sentences.map { "<p class=\"remark warn\">\($0)</p>" }
+        return """
+            <div id="trend"><p class="note">\(spans)</p>\(breaks)<details\(" open", if: visit.query["years"] != nil)>\
+            <summary>\(visit(Self.inNumbers))</summary>\(trend.table(visit, caption: chosenName))</details></div>
+            """
+    }
+
+    private var spans: HTML {
+        let links: [HTML] = Trend.spans.map { years in
+            guard years != Trend.years(visit) else { return " <b class=\"span\" aria-current=\"true\">\(years)</b>" }
+            return " <a class=\"span\" href=\"\(link(years: years))#trend\">\(years)</a>"
+        }
+        return "\(visit(Self.yearsShown)):\(links)"
+    }
+
+    private static let yearsShown = Labels(en: "Years in the chart", kk: "Графиктегі жыл саны", ru: "Лет на графике")
+    private static let inNumbers = Labels(en: "The numbers", kk: "Сандары", ru: "В цифрах")
+    private static let noTrend = Labels(
+        en: "The earlier periods could not be counted. Choose fewer years, or open the page again.",
+        kk: "Бұрынғы кезеңдер есептелмеді. Жыл санын азайтыңыз не бетті қайта ашыңыз.",
+        ru: "Прежние периоды посчитать не удалось. Выберите меньше лет или откройте страницу снова.")
     private static let byPeriod = Labels(en: "By period", kk: "Кезеңдер бойынша", ru: "По периодам")
 
     // MARK: Breakdowns

@@ -37,7 +37,7 @@ extension FormView {
         return shown + "; " + visit(Labels(en: "\(rest) more", kk: "тағы \(rest)", ru: "ещё \(rest)"))
     }
 
-    private static let doNotUse = Labels(
+    static let doNotUse = Labels(
         en: "Do not use these figures.", kk: "Бұл сандарды пайдаланбаңыз.", ru: "Не используйте эти цифры.")
 
     // MARK: Placing

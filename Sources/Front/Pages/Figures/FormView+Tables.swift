@@ -146,13 +146,18 @@ extension FormView {
         let book: HTML = """
             <li><a href="\(figures.period.text).\(OpenWorkbook.ending)" download>\(visit(OpenWorkbook.name))</a></li>
             """
-        let sheet = visit.link(FormSheet.path(of: figures, visit))
+        let (form, period) = (figures.form.key, figures.period.text)
+        let sheet = visit.link(FormSheet.path(form, period, visit))
+        let workbook = visit.link(FormSheet.path(form, period, visit, file: "xlsx"))
         let sections: [HTML] = figures.form.sections.map { section in
-            let address = visit.link(FormSheet.path(of: figures, visit, section: section.code))
+            let address = visit.link(FormSheet.path(form, period, visit, section: section.code))
             let name = SectionSheet.title(code: section.code, name: visit(section.labels), visit)
             return "<li><a href=\"\(address)\">\(name)</a></li>"
         }
-        let paper: HTML = "<li><a href=\"\(sheet)\">\(visit(FormSheet.name))</a></li>\(sections)"
+        let paper: HTML = """
+            <li><a href="\(sheet)">\(visit(FormSheet.name))</a></li>\
+            <li><a href="\(workbook)" download>\(visit(FormSheet.workbookName))</a></li>\(sections)
+            """
         return """
             <section class="panel"><h2>\(title)</h2><ul class="take">\(isPublic ? book : paper)\(links)\
             \(isPublic ? open : [])</ul></section>

@@ -53,6 +53,7 @@ struct FormView {
             <form class="ask-line" method="get" action="\(visit.link(path))">\
             \(FigureChoice.select("period", visit(FormTexts.period), periods, chosen: figures.period.text))\
             \(places, if: visit.visitor.territory == nil)\(chosen, if: heads.count > 1)\
+            \(visit.query["years"].map { LookForm.hidden("years", $0) } ?? .empty)\
             <button class="button">\(visit(FormTexts.show))</button>\(steps)</form>
             """
     }
@@ -73,11 +74,12 @@ struct FormView {
         return "<p class=\"steps\">\(back)\(on, if: next.firstDay <= visit.today)</p>"
     }
 
-    /// Returns the address of this page with another period, figure or order.
-    func link(_ period: ReportPeriod? = nil, figure: String? = nil, order: Order? = nil) -> String {
+    /// Returns the address of this page with another period, figure, order or length of the trend.
+    func link(_ period: ReportPeriod? = nil, figure: String? = nil, order: Order? = nil, years: Int? = nil) -> String {
         FormAddress(
             form: figures.form.key, period: (period ?? figures.period).text, territory: visit.query["territory"],
-            figure: figure ?? visit.query["figure"], order: order?.rawValue ?? visit.query["order"]
+            figure: figure ?? visit.query["figure"], order: order?.rawValue ?? visit.query["order"],
+            years: years.map { String($0) } ?? visit.query["years"]
         ).link(visit)
     }
 
@@ -136,22 +138,15 @@ enum FigureChoice {
     }
 }
 
-/// Choice of a month for a list. The address of the page can also name another period.
+/// Choice of a month, quarter or year for a list. The address of the page can also name another period.
 struct MonthChoice {
     let period: ReportPeriod
     let form: HTML
 
-    /// - Parameters:
-    ///   - newest: the first month to offer, counted back from the running one.
-    ///   - hasLonger: true to offer quarters and years, too.
-    init(_ visit: Visit, path: String, newest: Int, hasLonger: Bool = false) {
-        let running = ReportPeriod(holding: visit.today, length: .month)
-        let months = (newest...newest + 12).map {
-            ReportPeriod(holding: running.firstDay.adding(months: -$0), length: .month)
-        }
-        let longer = hasLonger ? FormPeriods.newest([(.quarter, 5), (.year, 3)], on: visit.today) : []
-        let offered = months + longer
-        let chosen = ReportPeriod(visit.query["period"] ?? "") ?? months[0]
+    /// - Parameter usual: the month that is chosen at first, counted back from the running one.
+    init(_ visit: Visit, path: String, usual: Int) {
+        let offered = FormPeriods.newest([(.month, 14), (.quarter, 5), (.year, 3)], on: visit.today)
+        let chosen = ReportPeriod(visit.query["period"] ?? "") ?? offered[usual]
         let shown = offered.contains(chosen) ? offered : [chosen] + offered
         let choice = FigureChoice.select(
             "period", visit(FormTexts.period), shown.map { ($0.text, visit.period($0)) }, chosen: chosen.text)
@@ -170,9 +165,11 @@ struct FormAddress {
     var territory: String?
     var figure: String?
     var order: String?
+    var years: String?
 
     func link(_ visit: Visit) -> String {
-        let choices = [("territory", territory), ("figure", figure), ("order", order)].compactMap { name, value in
+        let choices = [("territory", territory), ("figure", figure), ("order", order), ("years", years)].compactMap {
+            name, value in
             (value ?? "").isEmpty ? nil : "\(name)=\(PercentCoding.encode(value ?? ""))"
         }
         let path = visit.link("forms/\(PercentCoding.encode(form))/\(PercentCoding.encode(period))")
@@ -182,12 +179,16 @@ struct FormAddress {
 
 /// Periods that a page offers for a form.
 enum FormPeriods {
-    /// Returns the newest 14 periods of the form's own length, newest first, then some longer ones.
+    /// Returns the newest 14 periods of the form's own length, newest first. Then follow quarters, the first months of
+    /// a year up to the end of each of these periods, and years.
     static func offered(_ form: Form, on day: Day) -> [ReportPeriod] {
-        let own = ReportSchedule.length(of: form)
-        let lengths: [(ReportPeriod.Length, Int)] =
-            own == .month ? [(.month, 14), (.quarter, 5), (.year, 3)] : [(own, 14), (.year, 3)]
-        return newest(lengths, on: day)
+        let length = ReportSchedule.length(of: form)
+        let own = newest([(length, 14)], on: day)
+        let first = own + (length == .month ? newest([(.quarter, 5)], on: day) : [])
+        let soFar = own.compactMap { ReportPeriod(year: $0.year, months: $0.lastDay.civil.month) }
+        let years = newest([(.year, 3)], on: day)
+        return first + soFar.filter { !first.contains($0) && !years.contains($0) && $0.year >= day.civil.year - 1 }
+            + years
     }
 
     /// Returns the newest periods of each length, as many as its number says.

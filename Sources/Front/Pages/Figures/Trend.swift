@@ -34,6 +34,22 @@ struct Trend {
         }
     }
 
+    /// Numbers of years that a page offers. Ten years of months are the longest series that a node counts.
+    static let spans = [2, 3, 5, 10]
+
+    /// Returns the number of years that the address asks for.
+    static func years(_ visit: Visit) -> Int { spans.first { String($0) == visit.query["years"] } ?? spans[0] }
+
+    /// Returns the first period of a trend. Periods that a year has once need at least five years for a line.
+    static func first(of period: ReportPeriod, years: Int = spans[0]) -> ReportPeriod {
+        if let length = PeriodWords.length(period), length != .year,
+            let first = ReportPeriod(year: period.year + 1 - years, length: length, ordinal: 1)
+        {
+            return first
+        }
+        return (1..<max(5, years)).reduce(period) { period, _ in period.yearBefore }
+    }
+
     /// True if the newest value is in the right half of the chart. In spring, the line of the year is at the left.
     var endsRight: Bool { (years.last?.values.lastIndex { $0 != nil } ?? 0) * 2 >= periods.count }
 

@@ -8,6 +8,7 @@ struct MovedAddress: Page {
     static let all: [MovedAddress] = [
         MovedAddress("approvals", to: ""), MovedAddress("candidates", to: "conflicts"),
         MovedAddress("candidates/compare", to: "conflicts/compare"),
+        MovedAddress("trends", to: "forms"), MovedAddress("trends/{indicator}", to: "forms/{indicator}?years=3"),
         MovedAddress("missing", to: "due"), MovedAddress("punctuality", to: "due"),
         MovedAddress("discrepancies", to: DiscrepancyList.address),
     ]

@@ -90,7 +90,7 @@ extension FormFigures {
         for page in pages where page.incomplete.isSubset(of: incomplete) {
             values[page.period] = page.value(chosen.code, page.whole)
         }
-        let periods = ReportSeries(Self.firstOfSeries(period).text + ".." + period.text)?.periods ?? []
+        let periods = ReportSeries(Trend.first(of: period).text + ".." + period.text)?.periods ?? []
         // A chart of one point says nothing.
         if periods.count(where: { values[$0] != nil }) > 1 {
             var history = report
