@@ -68,7 +68,7 @@ def wanted_first(stage):
 
     def first_screen(head):
         shown = window.script("""
-            const lines = [...document.querySelectorAll('#wanted h2, #wanted ul li')];
+            const lines = [...document.querySelectorAll('#wanted h1, #wanted ul li')];
             return lines.filter(one => one.getBoundingClientRect().bottom + scrollY <= innerHeight)
                 .map(one => one.textContent)""")
         assert shown[:1] == [head], f"the first screen has {shown}"
@@ -80,7 +80,7 @@ def wanted_first(stage):
         window.open(stage.address("persons", language=language))
         ask(iin=iin)(stage, window)
         line = first_screen(heads[language])
-        assert len(line.split(" · ")) == len(window.all("#wanted h2, #wanted ul li")), f"only {line} is on the screen"
+        assert len(line.split(" · ")) == len(window.all("#wanted h1, #wanted ul li")), f"only {line} is on the screen"
         assert all(part in line for part in ["10.03.2026", "CC-188", body, surname]), f"{language}: {line}"
         assert "esep " not in window.text("main"), "a requester is sent to a command"
     window.open(stage.address("persons", language="en"))

@@ -4,6 +4,7 @@ import json
 
 from browser.cards import fill
 from browser.clerk import load, offence
+from browser.consent import COMPARE, ask_edition, ask_link
 from browser.stage import quoted
 
 # Path, and the operations of `/v1` that the page needs. `ops/api.md` has the rights of each role.
@@ -31,9 +32,8 @@ CENTRE = {
     "punctuality": ["listPunctuality"],
     "persons": ["findPersons"],
     "accounts": ["countAccounts"],
-    "conflicts": ["listConflicts"],
-    "candidates": ["listCandidates"],
-    "candidates/compare": ["showRecord", "listCandidates"],
+    "conflicts": ["listConflicts", "listCandidates"],
+    "conflicts/compare": ["listConflicts", "showRecord"],
     "disclose": ["disclosePerson"],
     "certificate": ["certifyPerson"],
     "personal": ["listPersonal"],
@@ -46,7 +46,6 @@ CENTRE = {
     "journal": ["showJournal"],
     "journal/proofs": ["listHeads", "proveEntry"],
     "journal/evidence": ["showConfig", "listOfficers", "listRecords", "showJournal"],
-    "approvals": ["listApprovals"],
     "forms": ["runReport"],
     "trends": ["runReport"],
     "due": ["listDueReports"],
@@ -127,6 +126,12 @@ def account_entry(stage, window):
     ask()(stage, window)
 
 
+def first_pair(stage, window):
+    """Opens the comparison of the first persons in the list."""
+    ask()(stage, window)
+    window.press(COMPARE)
+
+
 def evidence(stage, window):
     """Chooses a card for the policies, and asks."""
     window.one("#f-policies option[value='PO-1']").click()
@@ -149,6 +154,7 @@ def all_places(stage):
     """Returns every page of the site, with data on it."""
     act, refused = map(quoted, stage.file_acts())
     disputed = quoted(stage.disagree())
+    link, edition = ask_link(stage, "Мұқанәлиев", "850707308144"), ask_edition(stage)
     first, second = [one["provisional"] for one in stage.records("CR-1")][:2]
     month = stage.month
     return [
@@ -192,8 +198,8 @@ def all_places(stage):
         Place("account-entry", "supervisor", "accounts/3", account_entry),
         Place("accounts-changed", "supervisor", "accounts/changed", ask()),
         Place("conflicts", "supervisor", "conflicts", ask()),
-        Place("candidates", "supervisor", "candidates", ask()),
-        Place("compare", "supervisor", "candidates/compare", ask(first=first, second=second)),
+        Place("compare-persons", "supervisor", "conflicts", first_pair),
+        Place("compare", "supervisor", "conflicts/compare", ask(first=first, second=second)),
         Place("personal", "supervisor", "personal"),
         Place("personal-new", "supervisor", "personal/new", ask(iin=person(stage))),
         Place("expired", "dpo", "personal/expired", ask()),
@@ -205,7 +211,8 @@ def all_places(stage):
         Place("password", "registrar", "password"),
         Place("answer-sheet", "supervisor", "disclose", ask(iin=person(stage))),
         Place("certificate", "supervisor", "certificate"),
-        Place("approvals", "supervisor", "approvals"),
+        Place("request-link", "supervisor", "approvals/" + link),
+        Place("request-edition", "supervisor", "approvals/" + edition),
         Place("proceedings-nation", "supervisor", "proceedings"),
         Place("proceeding-nation", "supervisor", f"proceedings/{refused}", give_reasons),
         Place("record-nation", "supervisor", "records/" + disputed, give_reasons),

@@ -18,6 +18,7 @@ NAMES = {
     "registrar": "Сейтқали Б.",
     "registrar-2": "Серікова А.",
     "supervisor": "Оспанова Г.",
+    "supervisor-2": "Нұрланов Е.",
     "analyst": "Жүнісов А.",
     "requester": "Қасымова М.",
     "dpo": "Омарова С.",
@@ -107,7 +108,7 @@ class Stage:
         """Fills in the sign-in form of the present page, and sends it."""
         # Each new account costs seconds of scrypt, so only those that are needed are made.
         if officer not in self.accounts:
-            self.accounts[officer] = self.add(officer, officer)
+            self.accounts[officer] = self.add(officer, officer.removesuffix("-2"))
         account = self.accounts[officer]
         window.type("#login", account["officer"]["login"])
         window.type("#password", account["password"])
