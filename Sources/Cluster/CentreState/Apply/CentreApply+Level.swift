@@ -22,7 +22,10 @@ extension CentreApply {
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()
-        if isFromBelowFive, level >= .fifth { try pastRows.begin() }
+        if isFromBelowFive, level >= .fifth {
+            try EventOrder.sortByScope(in: connection)
+            try pastRows.begin()
+        }
         try derivation.followRaise(since: before, isFromBelowFour: isFromBelowFour)
         if isFromBelowFour, level >= .fourth { try downlinkPacking.begin() }
         for matter in law.nation.personal.destroyed where isFromBelowFive { try fingerprints.note(matter) }

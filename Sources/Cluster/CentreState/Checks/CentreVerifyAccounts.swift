@@ -218,37 +218,33 @@ final class AccountsCheck {
     /// Derives the account entries of each scope from the stored events, and compares them with the stored account
     /// entries. Returns the sum of the events.
     private func compareEntries() throws -> EventSum {
+        // Both orders of the key keep the events of a scope together (`EventOrder`).
+        let key = try connection.texts("SELECT name FROM pragma_table_info('account_event') WHERE pk > 0 ORDER BY pk")
         let rows = try connection.statement(
             """
             SELECT part, effect, state, subject, day, until, year, serial, stamp, cancelled, act, record,
                 type, scope
-            FROM account_event ORDER BY type, scope, record, part
+            FROM account_event ORDER BY \(key.joined(separator: ", "))
             """)
-        let entries = try connection.statement(
-            CentreAccounts.select + " ORDER BY type, scope, subject")
-        defer {
-            rows.reset()
-            entries.reset()
-        }
+        defer { rows.reset() }
+        let entries = try connection.statement(CentreAccounts.select + " WHERE type = ? AND scope = ? ORDER BY subject")
         let reading = AccountRows(connection)
         let matter = store.matters(connection)
         var sum = EventSum()
         var scope: AccountScope?
         var events: [AccountEvent] = []
-        var entry = try CentreAccounts.next(entries)
+        var entriesRead: Int64 = 0
         func close() throws {
             guard let scope else { return }
-            while let before = entry, before.scope < scope {
-                name(kept: before, derived: nil)
-                entry = try CentreAccounts.next(entries)
-            }
-            for derived in try matter.entries(of: events) {
+            entries.bind(scope.type, scope.key)
+            var stored = try CentreAccounts.all(entries)[...]
+            entriesRead += Int64(stored.count)
+            for derived in try matter.entries(of: events).map(StoredAccount.init) {
                 verification.compared += 1
-                let derived = StoredAccount(derived)
-                let kept = entry?.scope == scope ? entry : nil
+                let kept = stored.popFirst()
                 if kept != derived { name(kept: kept, derived: derived) }
-                if kept != nil { entry = try CentreAccounts.next(entries) }
             }
+            for left in stored { name(kept: left, derived: nil) }
             events.removeAll(keepingCapacity: true)
         }
         while try rows.next() {
@@ -263,11 +259,18 @@ final class AccountsCheck {
             events.append(event)
         }
         try close()
-        while let left = entry {
-            name(kept: left, derived: nil)
-            entry = try CentreAccounts.next(entries)
-        }
+        if entriesRead != (try count("account")) { try nameEntriesWithoutEvents() }
         return sum
+    }
+
+    private func nameEntriesWithoutEvents() throws {
+        let entries = try connection.statement(
+            """
+            \(CentreAccounts.select) WHERE NOT EXISTS(
+                SELECT 1 FROM account_event AS event WHERE event.type = account.type AND event.scope = account.scope)
+            """)
+        defer { entries.reset() }
+        while let left = try CentreAccounts.next(entries) { name(kept: left, derived: nil) }
     }
 
     private func name(kept: StoredAccount?, derived: StoredAccount?) {

@@ -25,7 +25,7 @@ struct StagedEvents {
         "type, scope, record, part, effect, state, subject, day, until, year, serial, stamp, cancelled, act"
     /// Events that one step of the search passes.
     private static let searchLimit = 10_000
-    /// Text after all codes of account types.
+    /// Text after all scopes.
     private static let end = "\u{10FFFF}"
 
     // MARK: Former scopes
@@ -43,9 +43,10 @@ struct StagedEvents {
         }
         let isNeeded =
             try StaleRecords(connection: connection).hasAny(.derive) || connection.holds("SELECT 1 FROM stale_input")
-        let next = "SELECT type, scope FROM account_event WHERE (type, scope) > (?, ?) ORDER BY 1, 2 LIMIT 1 OFFSET ?"
+        let next =
+            "SELECT type, scope FROM account_event WHERE (scope, type) > (?2, ?1) ORDER BY 2, 1 LIMIT 1 OFFSET ?3"
         let last = isNeeded ? try connection.row(next, first.type, first.key, Self.searchLimit, read: Self.scope) : nil
-        if isNeeded { try list(after: first, through: last ?? AccountScope(type: Self.end, key: "")) }
+        if isNeeded { try list(after: first, through: last ?? AccountScope(type: "", key: Self.end)) }
         if let last {
             try connection.statement("UPDATE stale_search SET type = ?, scope = ?").run(last.type, last.key)
         } else {
@@ -55,7 +56,7 @@ struct StagedEvents {
     }
 
     private func list(after first: AccountScope, through last: AccountScope) throws {
-        let events = "FROM account_event AS event WHERE (type, scope) > (?1, ?2) AND (type, scope) <= (?3, ?4)"
+        let events = "FROM account_event AS event WHERE (scope, type) > (?2, ?1) AND (scope, type) <= (?4, ?3)"
         for select in [
             """
             SELECT record, type, scope, 0 \(events)

@@ -117,15 +117,7 @@ package struct CentreAccounts {
     }
 
     func entry(_ wanted: AccountNumber, _ connection: Connection) throws -> AccountEntry? {
-        let select = try connection.statement(
-            """
-            SELECT DISTINCT account_event.scope FROM confirmed
-            JOIN account_event ON account_event.record = confirmed.record AND account_event.type = ?
-            WHERE confirmed.number = ?
-            """)
-        select.bind(wanted.type, wanted.serial.packed)
-        var scopes: [AccountScope] = []
-        while try select.next() { scopes.append(AccountScope(type: wanted.type, key: select.text(0))) }
+        let scopes = try scopes(of: wanted, connection)
         for scope in scopes {
             if let entry = try entries(in: scope, connection).first(where: { $0.number == wanted }) { return entry }
         }
@@ -141,6 +133,24 @@ package struct CentreAccounts {
             if let entry = sharing ?? entries.first(where: { $0.basis.contains(wanted.serial) }) { return entry }
         }
         return nil
+    }
+
+    /// Returns the scopes in which the card with this number has events on the account, ascending.
+    private func scopes(of wanted: AccountNumber, _ connection: Connection) throws -> [AccountScope] {
+        let found = try connection.row("SELECT record FROM confirmed WHERE number = ?", wanted.serial.packed) {
+            $0.integer(0)
+        }
+        guard let anchor = found else { return [] }
+        let record = try CentreReading(store: store, connection: connection).record(anchor).flatMap(store.describe)
+        let claimed = Set(record?.claims.map { $0.scope.sealed(by: store.blind) } ?? []).filter { scope in
+            scope.type == wanted.type
+        }
+        let holds = "SELECT 1 FROM account_event WHERE type = ? AND scope = ? AND record = ?"
+        let scopes = try claimed.sorted().filter { try connection.holds(holds, $0.type, $0.key, anchor) }
+        if !scopes.isEmpty, try InPlaceDerivation.percent(connection) == nil { return scopes }
+        // Events have no index by record. The card does not lead to those by former rules, or of an unread block.
+        let all = "SELECT DISTINCT scope FROM account_event WHERE type = ? AND record = ? ORDER BY scope"
+        return try connection.rows(all, wanted.type, anchor) { AccountScope(type: wanted.type, key: $0.text(0)) }
     }
 
     /// Returns the account entries of one scope with their histories.
