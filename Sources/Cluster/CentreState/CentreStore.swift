@@ -45,6 +45,10 @@ package final class CentreStore: Sendable {
     let hasClosures = Mutex(false)
     /// Available between two transactions, when the law and the index have followed the last commit.
     private let idle = DispatchSemaphore(value: 1)
+    /// Number of trials that wait for `idle`.
+    private let waitingTrials = Atomic(0)
+    /// Size of the page cache of the connection that writes; 0 before it is set.
+    private let cacheMegabytes = Atomic(0)
 
     /// - Parameters:
     ///   - centre: name of the centre's first node, which is the first author.
@@ -81,9 +85,6 @@ package final class CentreStore: Sendable {
         let law = try file.turn { connection in
             let law = CentreLaw(
                 try Self.law(base, verified, connection), persons: try PersonRules(readingFrom: connection))
-            // The writing connection reads accounts and links at random places, so it needs a larger cache. Readers
-            // mostly scan.
-            try connection.execute("PRAGMA cache_size=-32000")
             for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
             if !isReadOnly {
                 try FactTable.dropIndexesOfDates(in: connection)
@@ -115,7 +116,16 @@ package final class CentreStore: Sendable {
         if !isReadOnly {
             index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try CentreStore.makeDurable(file) } }
         }
+        try fitCache()
         try CentreIndexRebuild(store: self).begin(isReadOnly: isReadOnly)
+    }
+
+    /// Gives the connection that writes a cache for the pages that a transaction changes, and for the inner pages of
+    /// accounts and links, which it reads at random places. Readers mostly scan, and keep a small one.
+    private func fitCache() throws(StorageError) {
+        let megabytes = 32 * min(4, 1 + Int(clamping: try SmallFile.length(file.path) >> 29))
+        guard cacheMegabytes.exchange(megabytes, ordering: .relaxed) != megabytes else { return }
+        try file.turn(synced: false) { try $0.execute("PRAGMA cache_size=-\(megabytes * 1_000)") }
     }
 
     /// Adds what the index still lacks after a start (`NodeIndex.lacks`). Entries can be applied only afterwards,
@@ -169,7 +179,15 @@ package final class CentreStore: Sendable {
     package func startCheckpoint() throws(StorageError) {
         try throwIndexTrouble()
         try file.startCheckpoint()
+        try fitCache()
     }
+
+    /// True if a trial or another thread waits for the end of the open transaction.
+    package var isAwaited: Bool { waitingTrials.load(ordering: .relaxed) > 0 || file.isTurnAwaited }
+    /// As `DatabaseFile.isRestartDue`.
+    package var isRestartDue: Bool { file.isRestartDue }
+    /// As `DatabaseFile.isCheckpointBehind`.
+    package var isCheckpointBehind: Bool { file.isCheckpointBehind }
 
     /// True if the write-ahead log holds pages for a checkpoint.
     package var canCheckpoint: Bool { file.canCheckpoint }
@@ -293,12 +311,16 @@ package final class CentreStore: Sendable {
 
     /// Applies entries in one transaction. If the disk is full, it throws `.full` and stores nothing; fatal errors pass
     /// through. The commit is not synced, because the Raft log can repeat it.
-    package func apply(_ entries: [Application]) throws(StorageError) -> CentreApplied {
+    ///
+    /// - Parameter more: called in the open transaction after the last entry. Returns a further one, or nil to commit.
+    package func apply(
+        _ entries: [Application], more: () throws(StorageError) -> Application? = { nil }
+    ) throws(StorageError) -> CentreApplied {
         // Otherwise the index would note these entries as its last ones, and never get the missing rows.
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
         idle.wait()
         defer { idle.signal() }
-        var (applied, indexing, law) = try transact(entries)
+        var (applied, indexing, law) = try transact(entries, more)
         applied.durable = LogIndex(file.durableMark)
         if let law { holder.replace(with: law) }
         levelInForce.raise(to: applied.level)
@@ -318,10 +340,13 @@ package final class CentreStore: Sendable {
     /// Runs `body` in a transaction after the last applied entry, and undoes the transaction.
     func undoing(_ body: (CentreApply) throws -> Void) throws(StorageError) {
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
+        waitingTrials.add(1, ordering: .relaxed)
         idle.wait()
+        waitingTrials.subtract(1, ordering: .relaxed)
         defer { idle.signal() }
-        // `recent` may hold records of the undone transaction. The next one reads the table of `likeness` again.
-        defer { recent.withLock { $0.forget() } }
+        // `recent` must keep no record of the undone transaction. The next one reads the table of `likeness` again.
+        let before = recent.withLock { $0 }
+        defer { recent.withLock { $0 = before } }
         try file.turn(synced: false) { connection in
             try connection.execute("SAVEPOINT trial")
             try body(try CentreApply(store: self, connection: connection, isTrial: true))
@@ -331,18 +356,15 @@ package final class CentreStore: Sendable {
     }
 
     private func transact(
-        _ entries: [Application]
+        _ entries: [Application], _ more: () throws(StorageError) -> Application?
     ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
         do {
-            let (applied, indexing, names, table, law, sums) = try file.turn(
-                synced: false, mark: entries.last?.mark.index.number
-            ) {
-                connection in
+            var last: UInt64?
+            let (applied, indexing, names, table, law, sums) = try file.turn(synced: false, mark: last) { connection in
                 let work = try CentreApply(store: self, connection: connection)
-                return (
-                    try work.perform(entries), work.indexing, work.preparer.names, work.likeness.table,
-                    work.changedLaw, work.sums
-                )
+                let applied = try work.perform(entries) { try more() }
+                last = applied.entries.last?.mark.index.number
+                return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
             lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
             self.names.withLock { $0 = names }

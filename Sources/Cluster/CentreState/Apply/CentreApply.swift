@@ -137,10 +137,14 @@ final class CentreApply {
         if hasNewRules { store.recent.withLock { $0.forget() } }
     }
 
-    func perform(_ applications: [CentreStore.Application]) throws -> CentreApplied {
+    /// - Parameter more: returns a further entry after those given, or nil to end.
+    func perform(
+        _ applications: [CentreStore.Application], more: () throws -> CentreStore.Application? = { nil }
+    ) throws -> CentreApplied {
         var entries: [CentreApplied.One] = []
         if law.persons == .former, !applications.isEmpty { try personDerivation.begin() }
-        for application in applications {
+        var given = applications[...]
+        while let application = try given.popFirst() ?? more() {
             let isByOtherRules = isByOtherRules(application)
             switch application {
             case .nothing(let mark):

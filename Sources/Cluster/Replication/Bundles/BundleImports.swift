@@ -168,11 +168,43 @@ package struct BundleImports {
         }
     }
 
-    /// Passes a batch to the next turn, and returns the outcome.
+    /// Passes a batch to the turns in parts, so that acts wait for one part only. Returns the outcome of the last part,
+    /// or of the first that is not accepted.
     func propose(_ batch: Batch, previous: Digest, downlinkTaken: UInt64) async -> CarriedOutcome {
-        let (ticket, reply) = node.carried.open()
-        node.give(.carried(Ticket(ticket), batch, previous: previous, downlinkTaken: downlinkTaken))
-        return await reply.value()
+        var outcome = CarriedOutcome.notNow
+        for (part, previous) in Self.parts(of: batch, previous: previous) {
+            let (ticket, reply) = node.carried.open()
+            node.give(.carried(Ticket(ticket), part, previous: previous, downlinkTaken: downlinkTaken))
+            outcome = await reply.value()
+            switch outcome {
+            case .taken, .repeated, .reported: continue
+            case .notNow, .rejected: return outcome
+            }
+        }
+        return outcome
+    }
+
+    /// Bytes of a part: some 80 ms of the applier's work.
+    static let partBytes = 192 << 10
+
+    /// Splits a batch into parts, each with the digest before its first entry. There is at least one.
+    static func parts(of batch: Batch, previous: Digest) -> [(batch: Batch, previous: Digest)] {
+        var parts: [(batch: Batch, previous: Digest)] = []
+        var (start, bytes, previous) = (0, 0, previous)
+        func add(upTo end: Int, digest: Digest) {
+            let entries = Array(batch.entries[start..<end])
+            let part = Batch(author: batch.author, first: batch.first + UInt64(start), entries: entries, digest: digest)
+            parts.append((part, previous))
+            (start, bytes, previous) = (end, 0, digest)
+        }
+        for (place, entry) in batch.entries.enumerated() {
+            if bytes > 0, bytes + entry.count > partBytes {
+                add(upTo: place, digest: ChainDigests(before: previous, batch.entries[start..<place]).last)
+            }
+            bytes += entry.count
+        }
+        add(upTo: batch.entries.count, digest: batch.digest)
+        return parts
     }
 
     /// Returns the seat of an author. Throws if the centre never assigned the number.

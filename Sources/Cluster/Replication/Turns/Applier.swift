@@ -1,6 +1,7 @@
 import CentreState
 import Consensus
 import Dispatch
+import Glibc
 import Logging
 import NodeBase
 import Records
@@ -11,19 +12,28 @@ import Synchronization
 /// Applies committed entries to the centre's store, in log order, on a separate thread. A backlog therefore delays no
 /// commit, and the store delays no turn.
 ///
-/// Each transaction takes the entries that are prepared, up to a limit. The transactions are not synced, because the
-/// log can repeat them. Memory holds a limited number of waiting entries; the applier reads the others from the log
-/// again.
+/// A transaction takes entries while it is open (`TransactionSpan`), and reports each batch, so that the role proposes
+/// the next. The transactions are not synced, because the log can repeat them. Memory holds a limited number of waiting
+/// entries; the applier reads the others from the log again.
 ///
 /// Decisions depend on the search index. If a start finds that much of it is missing, the applier first completes it.
 final class Applier: Sendable {
-    /// Receives the result of each transaction. After a failure, nothing is applied before `resume`.
-    typealias Listener = @Sendable (Result<CentreApplied, StorageError>) -> Void
+    enum Report: Sendable {
+        case progress(ApplyProgress)
+        /// Result of a committed transaction.
+        case applied(CentreApplied)
+        /// After a failure of a transaction, nothing is applied before `resume`.
+        case failure(StorageError)
+    }
+
+    typealias Listener = @Sendable (Report) -> Void
 
     fileprivate struct State {
         var waiting: [Replica.CommittedRange] = []
         /// Bytes of the entries in `waiting`.
         var held = 0
+        /// Least index for which a read waits.
+        var awaitedIndex: LogIndex?
         /// Called when the search index is complete. Nil if it is already.
         var whenIndexed: (@Sendable () -> Void)?
         var isRunning = false
@@ -73,8 +83,10 @@ final class Applier: Sendable {
         if mustStart { queue.async { [self] in run(listener) } }
     }
 
-    func apply(_ applications: [Replica.CommittedRange], listener: @escaping Listener) {
+    /// - Parameter awaited: least index for which a read waits.
+    func apply(_ applications: [Replica.CommittedRange], awaited: LogIndex?, listener: @escaping Listener) {
         let mustStart = state.withLock { state in
+            state.awaitedIndex = awaited
             for application in applications { state.add(application) }
             return state.startRunning()
         }
@@ -128,22 +140,30 @@ final class Applier: Sendable {
         } catch {
             return pause(after: error, listener)
         }
-        while let waiting = state.withLock({ $0.next() }) {
+        var reported = ContinuousClock.now
+        while state.withLock({ $0.hasWork() }) {
+            var open = OpenTransaction(reported: reported)
             do throws(StorageError) {
                 defer { store.applying.end() }
-                let slice = try nextSlice(of: waiting)
-                let applied = try store.apply(slice)
+                guard let first = try next(for: &open) else { preconditionFailure("a waiting entry was not taken") }
+                let applied = try store.apply([first]) { () throws(StorageError) in
+                    if let progress = open.takeProgress() { listener(.progress(progress)) }
+                    return try next(for: &open)
+                }
                 guard let last = applied.entries.last?.mark.index else { preconditionFailure("nothing was applied") }
                 state.withLock { $0.forget(through: last) }
                 lane.release(through: last)
                 for author in applied.seated { try plant(author) }
-                listener(.success(applied))
+                listener(.applied(applied))
             } catch {
                 return pause(after: error, listener)
             }
+            reported = open.reported
             if store.needsCheckpoint {
                 runCheckpoint(listener) { () throws(StorageError) in try store.startCheckpoint() }
             }
+            // Many short pauses slow a backlog down to the disk's speed. One long wait would delay acts.
+            if open.span.hasBatch, store.isCheckpointBehind { usleep(20_000) }
         }
     }
 
@@ -161,42 +181,39 @@ final class Applier: Sendable {
         if !isClosed || store.index.lacks == 0 { listener(.failure(error)) }
     }
 
-    /// Returns the committed entries of the next transaction with their prepared content. The first entry may have to
-    /// wait for its preparation; later entries join only if they are ready.
-    ///
-    /// The transaction ends early after the seating of a territory: its keys must be stored before anything sealed
-    /// under them is prepared. The transaction also ends before a territory's batch if it has acts of the centre,
-    /// because callers wait for these acts.
-    private func nextSlice(of waiting: [Replica.CommittedRange]) throws(StorageError) -> [CentreStore.Application] {
-        var slice: [CentreStore.Application] = []
-        var bytes = 0
-        for next in waiting {
-            let entries =
-                next.entries.isEmpty
-                ? try log.entries(
-                    from: next.first, through: next.last, costLimit: max(0, CentreTurnLimits.appliedBytes - bytes))
-                : next.entries
-            for entry in entries {
-                if !slice.isEmpty, bytes + entry.cost > CentreTurnLimits.appliedBytes { return slice }
-                bytes += entry.cost
-                guard case .proposal(let payload) = entry.payload else {
-                    slice.append(.nothing(entry.mark))
-                    continue
-                }
-                if !slice.isEmpty, !lane.isReady(entry.mark) { return slice }
-                store.applying.begin(entry.mark)
-                let batch = lane.batch(entry.mark, payload)
-                if !batch.isOwn, slice.contains(where: \.isAwaited) { return slice }
-                slice.append(.proposal(entry.mark, batch))
-                if batch.isSeating { return slice }
-            }
-            guard entries.last?.index == next.last else { break }
+    /// Returns the next committed entry of a transaction with its prepared content; nil if the transaction ends here.
+    private func next(for open: inout OpenTransaction) throws(StorageError) -> CentreStore.Application? {
+        let (committed, awaited, isClosed) = state.withLock { ($0.waiting.last?.last, $0.awaitedIndex, $0.isClosed) }
+        let demands = TransactionSpan.Demands(
+            awaitedIndex: awaited, isStoreAwaited: isClosed || store.isAwaited, isRestartDue: store.isRestartDue)
+        guard let committed, open.span.continues(after: .now - open.begun, demands) else { return nil }
+        if open.ahead.isEmpty { open.ahead = try entries(after: open.span.last) }
+        guard let entry = open.ahead.popFirst(), open.span.fits(bytes: entry.cost) else { return nil }
+        var application = CentreStore.Application.nothing(entry.mark)
+        if case .proposal(let payload) = entry.payload {
+            if open.span.isAwaited, !lane.isReady(entry.mark) { return nil }
+            store.applying.begin(entry.mark)
+            application = .proposal(entry.mark, lane.batch(entry.mark, payload))
         }
-        guard !slice.isEmpty else {
-            let first = waiting.first?.first ?? 0
+        let content = application.content
+        guard open.span.add(content, at: entry.index, bytes: entry.cost, committed: committed) else { return nil }
+        if content == .batch { open.unreported = (entry.index, entry.cost) }
+        return application
+    }
+
+    /// Returns some of the waiting entries that follow an index, or the first ones. Empty if none follows.
+    private func entries(after last: LogIndex?) throws(StorageError) -> ArraySlice<RaftEntry> {
+        let last = last ?? 0
+        guard let range = state.withLock({ $0.waiting.first { $0.last > last } }) else { return [] }
+        let first = max(range.first, last.next)
+        let entries =
+            range.entries.isEmpty
+            ? try log.entries(from: first, through: range.last, costLimit: CentreTurnLimits.pieceBytes)[...]
+            : range.entries.drop { $0.index < first }
+        guard entries.first?.index == first else {
             throw .damaged(file: "raft", what: "entry \(first) of the Raft log is missing, and is to be applied")
         }
-        return slice
+        return entries
     }
 
     /// Runs a checkpoint. A failure does not affect applied entries. On a full disk the write-ahead log keeps its
@@ -212,11 +229,37 @@ final class Applier: Sendable {
     }
 }
 
+/// State of the applier within one transaction.
+private struct OpenTransaction {
+    var span = TransactionSpan()
+    let begun = ContinuousClock.now
+    /// Next committed entries.
+    var ahead: ArraySlice<RaftEntry> = []
+    /// Batch that was taken last, until its progress is reported.
+    var unreported: (index: LogIndex, bytes: Int)?
+    /// Time of the last report. Commits and pauses since then count as work, because acts wait for them, too.
+    var reported: ContinuousClock.Instant
+
+    mutating func takeProgress() -> ApplyProgress? {
+        guard let (index, bytes) = unreported.take() else { return nil }
+        let now = ContinuousClock.now
+        defer { reported = now }
+        return ApplyProgress(through: index, bytes: bytes, microseconds: Int((now - reported) / .microseconds(1)))
+    }
+}
+
+extension CentreStore.Application {
+    fileprivate var content: TransactionSpan.Content {
+        guard case .proposal(_, let batch) = self else { return .awaited }
+        return batch.isSeating ? .seating : isAwaited ? .awaited : batch.isOwn ? .unawaited : .batch
+    }
+}
+
 extension Applier.State {
     fileprivate mutating func add(_ application: Replica.CommittedRange) {
         var application = application
         let cost = application.entries.reduce(0) { $0 + $1.cost }
-        if held + cost > CentreTurnLimits.proposedBytes, !waiting.isEmpty {
+        if held + cost > CentreTurnLimits.appliedBytes + CentreTurnLimits.proposedBytes, !waiting.isEmpty {
             application.entries = []
             if let last = waiting.last, last.entries.isEmpty {
                 waiting[waiting.count - 1].last = application.last
@@ -235,13 +278,10 @@ extension Applier.State {
         return true
     }
 
-    /// Returns the waiting ranges; nil if there is nothing to do now.
-    fileprivate mutating func next() -> [Replica.CommittedRange]? {
-        guard !waiting.isEmpty, !isClosed, !isPaused else {
-            isRunning = false
-            return nil
-        }
-        return waiting
+    /// Returns true if a transaction can begin. Otherwise the applier no longer counts as running.
+    fileprivate mutating func hasWork() -> Bool {
+        isRunning = !waiting.isEmpty && !isClosed && !isPaused
+        return isRunning
     }
 
     /// Removes applied entries.

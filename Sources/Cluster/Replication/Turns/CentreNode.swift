@@ -205,15 +205,16 @@ package actor CentreNode: TurnTaking {
         }
         for effect in turn.effectsAfterCommit { release(effect) }
         if let committed { Instruments.note(turn: .now - begun, commit: committed) }
-        applier.apply(turn.apply, listener: receiveApplied)
+        applier.apply(turn.apply, awaited: role.awaitedIndex, listener: receiveApplied)
         publishState(moment)
         if !turn.storesNothing { reading.async { [log] in log.prepare() } }
     }
 
-    /// Passes the applier's result to the turns. Runs on the applier's thread.
-    private nonisolated func receiveApplied(_ result: Result<CentreApplied, StorageError>) {
-        switch result {
-        case .success(let applied): give(.applied(applied))
+    /// Passes the applier's report to the turns. Runs on the applier's thread.
+    private nonisolated func receiveApplied(_ report: Applier.Report) {
+        switch report {
+        case .progress(let progress): give(.progress(progress))
+        case .applied(let applied): give(.applied(applied))
         case .failure(let error): failBeside(error)
         }
     }

@@ -68,6 +68,7 @@ package struct CentreParts {
                 log, replica: replica, limits: ReplicaLimits(), opening: opening,
                 logStep: files.configuration.logStepBytes ?? CentreTurnLimits.logBytes)
             start.doesOwnWork = files.doesOwnWork
+            start.pace = .unknown
             return (start, try store.preparer())
         }
         do {
