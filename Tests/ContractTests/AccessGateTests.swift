@@ -8,7 +8,7 @@ import Testing
     private static let reasons = AccessGate.Reasons(basis: "case 1", purpose: "check")
     private static let unsigned: [AccessGate.Asker] = [.systemAccount, .systemAccountOfTerritory, .stranger]
     /// Operations that the public site and the feed of databases need, beside those of an operator.
-    private static let figures: [Contract.Operation] = [.listDueReports, .runReport, .feedFacts]
+    private static let figures: [Contract.Operation] = [.listReports, .listDueReports, .runReport, .feedFacts]
 
     private static func officer(_ role: OfficerRole) -> AccessGate.Asker { .officer(FakeOfficers.officer(role)) }
 

@@ -1,6 +1,5 @@
 import Contract
 import Law
-import NodeBase
 import Reports
 import Testing
 
@@ -41,8 +40,8 @@ struct ReleasedFiguresTests {
 
     @Test(arguments: ["по статусу", "eye_colour", "по статьям и тяжести"])
     func anUnknownBreakdownIsRefusedWithTheNamesOfTheKnownOnes(text: String) throws {
-        let refusal = try #require(#expect(throws: NodeError.self) { try Self.asked(cut: text, .ru) })
-        #expect("\(refusal)".contains("Тяжесть") && !"\(refusal)".contains("articles.code"), "\(refusal)")
+        let gap = try #require(#expect(throws: AskedFigures.Gap.self) { try Self.asked(cut: text) })
+        #expect(gap.reason.ru.contains("тяжесть") && !gap.reason.ru.contains("articles.code"), "\(gap)")
     }
 
     @Test func onlyABreakdownByCodesIsOnTheSite() throws {

@@ -40,12 +40,9 @@ extension ProcessTests {
             #expect(journal.count == 2, "each answer has its own line: \(journal)")
 
             let unclear = try desk.open("RQ-1", ["asked_period": "весна 2026", "letter_no": "4-12/119"])
-            try desk.done(unclear, "outcome=ANSWERED", "overruled=Court decision 2-114")
-            try untilTrue("the period is refused") {
-                try desk.answer(unclear).errors.contains("весна 2026 is not a period")
-            }
-            let after = try cluster.centre.json(["journal", "show", "--action", "request.released"]).list
-            #expect(after.count == 2, "the journal names a release that did not happen: \(after)")
+            let promised = try desk.take(unclear, "outcome=ANSWERED")
+            #expect(promised.status == 1 && promised.errors.contains("“весна 2026” is not a month"), "\(promised)")
+            #expect(try desk.state(unclear) == "OPEN", "the request can still be returned")
 
             let own = ["requester": "PRIVATE", "asked_period": Today.quarter, "letter_no": "4-12/120"]
             let question = try desk.open("RQ-1", own)

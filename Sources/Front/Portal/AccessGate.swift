@@ -50,7 +50,7 @@ package struct AccessGate: Hashable, Sendable {
         if let grant = AccessTable.grant(of: operation, for: nil) { return grant }
         // The services that write the public site and feed databases run under this account. Operators do not see the
         // nation's figures.
-        if asker == .systemAccount, [.listDueReports, .runReport, .feedFacts].contains(operation) {
+        if asker == .systemAccount, [.listReports, .listDueReports, .runReport, .feedFacts].contains(operation) {
             return Grant(.nation)
         }
         // Only the centre's own nodes vouch for an operator, because a territory's node could name any officer.

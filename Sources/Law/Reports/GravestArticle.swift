@@ -2,9 +2,9 @@ package import Law
 
 /// Choice of the one article under which the public sees an offence with several articles.
 ///
-/// Facts have the articles of a card and its severity, but not the part of each article. So the article must be able to
-/// have the card's severity. Among several such articles, the one with the gravest mildest part wins, then the one with
-/// the gravest part, then the first one in the Code.
+/// Facts have the articles of a card, its parts and its severity, but not which part belongs to which article. So the
+/// article must have the card's severity in one of these parts. Among several such articles, the one whose mildest
+/// cited part is the gravest wins, then the one with the gravest cited part, then the first one in the Code.
 package struct GravestArticle: Sendable {
     private let articles: CodeList
     /// Severities, the mildest first.
@@ -24,7 +24,7 @@ package struct GravestArticle: Sendable {
     }
 
     /// Returns one of the codes; nil if there are none.
-    package func of(_ codes: [String], severity: String?) -> String? {
+    package func of(_ codes: [String], parts: [String], severity: String?) -> String? {
         guard codes.count > 1 else { return codes.first }
         let own = severity.flatMap(severities.firstIndex)
         func rank(_ code: String) -> (Int, Int, Int, Int) {
@@ -32,8 +32,13 @@ package struct GravestArticle: Sendable {
                 // An article that the list lacks can have any severity.
                 return (1, -1, -1, 0)
             }
-            let readings = Citation(article: articles.codes[position], part: nil, point: nil).readings(
-                of: Self.severity)
+            let article = articles.codes[position]
+            let all = Citation(article: article, part: nil, point: nil).readings(of: Self.severity)
+            // A part that the article lacks reads as all its parts.
+            let cited = parts.map { Citation(article: article, part: $0, point: nil) }.filter {
+                $0.readings(of: Self.severity) != all
+            }
+            let readings = cited.isEmpty ? all : cited.flatMap { $0.readings(of: Self.severity) }
             let ranks = readings.joined().compactMap(severities.firstIndex)
             return (own.map(ranks.contains) ?? !ranks.isEmpty ? 1 : 0, ranks.min() ?? -1, ranks.max() ?? -1, -position)
         }

@@ -11,7 +11,7 @@ package struct PublicCounting: Sendable {
     private let cases: FormCounting?
     private var articlePlans: [ArticlePlan] = []
 
-    /// Plan that groups the records of one severity by all their articles together.
+    /// Plan that groups the records of one severity by all their articles and parts together.
     private struct ArticlePlan {
         var plan: CountPlan
         var use: PlanUse
@@ -79,6 +79,10 @@ package struct PublicCounting: Sendable {
             for case .fact(cut.name, let path) in source.cuts {
                 var whole = try planner.plan(source, binder: binder)
                 whole.groups = [.territory, .column(try binder.column(path))]
+                let part = binder.kind.field(path.field)?.members.first { $0.path == "part" && $0.isFact }
+                if let part {
+                    whole.groups.append(.column(try binder.column(FieldPath(field: path.field, member: part.number))))
+                }
                 for (word, test) in tests {
                     var plan = whole
                     plan.test = whole.test.and(test)
@@ -118,9 +122,11 @@ package struct PublicCounting: Sendable {
         var tally = Tally(territories: [], heads: counting.heads)
         for (own, rows) in zip(articlePlans, answers) {
             let chosen = rows.map { row -> CountRow in
-                // The value of a set is written as `,A,B,`.
-                guard case .text(let set) = row.groups[1] else { return row }
-                let code = own.choice.of(set.split(separator: ",").map(String.init), severity: own.severity)
+                let sets = row.groups.dropFirst().map { group -> [String] in
+                    // The value of a set is written as `,A,B,`.
+                    if case .text(let set) = group { set.split(separator: ",").map(String.init) } else { [] }
+                }
+                let code = own.choice.of(sets[0], parts: sets.count > 1 ? sets[1] : [], severity: own.severity)
                 return CountRow(groups: [row.groups[0], code.map { .text($0) } ?? .absent], value: row.value)
             }
             tally.take(chosen, for: own.use)

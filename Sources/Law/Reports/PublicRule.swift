@@ -23,7 +23,8 @@ package enum PublicRule: Hashable, Sendable {
     private static let personUnit = "PERSON"
     /// Names of the fields that describe a person, besides all fields of the block `person`.
     private static let traitFields: Set = [
-        "sex", "minor", "child_flag", "citizenship", "occupation", "education", "repeat", "position_body",
+        "sex", "minor", "victim_minor", "child_flag", "citizenship", "occupation", "education", "repeat",
+        "position_body",
         "position_group",
     ]
     /// Marks of an offence that describe the offender or the victim.

@@ -21,8 +21,8 @@ struct GroupTally {
 
     private let groups: [Group]
     private let stride: Int
-    /// Number of possible codes of the second group. The codes of both groups make one key.
-    private let seconds: Int
+    /// Factor of each group's code. The products add up to one key.
+    private let factors: [Int]
     private var places: PairNumbers
     /// Key of each place, and the lanes with a row in it.
     private let keys: StepMemory.Buffer<Int>
@@ -35,14 +35,14 @@ struct GroupTally {
     ///
     /// - Parameters:
     ///   - wanted: lanes to count.
-    ///   - groups: at most two, and at most one by element.
+    ///   - groups: at most three, and at most one by element.
     init(_ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, _ memory: StepMemory) {
-        precondition(groups.count <= 2, "a figure has \(groups.count) groups instead of at most 2")
+        precondition(groups.count <= 3, "a figure has \(groups.count) groups instead of at most 3")
         self.groups = groups
         stride = Lanes.bitWidth - wanted.leadingZeroBitCount + 1
-        seconds = groups.count > 1 ? groups[1].values.count : 1
-        let possible = (groups.first?.values.count ?? 1) * seconds
-        let entries = Self.entries(of: selection, in: wanted, groups, seconds, memory)
+        factors = groups.indices.map { groups[($0 + 1)...].reduce(1) { $0 * $1.values.count } }
+        let possible = groups.reduce(1) { $0 * $1.values.count }
+        let entries = Self.entries(of: selection, in: wanted, groups, factors, memory)
         let most = min(possible, entries.count)
         places = PairNumbers(firsts: possible, most: most, memory)
         (keys, present, steps) = (
@@ -76,7 +76,7 @@ struct GroupTally {
     }
 
     private static func entries(
-        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ seconds: Int, _ memory: StepMemory
+        of selection: Selection, in wanted: Lanes, _ groups: [Group], _ factors: [Int], _ memory: StepMemory
     ) -> StepMemory.Buffer<Entry> {
         let all = memory.buffer(selection.count, of: Entry.self)
         var count = 0
@@ -86,7 +86,7 @@ struct GroupTally {
             count &+= lanes == 0 ? 0 : 1
         }
         var entries = all.extracting(0..<count)
-        for (group, factor) in zip(groups, [seconds, 1]) {
+        for (group, factor) in zip(groups, factors) {
             let codes = group.column.codes
             guard group.isByElement else {
                 for place in 0..<entries.count { entries[place].key &+= codes[Int(entries[place].row)] &* factor }
@@ -140,7 +140,7 @@ struct GroupTally {
     func rows() -> [[CountRow]]? {
         var rows = [[CountRow]](repeating: [], count: stride - 1)
         for place in 1..<places.count + 1 {
-            let values = zip(groups, [keys[place] / seconds, keys[place] % seconds]).map { $0.values[$1] }
+            let values = zip(groups, factors).map { $0.values[keys[place] / $1 % $0.values.count] }
             var figure: Int128 = 0
             for lane in rows.indices {
                 figure += steps[place * stride + lane]

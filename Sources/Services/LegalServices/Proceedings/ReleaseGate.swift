@@ -102,7 +102,12 @@ package struct ReleaseGate {
     ) throws(NodeError) -> Question {
         switch content {
         case .figures:
-            return .figures(try AskedFigures(found.opening, in: law.catalogue, language: language))
+            do throws(AskedFigures.Gap) {
+                return .figures(try AskedFigures(found.opening, in: law.catalogue, language: language))
+            } catch {
+                throw NodeError(
+                    .refused, Sentence(error.reason[language]), remedy: Sentence(AskedFigures.Gap.remedy[language]))
+            }
         case .person:
             // A question about a blocked person is blocked, too. The answer names the act.
             let opening = found.opening.unrestricted

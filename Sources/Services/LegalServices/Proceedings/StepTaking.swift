@@ -100,7 +100,9 @@ extension DocumentService {
         of document: CheckedDocument, in found: FoundProceeding, by judgement: StepJudgement
     ) throws(NodeError) -> Problem? {
         if let problem = judgement.problem(of: document.valuesByField, kind: document.kind) { return problem }
+        let today = Day(milliseconds: now())
         return try unmetNeed(of: document, in: found, by: judgement)
+            ?? found.gap(before: document.valuesByField, kind: document.kind, in: catalogue, today: today)
     }
 
     /// Returns the outcome of an earlier submission of the same document. The state has changed since then, so the step

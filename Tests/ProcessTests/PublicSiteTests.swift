@@ -1,0 +1,152 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension ProcessTests {
+    /// Asks the public site and the letters what readers ask, so that no protection can remove the answers unnoticed.
+    @Suite(.serialized) struct PublicQuestions {
+        /// Offences of a day in a territory. Each article is written with its part.
+        private typealias Offences = (territory: String, day: String, articles: [String], count: Int)
+
+        private static let offences: [Offences] = [
+            ("KZ-75", "2024-02-05", ["188 1"], 8), ("KZ-75", "2024-11-05", ["188 1"], 4),
+            ("KZ-75", "2024-03-05", ["190 1"], 4), ("KZ-75", "2024-12-05", ["99 1"], 1),
+            ("KZ-75", "2025-02-05", ["188 1"], 7), ("KZ-75", "2025-08-05", ["188 2"], 3),
+            ("KZ-75", "2025-08-06", ["190 1"], 2), ("KZ-75", "2025-05-06", ["188 1", "99 1"], 1),
+            ("KZ-75", "2025-05-07", ["188 1", "293 2"], 1), ("KZ-75", "2025-03-06", ["296 1"], 1),
+            // No act covers October.
+            ("KZ-75", "2025-10-06", ["188 1"], 2),
+            ("KZ-62", "2025-07-01", ["188 1"], 1),
+        ]
+
+        /// Question, page, beginning of the row, and its numbers. Rows of regions and offences have January to
+        /// September of 2025 and of 2024, the change, the rate, and the year 2024.
+        private static let questions: [(String, String, String, String)] = [
+            ("thefts in Almaty beside last year", "en/1-M/regions/KZ-75", "Theft", "10 8 +25.0 0.5 12"),
+            ("the same in Russian", "ru/1-M/regions/KZ-75", "Кража", "10 8 +25,0 0,5 12"),
+            ("the same in Kazakh", "kk/1-M/regions/KZ-75", "Ұрлық", "10 8 +25,0 0,5 12"),
+            ("has fraud fallen", "en/1-M/regions/KZ-75", "Fraud", "2 4 −50.0 0.1 4"),
+            ("a murder with a theft is a murder", "en/1-M/regions/KZ-75", "Murder", "1 0 – 0.0 1"),
+            ("grave hooliganism with a theft", "en/1-M/regions/KZ-75", "Hooliganism", "1 0 – 0.0 0"),
+            ("all offences in Almaty", "en/1-M/regions/KZ-75", "All offences", "15 12 +25.0 0.7 17"),
+            ("a region with one case", "en/1-M/regions/KZ-62", "Theft", "1 0 – 0.5 0"),
+            ("its total", "ru/1-M/regions/KZ-62", "Всего", "1 0 – 0,5 0"),
+            ("thefts in the country, on the first page", "en/index", "Theft", "11 8 +37.5 – 12"),
+            ("all offences in the country", "ru/index", "Всего", "16 12 +33,3 – 17"),
+            ("where thefts happen", "en/1-M/offences/CC-188", "Ulytau Region", "1 0 – 0.5 0"),
+            ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 0 – 0.0 0"),
+            ("a region without data has no zero", "en/1-M/offences/CC-99", "Astana", "– – – – –"),
+            ("the year 2024 in Almaty", "en/1-M/2024", "Almaty", "17 17 0"),
+            ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 0"),
+            ("a total beside one misdemeanour", "en/1-M/2025-H1", "The whole country", "10 9 0"),
+            ("thefts in a quarter", "ru/1-M/2025-Q3", "Кража", "4 66,7 %"),
+            ("administrative cases are exact", "en/1-AD/2025-Q3", "Cases considered", "case 7"),
+            ("their one person is rounded", "en/1-AD/2025-Q3", "Persons brought to liability", "person 0"),
+        ]
+
+        @Test func theSiteAnswersTwentyQuestionsOfReadersAndALetterGivesTheSameFigures() throws {
+            let cluster = try TestCluster()
+            let centre = cluster.centre
+            let desk = try Self.registerCards(in: cluster)
+            let periods = [
+                ("1-M", "2024"), ("1-M", "2024-9M"), ("1-M", "2025-H1"), ("1-M", "2025-Q3"), ("1-AD", "2025-Q3"),
+            ]
+            for (form, period) in periods {
+                _ = try centre.done(["report", "place", form, "--period", period] + Acts.grounds)
+            }
+            let folder = cluster.folder.path("site")
+            _ = try centre.done(["product", "build", "--form", "1-M", "--form", "1-AD", "--to", folder])
+            for (question, page, name, numbers) in Self.questions {
+                #expect(try Self.row(name, on: "\(folder)/\(page).html") == numbers, "\(question)")
+            }
+            let table = String(decoding: try TestFile.bytes(folder + "/en/1-AD/2025-Q3.csv"), as: UTF8.self)
+            #expect(table.contains(",MONEY,KZ-75,,,259500.00\r\n") && table.contains(",MONEY,KZ-62,,,\r\n"))
+
+            // The site has no page of these nine months, so the letter has the figures, and no address.
+            let asked = [
+                "requester": "PRIVATE", "indicator": "Зарегистрировано уголовных правонарушений",
+                "asked_period": "9 месяцев 2025", "cut": "по статьям",
+            ]
+            let request = try desk.open("RQ-1", asked)
+            try desk.done(request, "outcome=ANSWERED")
+            try untilTrue("the answer is released") { try desk.answer(request).status == 0 }
+            let letter = try desk.answer(request).output
+            #expect(letter.contains("Ulytau Region: 1 (theft: 1)") && letter.contains("theft: 10;"), "\(letter)")
+            #expect(!letter.contains("http"), "\(letter)")
+            let placed = try desk.open("RQ-1", ["indicator": "1M.01", "asked_period": "2024 год"], without: ["cut"])
+            try untilTrue("the territory knows the act") { try desk.show(placed)["grounds"].list.count == 1 }
+            try desk.done(placed, "outcome=REFERRED", "reasons=SR-03")
+            #expect(try desk.letter(placed, "en").contains("(1-M, 2024)"))
+        }
+
+        /// Registers the cards as those of an earlier register, which count on their own days.
+        ///
+        /// - Returns: the desk of Almaty.
+        private static func registerCards(in cluster: TestCluster) throws -> Desk {
+            try Desk(cluster.centre).waitForKind("RQ-1")
+            try untilTrue("the centre works at its newest level") {
+                let status = try cluster.centre.nodeStatus()
+                return status["level"].integer == status["highest_level"].integer
+            }
+            let desks = try [("KZ-75", 6), ("KZ-62", 1)].map { territory, fines -> Desk in
+                let sender = territory + "-KUI"
+                _ = try cluster.centre.done(["sender", "register", sender, "--before", "2026-01-01"] + Acts.grounds)
+                let desk = try Desk(cluster.join(territory))
+                try untilTrue("the territory knows the register") {
+                    try desk.seat.done(["sender", "list"]).output.contains(sender)
+                }
+                let result = try desk.seat.run(
+                    ["register", "--file", "-", "--rejects", cluster.folder.path(territory + ".rejects")],
+                    input: cards(of: territory, fines: fines, from: sender, desk))
+                #expect(result.status == 0, "\(result)")
+                try desk.seat.waitForEmptyBacklog()
+                return desk
+            }
+            return desks[0]
+        }
+
+        private static func cards(of territory: String, fines: Int, from sender: String, _ desk: Desk) throws -> [UInt8]
+        {
+            var count = 0
+            func copies(_ number: Int, of example: [UInt8], on day: String, _ changes: [String: Any]) throws -> [UInt8]
+            {
+                var card = try #require(JSONSerialization.jsonObject(with: Data(example)) as? [String: Any])
+                card.merge(changes) { $1 }
+                card.merge(["sender_subject": sender, "region": territory, "event_date": day, "doc_date": day]) { $1 }
+                return try (0..<number).flatMap { _ -> [UInt8] in
+                    count += 1
+                    let number = "25\(territory.suffix(2))00031\(100_000 + count)"
+                    card.merge(["doc_id": "d\(count)", "case_no": number]) { $1 }
+                    if card["registration_no"] != nil { card["registration_no"] = number + "-1" }
+                    return Array(try JSONSerialization.data(withJSONObject: card)) + [10]
+                }
+            }
+            let offence = try desk.card("CR-1", without: ["settlement", "severity"])
+            let own = try offences.filter { $0.territory == territory }.flatMap { _, day, articles, number in
+                let cited = articles.map { $0.split(separator: " ") }.map {
+                    ["code": "CC-\($0[0])", "part": "\($0[1])"]
+                }
+                let time = day + "T09:15:00+05:00"
+                return try copies(
+                    number, of: offence, on: day,
+                    ["articles": cited, "act_from": day, "act_to": day, "reported_at": time, "registered_at": time])
+            }
+            let day = "2025-08-11"
+            let days = [
+                "offence_at": day, "protocol_at": day, "decision_at": day, "in_force": "2025-08-22",
+                "paid_voluntarily_until": "2025-09-22",
+            ]
+            return try own + copies(fines, of: desk.card("AD-1", without: ["settlement"]), on: day, days)
+        }
+
+        /// Returns the cells of the first row of a page whose name begins with a text, without markup.
+        private static func row(_ name: String, on path: String) throws -> String? {
+            func plain(_ markup: Substring) -> String {
+                markup.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            }
+            let rows = String(decoding: try TestFile.bytes(path), as: UTF8.self).split(separator: "<tr").dropFirst()
+            let cells = rows.map { ("<tr" + $0.split(separator: "</tr>")[0]).split(separator: "</th>") }
+            return cells.first { $0.count == 2 && (plain($0[0]) + " ").hasPrefix(name + " ") }.map { plain($0[1]) }
+        }
+    }
+}
