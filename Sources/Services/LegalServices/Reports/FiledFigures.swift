@@ -81,15 +81,17 @@ extension ReportRunAnswer.Placing {
         return revisions.map { revision in
             let changes = earlier.map { revision.report.changes(since: $0, scales: scales) } ?? []
             earlier = revision.report
-            return ReportRunAnswer.Placing(
+            var placing = ReportRunAnswer.Placing(
                 revision: UInt64(revision.number), act: revision.act.number, date: revision.act.date.text,
                 note: revision.report.note, changes: changes.filter { territory == nil || $0.territory == territory })
+            placing.position = revision.report.position
+            return placing
         }
     }
 }
 
 extension FiledReport {
-    fileprivate func changes(
+    func changes(
         since earlier: FiledReport, scales: [String: UInt8]
     ) -> [ReportRunAnswer.Placing.Change] {
         let before = Dictionary(

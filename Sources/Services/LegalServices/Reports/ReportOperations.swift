@@ -41,7 +41,12 @@ package struct ReportOperations {
                 form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
                 whenComplete: call.query["complete"] == "true", language: try call.language(),
                 section: call.query["section"], isPublic: call.query["public"] == "true")
-            var report = try await runReport(question)
+            var recounting: ReportRecounting?
+            if let position = call.query["at"] {
+                recounting = try ReportRecounting(
+                    question, at: position, limit: try call.limit(), filed: law.current.placed)
+            }
+            var report = try await run(question, recounting).answer
             if call.caller.reach != .nation { report.freshness.removeAll { $0.territory != territory } }
             return .value(report)
         }
@@ -110,14 +115,17 @@ package struct ReportOperations {
     /// Thread of all counts. A count can take seconds while it loads columns, and the next one waits for it.
     private static let counts = BlockingThread("esep.counts", qos: .default)
 
+    /// - Parameter recounting: earlier position to count at; nil for today.
     private func run(
-        _ question: ReportQuestion
+        _ question: ReportQuestion, _ recounting: ReportRecounting? = nil
     ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
-        try await withTaskExecutorPreference(Self.counts) { () throws(NodeError) in try await answer(question) }
+        try await withTaskExecutorPreference(Self.counts) { () throws(NodeError) in
+            try await answer(question, recounting)
+        }
     }
 
     private func answer(
-        _ question: ReportQuestion
+        _ question: ReportQuestion, _ recounting: ReportRecounting?
     ) async throws(NodeError) -> (answer: ReportRunAnswer, tables: [SectionTable]) {
         let (series, countings) = try countings(of: question)
         let isSeries = series.periods.count > 1
@@ -126,16 +134,17 @@ package struct ReportOperations {
         let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
         let open = try PublicAnswer(question, countings.prefix(series.periods.count))
         _ = try await acts.vouched(.cards)
-        let (position, reports, tables, others) = try counted(
-            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)))
+        let (position, reports, tables, others, recount) = try await counted(
+            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting)
         let shown = open.shown(reports, answers: others.prefix(open.plans.count))
         let newestReport = reports[series.periods.count - 1]
         if question.whenComplete { try requireComplete(question, last, at: position) }
         let language = question.language
+        let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
+        let filed = (recounting == nil ? placed.last : recounting?.revision)?.report
         let found =
             isSeries
-            ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, since: reports[1], language)
-        let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
+            ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, filed, since: reports[1], language)
         let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
         let listed = series.periods.enumerated().map { place, period in
             Self.figures(of: shown[place], reports[place].bodies(), question, period: isSeries ? period.text : nil)
@@ -150,14 +159,14 @@ package struct ReportOperations {
         if position.openQuestions > 0, (answer.figures.map(\.unit) + answer.parts.map(\.unit)).contains(Self.person) {
             answer.openQuestions = UInt64(position.openQuestions)
         }
-        let joined = ReportCompleteness.joined(after: placed.last?.report, in: newestReport)
+        let joined = ReportCompleteness.joined(after: filed, in: newestReport)
         if question.territory == nil {
             answer.figures.removeAll { joined.contains($0.territory) }
             answer.parts.removeAll { joined.contains($0.territory) }
         }
         let territories = ReportCompleteness.missing(
             in: newestReport, frontiers: position.frontiers.filter { !joined.contains($0.territory) },
-            note: placed.last?.report.note)
+            note: filed?.note)
         let senders = SilentSender.list(Array(others.dropFirst(open.plans.count)), owing: Set(newest.plans.map(\.kind)))
         answer.missing = sources(territories, senders, newest.edition, language).filter {
             question.territory == nil || $0.territory == question.territory
@@ -171,6 +180,7 @@ package struct ReportOperations {
         answer.section = tables.first { $0.section.code == question.section }.map {
             ReportSection($0, territory: question.territory, language: language)
         }
+        answer.recount = recount
         open.finish(&answer)
         return (answer, tables)
     }
@@ -198,7 +208,7 @@ package struct ReportOperations {
         "2026-03, 2026-Q1, 2026-H1, 2026, 2026-9M, a span 2025-12..2026-11 or two periods 2025-11,2026-11"
 
     /// - Parameter period: Period to name with each figure of a series. A series has no cuts. Nil for a single report.
-    private static func figures(
+    static func figures(
         of report: FinishedReport, _ bodies: [String: [String?: [String]]], _ question: ReportQuestion, period: String?
     ) -> (figures: [ReportRunAnswer.Figure], parts: [ReportRunAnswer.Part]) {
         let labels = Dictionary(
@@ -346,7 +356,7 @@ package struct ReportOperations {
         return try Self.counting(hasCuts ? form : form.withTotalsOnly, edition, period)
     }
 
-    private static func counting(
+    static func counting(
         _ form: Form, _ edition: Edition, _ period: ReportPeriod
     ) throws(NodeError) -> FormCounting {
         do {
@@ -358,10 +368,13 @@ package struct ReportOperations {
 
     /// Counts all plans from one snapshot. The last answers are those of `others`.
     private func counted(
-        _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan]
-    ) throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]]) {
+        _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan],
+        _ recounting: ReportRecounting?
+    ) async throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]], ReportRecount?) {
         let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
-        let (position, answers) = try NodeError.translated(store.count(plans))
+        let earlier = try await recounting?.count(plans, of: countings[0], sections, in: store)
+        let (position, answers) =
+            if let earlier { (earlier.position, earlier.answers) } else { try NodeError.translated(store.count(plans)) }
         let territories = Set(position.frontiers.map(\.territory)).sorted()
         var rest = answers[...]
         let reports = countings.map { counting in
@@ -372,14 +385,15 @@ package struct ReportOperations {
             defer { rest = rest.dropFirst(section.plans.count) }
             return section.table(answers: Array(rest.prefix(section.plans.count)))
         }
-        return (position, reports, tables, Array(rest))
+        return (position, reports, tables, Array(rest), earlier?.difference)
     }
 
     /// Applies the rules on reports (V901–V904, V906).
     private func checks(
-        of report: FinishedReport, _ tables: [SectionTable], since earlier: FinishedReport, _ language: Language
+        of report: FinishedReport, _ tables: [SectionTable], _ filed: FiledReport?, since earlier: FinishedReport,
+        _ language: Language
     ) -> [ReportRunAnswer.Check] {
-        let own = report.defects() + report.changes(since: earlier) + changesSincePlaced(report, tables)
+        let own = report.defects() + report.changes(since: earlier) + changes(of: report, tables, since: filed)
         return own.map { Self.check($0, in: report.edition, language) }
     }
 
@@ -405,19 +419,20 @@ package struct ReportOperations {
             expected: defect.expected, found: defect.found)
     }
 
-    /// Applies rule V906: figures of a placed period must equal the newest revision.
-    private func changesSincePlaced(_ report: FinishedReport, _ tables: [SectionTable]) -> [ReportDefect] {
-        let placings = law.current.placed.revisions(form: report.form.key, period: report.period.text)
-        guard let newest = placings.last else { return [] }
+    /// Applies rule V906: figures of a placed period must equal the filed ones.
+    private func changes(of report: FinishedReport, _ tables: [SectionTable], since filed: FiledReport?)
+        -> [ReportDefect]
+    {
+        guard let filed else { return [] }
         let placed = Dictionary(
-            newest.report.figures.map { ([$0.indicator, $0.territory], $0.value) }, uniquingKeysWith: { $1 })
+            filed.figures.map { ([$0.indicator, $0.territory], $0.value) }, uniquingKeysWith: { $1 })
         let changes = report.changes(sincePlaced: { indicator, territory in
             placed[[indicator, territory ?? Self.nation]] ?? nil
         })
         let question = ReportQuestion(form: report.form.key, period: report.period.text)
-        let parts = newest.report.changedParts(in: Self.figures(of: report, [:], question, period: nil).parts)
+        let parts = filed.changedParts(in: Self.figures(of: report, [:], question, period: nil).parts)
         return changes + parts.compactMap { report.change(ofCut: $0.cut ?? "", of: $0.indicator) }
-            + newest.report.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
+            + filed.changedSections(in: tables).map { report.change(ofSection: $0.indicator) }
     }
 
     func reportForms() async throws(NodeError) -> [ReportFormAnswer] {
