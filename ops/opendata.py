@@ -16,7 +16,7 @@ from pyjstat import pyjstat
 
 site, folder = map(pathlib.Path, sys.argv[1:])
 # Name of the CSV filter of LibreOffice. Its options are the separator, the quotation mark, UTF-8, the first line, the
-# formats of the columns, and the language (1049 is Russian).
+# formats of the columns, and the language (1087 is Kazakh).
 FILTER = "Text - txt - csv (StarCalc)"
 # Dimensions of whole figures in SDMX. Each other one is a breakdown.
 WHOLE = ["FREQ", "REF_AREA", "INDICATOR", "UNIT_MEASURE"]
@@ -33,7 +33,7 @@ def place(row):
 
 
 def by_rows(path):
-    """Returns the figures by their places; None for a hidden one."""
+    """Returns the figures by their places; None for an empty one."""
     with open(path, encoding="utf-8", newline="") as file:
         rows = [row for row in csv.DictReader(file) if row["indicator"]]
     values = [row["value"].replace(",", ".") for row in rows]
@@ -69,21 +69,32 @@ def by_sdmx(page):
         for dimension, code in codes.items():
             # A code that the structure lacks is a KeyError.
             structure.dimensions.get(dimension).local_representation.enumerated[code]
-        # The breakdowns of the site have names of one word.
-        parts = [(name.lower(), code) for name, code in codes.items() if name not in WHOLE and code != "_T"]
+        # The breakdowns of the site have no underscore in their names.
+        parts = [(name.lower().replace("_", "."), code) for name, code in codes.items()
+                 if name not in WHOLE and code != "_T"]
         cut, code = parts[0] if parts else ("", "")
         figures[codes["INDICATOR"].replace("_", "."), codes["REF_AREA"], cut, code] = number(value)
     return figures
 
 
 def by_office(page):
-    """Opens the file for Excel as a program in Russian does, and reads what the sheet then shows."""
+    """Opens the file for Excel as a program in Kazakh does, and reads what the sheet then shows."""
     command = [
         "soffice", "--headless", f"-env:UserInstallation=file://{folder}/profile",
-        f"--infilter={FILTER}:59,34,76,1,,1049", "--convert-to", f"csv:{FILTER}:44,34,76,1,,0,false,true,false",
+        f"--infilter={FILTER}:59,34,76,1,,1087", "--convert-to", f"csv:{FILTER}:44,34,76,1,,0,false,true,false",
         "--outdir", folder, f"{page}.excel.csv"]
     subprocess.run(command, check=True, timeout=300, stdout=subprocess.DEVNULL)
     return by_rows(folder / f"{page.name}.excel.csv")
+
+
+def in_workbook(page: pathlib.Path) -> list[float | None]:
+    """Returns the numbers that LibreOffice finds in the workbook, in the order of its rows."""
+    command = [
+        "soffice", "--headless", f"-env:UserInstallation=file://{folder}/profile", "--convert-to",
+        f"csv:{FILTER}:44,34,76,1,,0,false,false,false", "--outdir", str(folder), f"{page}.xlsx"]
+    subprocess.run(command, check=True, timeout=300, stdout=subprocess.DEVNULL)
+    with open(folder / f"{page.name}.csv", encoding="utf-8", newline="") as file:
+        return [float(row[6]) if row[6] else None for row in list(csv.reader(file))[1:]]
 
 
 def main():
@@ -91,9 +102,11 @@ def main():
     wrong = [] if pages else ["the site has no page of a form"]
     for page in pages:
         figures = by_rows(f"{page}.csv")
-        assert None in figures.values(), f"{page} has no hidden figure"
+        assert None in figures.values(), f"{page} has no empty figure"
         readers = [by_csvw, by_pyjstat, by_sdmx] + ([by_office] if page == pages[-1] else [])
         wrong += [f"{page}: {read.__name__} finds other figures" for read in readers if read(page) != figures]
+    if pages and in_workbook(pages[-1]) != list(by_rows(f"{pages[-1]}.csv").values()):
+        wrong.append(f"{pages[-1]}: the workbook has other figures")
     atom = {"": "http://www.w3.org/2005/Atom"}
     for feed in site.glob("*/feed.atom"):
         links = [link.get("href") for link in ElementTree.parse(feed).findall("entry/link", atom)]

@@ -56,7 +56,11 @@ struct OpenFileTests {
     @Test(.enabled(if: folder != nil, "ESEP_SITE names no folder"))
     func theSiteIsWrittenForOtherPrograms() async throws {
         let folder = URL(fileURLWithPath: try #require(Self.folder), isDirectory: true)
-        for (path, bytes) in try await Self.site(gaps: Self.gaps) {
+        var node = CountedNode(edition: try Self.edition.get(), counts: [3, 40, 60])
+            .withDue("1-M", "2026-11", "2026-H1", "2026-9M", "2025")
+        (node.gaps, node.unknown) = (Self.gaps, ["1M.03"])
+        node.furtherParts = [("articles.code", "CC-188", 237), ("articles.code", "CC-99", 1)]
+        for (path, bytes) in try await node.site().files.map({ ($0.path, $0.bytes) }) {
             let file = folder.appendingPathComponent(path)
             try FileManager.default.createDirectory(
                 at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
