@@ -49,6 +49,16 @@ extension ProcessTests {
             #expect(figures.map { $0["holds"] as? Bool } == [ratios[0] <= 2, ratios[1] >= 0.7], "\(figures)")
         }
 
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func aLargeCentreIsComparedWithAnEmptyOne() throws {
+            let folder = try TemporaryFolder()
+            let file = folder.path("figures.json")
+            let run = try Program.run(["bench", "large", "--count", "3000", "--json", file], seconds: 600)
+            try #require([0, 2].contains(run.status), "\(run)")
+            let figures = try Reading(TestFile.bytes(file))["figures"].list
+            #expect(figures.count == 7)
+            #expect(figures.first?["limit"].text == "an empty centre" && figures.first?["ratios"].list.count == 3)
+        }
+
         @Test func aLaterRunContinuesAfterTheLastWholeYear() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")

@@ -3,7 +3,7 @@ package enum BenchCase: String, CaseIterable, Sendable {
     case registration, single, partner
     case catchup, person, report, accounts
     case offline, rebuild, derive, merge
-    case law, many, centre, destroy, starts
+    case law, many, centre, destroy, starts, large
     case peers, years
 
     /// Cases that run if none is named. `peers` needs other stores, which few machines have. `years` takes hours.
@@ -43,6 +43,8 @@ struct BenchSizes {
     var peers: Int
     /// Cards in the search index in the case `starts`.
     var starts: Int
+    /// Cards that the large centre stands for in the case `large`.
+    var large: Int
     /// Cards of the first year in the case `years`.
     var years: Int
 
@@ -50,12 +52,12 @@ struct BenchSizes {
         registration: 100_000, single: 10_000, catchup: 40_000, nation: 70_000, facts: 500_000, accounts: 70_000,
         offline: 60_000,
         rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 30_000,
-        destroyed: 2_000, beside: 20_000, peers: 20_000, starts: 1_000_000, years: 100_000)
+        destroyed: 2_000, beside: 20_000, peers: 20_000, starts: 1_000_000, large: 500_000, years: 100_000)
     static let full = BenchSizes(
         registration: 1_000_000, single: 50_000, catchup: 200_000, nation: 500_000, facts: 5_000_000,
         accounts: 1_000_000,
         offline: 1_000_000, rebuild: 200_000, merge: 1_000_000, corrections: 100_000, each: 20_000, commits: 50_000,
-        destroyed: 20_000, beside: 1_000_000, peers: 100_000, starts: 10_000_000, years: 100_000)
+        destroyed: 20_000, beside: 1_000_000, peers: 100_000, starts: 10_000_000, large: 5_000_000, years: 100_000)
 
     static func of(_ cases: Set<BenchCase>, count: Int?, isFull: Bool) -> BenchSizes {
         var sizes = isFull ? full : small
@@ -77,6 +79,7 @@ struct BenchSizes {
         if cases.contains(.destroy) { (sizes.destroyed, sizes.beside) = (count, 10 * count) }
         if !cases.isDisjoint(with: [.peers, .partner]) { sizes.peers = count }
         if cases.contains(.starts) { sizes.starts = count }
+        if cases.contains(.large) { sizes.large = count }
         if cases.contains(.years) { sizes.years = count }
         sizes.nation = max(sizes.nation, sizes.catchup)
         return sizes

@@ -88,6 +88,9 @@ package struct BenchRun {
         if cases.contains(.starts) {
             figures += try await onStage { try await StartsBench(stage: $0, sizes: sizes).run() }
         }
+        if cases.contains(.large) {
+            figures += try await onStage { try await LargeBench(stage: $0, sizes: sizes).run() }
+        }
         if cases.contains(.years) {
             figures += try await onStage(named: "esep-years") {
                 try await YearsBench(stage: $0, sizes: sizes, years: years).run()

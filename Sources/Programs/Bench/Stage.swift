@@ -48,6 +48,17 @@ final class Stage {
         }
     }
 
+    private init(folder: String, on stage: Stage) {
+        self.folder = folder
+        (house, nodes, interrupts) = (stage.house, stage.nodes, [])
+    }
+
+    /// Returns a stage for another cluster in a folder of this one. It ends with this stage, and needs no `close`.
+    func cluster(named name: String) throws -> Stage {
+        try FileManager.default.createDirectory(atPath: path(name), withIntermediateDirectories: true)
+        return Stage(folder: path(name), on: self)
+    }
+
     func close() {
         nodes.close()
         for source in interrupts { source.cancel() }

@@ -34,7 +34,7 @@ struct StartsBench {
         }
         territory.end()
         centre.end()
-        try fillIndex(of: centre)
+        try Self.fillIndex(of: centre, cards: sizes.starts)
         let starts = try (0..<Self.rounds).map { _ in try centre.restart() }
         let persons = try NationBench.numbers(in: [file])
         let answers = try await centre.withClient {
@@ -53,13 +53,13 @@ struct StartsBench {
     }
 
     /// Adds rows of cards that do not exist to the index of a stopped centre.
-    private func fillIndex(of centre: StageNode) throws {
+    static func fillIndex(of centre: StageNode, cards: Int) throws {
         let directory = NodeDirectory(centre.directory)
         let index = try NodeIndex(path: directory.index, owner: try NodeConfiguration.load(directory).owner)
         var random = SeededRandom(seed: 1)
         var made = 0
-        while made < sizes.starts {
-            let count = min(Self.cardsAtOnce, sizes.starts - made)
+        while made < cards {
+            let count = min(Self.cardsAtOnce, cards - made)
             let documents = (0..<count).map { _ in
                 let record = RecordID(high: random.next(), low: random.next())
                 let at = LogAddress(packed: Int64(random.next() >> 2))

@@ -27,6 +27,7 @@ struct BenchCommand: Command {
               centre         looks of 1 KB from h2load at a centre of three; beside three of etcd, if installed
               destroy        personal data destroyed at a centre of three, while a territory registers documents
               starts         starts of a centre and questions for persons, with the search index of a million cards
+              large          a backlog at a large centre and at an empty one; acts during a backlog; new voters
               peers          a territory, etcd and PostgreSQL, which must be installed: they take turns in five rounds
               years          twenty territories over years of growing stores, until 5 million cards: corrections, weeks
                              without a line, restarts, new editions. The folder esep-years stays for the next call.
