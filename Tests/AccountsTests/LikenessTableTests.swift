@@ -42,6 +42,28 @@ struct LikenessTableTests {
             ])
     }
 
+    /// The table drops rows that cannot be among the best before it compares their words.
+    @Test func theCandidatesAreTheBestOfAllPairsComparedAlone() throws {
+        var dice = Dice(seed: 5)
+        let rules = edition.likeness
+        let missing = try (0..<600).map { _ in try random("MS-1", &dice) }
+        var table = LikenessTable(rules: rules)
+        for (record, traits) in missing.enumerated() { table.insert(Int64(record), kind: "MS-1", traits) }
+        var full = 0
+        for _ in 0..<8 {
+            let found = try random("UC-1", &dice)
+            let alone = missing.enumerated().flatMap { record, traits in
+                var one = LikenessTable(rules: rules)
+                one.insert(Int64(record), kind: "MS-1", traits)
+                return one.candidates(for: -1, kind: "UC-1", found)
+            }
+            let best = alone.sorted { ($1.likeness, $0.record) < ($0.likeness, $1.record) }.prefix(rules.most)
+            #expect(table.candidates(for: -1, kind: "UC-1", found) == Array(best))
+            if alone.count > rules.most { full += 1 }
+        }
+        #expect(full > 0, "some record has more pairs than are proposed")
+    }
+
     /// Only the catalogue decides which features are compared.
     @Test func everyFeatureNamesFieldsOfEveryKind() {
         let rules = edition.likeness

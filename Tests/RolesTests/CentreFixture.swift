@@ -35,7 +35,7 @@ struct CentreBench {
         replica: ReplicaID = 1, voters: [ReplicaID] = [1], logStep: Int = CentreTurnLimits.logBytes,
         stepsForAbsent: Int = 8,
         level: Level = .newest, highest: Level = .newest, hasIndex: Bool = true, doesOwnWork: Bool = true,
-        change: (inout [CentreSeat]) -> Void = { _ in }
+        pace: ApplyPace = .unlimited, change: (inout [CentreSeat]) -> Void = { _ in }
     ) throws {
         self.level = level
         seats = (0..<territories).map { place in
@@ -53,6 +53,7 @@ struct CentreBench {
         start.level = level
         start.newest = highest
         start.hasIndex = hasIndex
+        start.pace = pace
         start.doesOwnWork = doesOwnWork
         start.log.stepsForAbsent = stepsForAbsent
         centre = try Centre(start)

@@ -324,6 +324,29 @@ import Testing
 
     private static let large = 256 << 10
 
+    /// A long transaction of the applier ends when it sees this.
+    @Test func aTurnLearnsThatAnotherThreadWaits() throws {
+        let scratch = try Scratch()
+        let file = try open(scratch)
+        let done = DispatchSemaphore(value: 0)
+        try file.turn { _ in
+            #expect(!file.isTurnAwaited)
+            Thread.detachNewThread {
+                #expect(throws: Never.self) { try file.turn { _ in } }
+                done.signal()
+            }
+            let deadline = ContinuousClock.now + .seconds(60)
+            while !file.isTurnAwaited, ContinuousClock.now < deadline { sched_yield() }
+            #expect(file.isTurnAwaited)
+        }
+        #expect(done.wait(timeout: .now() + 60) == .success)
+    }
+
+    @Test func theLogOfAPacedFileGrowsWithTheFileUpToALimit() {
+        let sizes: [UInt64] = [0, 128 << 20, 1 << 30, 170 << 30]
+        #expect(sizes.map { DatabaseFile.logLength(ofPaced: $0) >> 20 } == [16, 16, 128, 256])
+    }
+
     /// A sync of another file would otherwise wait for all pages of the checkpoint.
     @Test func aPacedFileIsSyncedAfterFewPages() throws {
         let scratch = try Scratch()
