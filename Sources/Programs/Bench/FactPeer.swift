@@ -18,7 +18,8 @@ struct FactPeer {
         let database = stage.path("facts.duckdb")
         return FactPeer(
             name: "DuckDB",
-            loading: { table, file, _ in ["COPY \(table) FROM '\(file)' (DELIMITER '\t', HEADER false, QUOTE '');"] },
+            loading: { table, file, _ in ["COPY \(table) FROM '\(file)' (DELIMITER '\t', AUTO_DETECT false, QUOTE '');"]
+            },
             run: {
                 try PeerProgram.run("duckdb", ["-bail", "-list", "-noheader", "-nullvalue", "", "-f", $0, database])
             },

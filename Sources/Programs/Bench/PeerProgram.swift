@@ -31,12 +31,12 @@ enum PeerProgram {
         process.currentDirectoryURL = URL(fileURLWithPath: "/")
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output ?? FileHandle.nullDevice
-        process.standardError = FileHandle.nullDevice
+        process.standardError = process.standardOutput
         try process.run()
         return process
     }
 
-    /// Runs a program to its end and returns its output.
+    /// Runs a program to its end and returns its output, with its errors.
     @discardableResult
     static func run(_ program: String, _ arguments: [String], as account: String? = nil) throws -> String {
         let output = Pipe()
@@ -44,7 +44,8 @@ enum PeerProgram {
         let said = try output.fileHandleForReading.readToEnd() ?? Data()
         process.waitUntilExit()
         guard process.terminationStatus == 0 else {
-            throw Failure("\(program) ended with \(process.terminationStatus).")
+            let last = String(decoding: said.suffix(2_000), as: UTF8.self)
+            throw Failure("\(program) ended with \(process.terminationStatus): \(last)")
         }
         return String(decoding: said, as: UTF8.self)
     }
