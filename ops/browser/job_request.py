@@ -1,7 +1,9 @@
 """Jobs about requests: a body asks for figures, and a person asks for the own data."""
 
+import json
+
 from browser.cards import fill, number
-from browser.places import ask, person
+from browser.places import ask
 from browser.stage import Stage, quoted
 from browser.window import Window
 
@@ -52,8 +54,9 @@ def figures(stage: Stage) -> None:
 
 def claim(stage: Stage) -> None:
     example = stage.example("PD-1")
-    who = example["person"] | {"iin": person(stage)}
-    del who["birth_date"]
+    people = (json.loads(line).get("person") or {} for line in stage.documents.splitlines())
+    known = next(one for one in people if one.get("iin"))
+    who = {name: known[name] for name in ["iin", "surname", "name", "patronymic", "birth_date"] if name in known}
     link = register(stage, "PD-1", {
         "asks": "SEE", "identity": "DOC", "contact": example["contact"], "person": who}, clicks=4)
     basis = "өтініш 4-12/119"
