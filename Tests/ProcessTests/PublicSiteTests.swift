@@ -19,6 +19,10 @@ extension ProcessTests {
             ("KZ-62", "2025-07-01", ["188 1"], 1),
         ]
 
+        private static let fined = [
+            "850707100017", "850707100027", "850707100037", "850707100047", "850707100057", "850707100067",
+        ]
+
         /// Question, page, beginning of the row, and its numbers. Rows of regions and offences have January to
         /// September of 2025 and of 2024, the change, the rate, and the year 2024.
         private static let questions: [(String, String, String, String)] = [
@@ -37,11 +41,11 @@ extension ProcessTests {
             ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 0 – 0.0 0"),
             ("a region without data has no zero", "en/1-M/offences/CC-99", "Astana", "– – – – –"),
             ("the year 2024 in Almaty", "en/1-M/2024", "Almaty", "17 17 0"),
-            ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 0"),
-            ("a total beside one misdemeanour", "en/1-M/2025-H1", "The whole country", "10 9 0"),
+            ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 –"),
+            ("a total beside one misdemeanour", "en/1-M/2025-H1", "The whole country", "10 9 –"),
             ("thefts in a quarter", "ru/1-M/2025-Q3", "Кража", "4 66,7 %"),
             ("administrative cases are exact", "en/1-AD/2025-Q3", "Cases considered", "case 7"),
-            ("their one person is rounded", "en/1-AD/2025-Q3", "Persons brought to liability", "person 0"),
+            ("their 6 persons are rounded", "en/1-AD/2025-Q3", "Persons brought to liability", "person 5"),
         ]
 
         @Test func theSiteAnswersTwentyQuestionsOfReadersAndALetterGivesTheSameFigures() throws {
@@ -136,7 +140,13 @@ extension ProcessTests {
                 "offence_at": day, "protocol_at": day, "decision_at": day, "in_force": "2025-08-22",
                 "paid_voluntarily_until": "2025-09-22",
             ]
-            return try own + copies(fines, of: desk.card("AD-1", without: ["settlement"]), on: day, days)
+            let fine = try desk.card("AD-1", without: ["settlement"])
+            let example = try #require(JSONSerialization.jsonObject(with: Data(fine)) as? [String: Any])
+            return try own
+                + fined.prefix(fines).flatMap { iin in
+                    let person = try #require(example["person"] as? [String: Any]).merging(["iin": iin]) { $1 }
+                    return try copies(1, of: fine, on: day, (days as [String: Any]).merging(["person": person]) { $1 })
+                }
         }
 
         /// Returns the cells of the first row of a page whose name begins with a text, without markup.
