@@ -168,6 +168,8 @@ package final class CentreStore: Sendable {
         // A file that was closed in order is durable.
         index.makeStoreDurable.withLock { $0 = nil }
         try file.close()
+        // Tasks can hold a closed store while the one that replaces it loads its own columns.
+        columns.release()
     }
 
     /// True if the write-ahead log needs `startCheckpoint` although the applier has work

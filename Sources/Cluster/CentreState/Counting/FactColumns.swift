@@ -20,6 +20,7 @@ final class FactColumns {
     /// Codes of all columns that are keys of joins.
     private var keys: [ValueCodes.Form: ValueCodes] = [:]
     private var counts = 0
+    let memory = StepMemory()
 
     init(budget: Int) { self.budget = budget }
 
@@ -135,6 +136,13 @@ final class PresentColumns: @unchecked Sendable {
             try follow(store.pendingNotes, connection)
             return try body(FactCount(columns, of: store.tables, from: .present, connection), connection)
         }
+    }
+
+    func release() {
+        lock.wait()
+        defer { lock.signal() }
+        columns.dropAll()
+        columns.memory.shrink(to: 0)
     }
 
     private func follow(_ pending: PendingFactNotes, _ connection: Connection) throws {

@@ -112,6 +112,7 @@ struct FactCount {
             throw error
         }
         let selector = RowSelector(columns, tables)
+        defer { columns.memory.shrink(to: min(columns.budget / 8, 128 << 20)) }
         for batch in batches {
             try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
         }

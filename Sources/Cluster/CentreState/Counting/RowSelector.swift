@@ -50,7 +50,7 @@ indirect enum LaneTest {
 
 /// Selects rows from loaded columns. Each step is one loop over a column, or over the rows that are left.
 final class RowSelector {
-    let memory = StepMemory()
+    let memory: StepMemory
     private let loaded: FactColumns
     private let tables: [String: FactTable]
     /// Columns of persons that this count has made from columns of subjects.
@@ -60,6 +60,7 @@ final class RowSelector {
     static let selective = 0.25
 
     init(_ loaded: FactColumns, _ tables: [String: FactTable]) {
+        memory = loaded.memory
         self.loaded = loaded
         self.tables = tables
     }

@@ -1,4 +1,4 @@
-/// Memory for the steps of one count. Steps use the same blocks again, because the system takes longer to provide a new
+/// Memory for the steps of counts. Steps use the same blocks again, because the system takes longer to provide a new
 /// page than a step takes to fill it.
 ///
 /// Builds for tests check each access to a buffer. Optimised builds do not.
@@ -28,6 +28,12 @@ final class StepMemory {
         let zeros: Buffer<Element> = buffer(count)
         zeros.initialize(repeating: 0)
         return zeros
+    }
+
+    /// Returns free blocks to the system, the largest first, until at most these bytes are left.
+    func shrink(to limit: Int) {
+        free.sort { $0.count < $1.count }
+        while free.reduce(0, { $0 + $1.count }) > limit { free.removeLast().deallocate() }
     }
 
     /// Runs `body`, and frees the buffers that it has taken.
