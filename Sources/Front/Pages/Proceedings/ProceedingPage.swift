@@ -55,7 +55,7 @@ struct ProceedingPage: Page {
         do throws(ProblemAnswer) {
             let taken: AcknowledgementAnswer = try await visit.node.ask(
                 .takeStep, names: ["number": visit.name("number")], query: ["language": visit.language.rawValue],
-                body: try await form.request())
+                body: try form.request())
             visit.unsent.removeSent(form.draft)
             return .redirect(address + "?taken=" + PercentCoding.encode(taken.number))
         } catch {

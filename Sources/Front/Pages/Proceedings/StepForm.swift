@@ -76,7 +76,7 @@ struct StepForm {
     }
 
     /// Returns the request for the step.
-    func request() async throws(ProblemAnswer) -> StepRequest {
+    func request() throws(ProblemAnswer) -> StepRequest {
         try draft.requireOneAnswer(of: fields)
         let making = CardDocument(kind: draft.kind, edition: draft.edition, day: visit.today)
         let state = next.field.map { JSONValue.Member($0, .string(next.state)) }
