@@ -120,6 +120,12 @@ struct FormPageTests {
         #expect(usual.contains("/en/forms/1-M/2026-11?years=10#trend"))
         let longer = try await page(node, .en, query: ["years": "3"])
         #expect(longer.contains("<details open><summary>The numbers") && longer.contains(">2024</th>"))
+        var young = node
+        for region in node.edition.regions {
+            for month in 1...12 { young.exact["1M.01 \(region.code) 2024-\(month < 10 ? "0" : "")\(month)"] = 0 }
+        }
+        let shortened = try await page(young, .en, query: ["years": "3"])
+        #expect(shortened.contains("Earlier years have no records") && !shortened.contains(">2024</th>"))
         let december = try #require(ReportPeriod("2026-12"))
         let longest = Trend.first(of: december, years: try #require(Trend.spans.last))
         #expect(ReportSeries(longest.text + "..2026-12")?.periods.count == 120)

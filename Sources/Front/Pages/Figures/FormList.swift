@@ -34,7 +34,7 @@ struct FormList: Page {
         }
         let address = FormAddress(form: form.key, period: FormPeriods.ended(form, on: visit.today).text).link(visit)
         let name: HTML = "<a href=\"\(address)\">\(FormTexts.subject(form.labels, visit.language))</a>"
-        let period = visit.period(FormPeriods.ended(form, on: visit.today))
+        let period = visit.period(FormPeriods.ended(form, on: visit.today)).replacing(" ", with: "\u{A0}")
         let frequency = visit(form.periodicity == .monthly ? monthly : quarterly)
         let day = answer.dueDay.map { visit.number(Int(clamping: $0)) } ?? "–"
         let cells: HTML = "<td>\(name)</td><td>\(period)</td><td>\(frequency)</td><td>\(day)</td>"

@@ -12,10 +12,12 @@ extension FormView {
         guard let series = figures.series else {
             return "\("<p class=\"panel\" id=\"trend\">\(visit(Self.noTrend)) \(spans)</p>", if: !isPublic)"
         }
-        let trend = Trend(series, whole: figures.whole)
+        var trend = Trend(series, whole: figures.whole)
+        let isShortened = !isPublic && trend.dropEmptyYears()
         return FigureDrawing(
             title: visit(Self.byPeriod) + ": " + chosenName, drawing: trend.chart(visit, title: chosenName),
-            below: isPublic ? .empty : numbers(of: trend), beginsRight: trend.endsRight
+            note: isShortened ? visit(Self.emptyYears) : "", below: isPublic ? .empty : numbers(of: trend),
+            beginsRight: trend.endsRight
         ).html
     }
 
@@ -42,6 +44,9 @@ extension FormView {
     }
 
     private static let yearsShown = Labels(en: "Years in the chart", kk: "Графиктегі жыл саны", ru: "Лет на графике")
+    private static let emptyYears = Labels(
+        en: "Earlier years have no records for this figure.", kk: "Бұрынғы жылдарда бұл көрсеткіш бойынша жазба жоқ.",
+        ru: "За более ранние годы записей по этому показателю нет.")
     private static let inNumbers = Labels(en: "The numbers", kk: "Сандары", ru: "В цифрах")
     private static let noTrend = Labels(
         en: "The earlier periods could not be counted. Choose fewer years, or open the page again.",

@@ -8,6 +8,7 @@ struct Trend {
     private(set) var years: [(year: Int, values: [Amount?])] = []
     /// Names of the places, such as the months. A trend of whole years has one place for each year instead.
     private(set) var periods: [ReportPeriod] = []
+    private var isOneLine = false
 
     /// - Parameters:
     ///   - series: report over several periods with one figure.
@@ -20,7 +21,7 @@ struct Trend {
         guard let last = found.last?.0 else { return }
         let perYear = PeriodWords.length(last)?.perYear ?? 1
         guard perYear > 1, let length = PeriodWords.length(last) else {
-            periods = found.map(\.0)
+            (periods, isOneLine) = (found.map(\.0), true)
             years = [(last.year, found.map(\.1))]
             return
         }
@@ -32,6 +33,14 @@ struct Trend {
             }
             years.append((year, own))
         }
+    }
+
+    /// Drops the first years if they have only zeros: the store cannot tell them from years before its first card.
+    /// Returns true if it dropped one.
+    mutating func dropEmptyYears() -> Bool {
+        let empty = years.dropLast().prefix { $0.values.allSatisfy { $0?.unscaled ?? 0 == 0 } }.count
+        years.removeFirst(empty)
+        return empty > 0
     }
 
     /// Numbers of years that a page offers. Ten years of months are the longest series that a node counts.
@@ -54,7 +63,6 @@ struct Trend {
     var endsRight: Bool { (years.last?.values.lastIndex { $0 != nil } ?? 0) * 2 >= periods.count }
 
     func chart(_ visit: Visit, title: String) -> HTML {
-        let isOneLine = years.count == 1
         let lines = years.map { year, values in
             LineChart.Line(
                 name: isOneLine ? "" : String(year), values: values.map { $0?.double }, isMain: year == years.last?.year
@@ -78,7 +86,6 @@ struct Trend {
 
     /// Returns a table with a row for each period and a column for each year.
     func table(_ visit: Visit, caption: String) -> HTML {
-        let isOneLine = years.count == 1
         let rows: [HTML] = periods.enumerated().map { place, period in
             let name = isOneLine ? visit.period(period) : PeriodWords.placeName(period)[visit.language].capitalizedFirst
             let cells: [HTML] = years.map { "<td>\(visit.amount($0.values[place]))</td>" }

@@ -66,13 +66,12 @@ extension Paper {
             return "<tr\(" class=\"whole\"", if: row.isStrong)><th scope=\"row\">\(name)</th>\(cells)</tr>"
         }
         guard !heads.isEmpty else { return "<table class=\"facts\"><tbody>\(rows)</tbody></table>" }
-        let kind: HTML = "\(" class=\"dense\"", if: table.width > Self.denseWidth)"
+        // A sheet on its long side has room for about 130 letters of the usual size.
+        let letters = (1..<max(1, table.width)).reduce(20) { $0 + table.letters(inColumn: $1) + 2 }
+        let kind: HTML = letters > 200 ? " class=\"dense tiny\"" : letters > 130 ? " class=\"dense\"" : ""
         return """
             <div class="scroll" tabindex="0" role="group" aria-label="\(title)"><table\(kind)><thead>\(heads)</thead>\
             <tbody>\(rows)</tbody></table></div>
             """
     }
-
-    /// Number of columns above which a table needs smaller letters.
-    private static let denseWidth = 16
 }

@@ -39,7 +39,10 @@ private struct PaperPages {
         pageHeight = (paper.isWide ? short : long) - WrittenSheet.margin - WrittenSheet.bottomMargin
         sheet = WrittenSheet(name: tab)
         (sheet.isLandscape, sheet.fitsWidth) = (paper.isWide, true)
-        sheet.footnote = ([paper.title] + paper.subtitles.suffix(1)).joined(separator: ". ")
+        // A foot is short. The first sentence of the last subtitle names the period.
+        let period = paper.subtitles.last?.split(separator: ". ").prefix(1).map(String.init) ?? []
+        sheet.footnote = ([String(paper.title.prefix(50)) + (paper.title.count > 50 ? "…" : "")] + period).joined(
+            separator: ". ")
         sheet.pageNumber = Paper.pageNumber[paper.language]
         let table = blocks.lazy.compactMap { if case .table(let table) = $0 { table } else { nil } }.first
         var widths = table.map(Self.widths) ?? [0]
@@ -50,16 +53,17 @@ private struct PaperPages {
     /// Returns widths in which no figure and no word of a heading is cut. Names of rows wrap.
     private static func widths(of table: PaperTable) -> [Int] {
         (0..<table.width).map { place in
-            let cells = table.rows.filter { $0.cells.count > max(1, place) }.map { $0.cells[place] }
-            let longest = cells.map { $0.isFigure ? $0.text.count : min(36, Self.length(of: $0.text)) }.max() ?? 0
-            let name = place < table.columns.count ? table.columns[place].name : ""
-            let word = name.split(separator: " ").map { Self.length(of: $0) }.max() ?? 0
-            return max(longest, word, min(22, name.count / 3), 3) + 2
+            let names = table.rows.filter { $0.cells.count > max(1, place) }.map { $0.cells[place] }.filter {
+                !$0.isFigure
+            }
+            let longest = names.map(\.text.count).max() ?? 0
+            let heading = place < table.columns.count ? table.columns[place].name.count : 0
+            // Cyrillic and bold letters are a little wider than a digit.
+            let letters = table.letters(inColumn: place) * 11 / 10
+            return max(letters, longest > 16 ? min(48, max(24, longest / 2)) : longest, min(22, heading / 4), 2)
+                + (table.width > 20 ? 1 : 3)
         }
     }
-
-    /// Returns the width of a text in digits. Cyrillic and bold letters are a little wider than a digit.
-    private static func length(of text: some StringProtocol) -> Int { (text.count * 11 + 9) / 10 }
 
     /// Returns the height of a text in a cell, in points.
     private static func height(of text: String, width: Int, size: Int) -> Int {
@@ -81,7 +85,7 @@ private struct PaperPages {
         var height = 8
         for cell in cells {
             let width = sheet.columns.dropFirst(column).prefix(cell.width).reduce(0) { $0 + $1.width }
-            let own = Self.height(of: cell.value.text, width: width, size: cell.format.size)
+            let own = Self.height(of: cell.value.text, width: width - 2 * cell.format.indent, size: cell.format.size)
             height = max(height, cell.format.wraps ? (own + cell.depth - 1) / cell.depth : 16)
             column += cell.width
         }
@@ -140,6 +144,7 @@ private struct PaperPages {
         for (place, row) in table.rows.enumerated() {
             let cells = row.cells.map { cell in
                 var format = plain
+                format.indent = table.width > 20 && cell.isFigure ? 0 : 1
                 format.isBold = row.isStrong || row.cells.count == 1
                 if cell.isFigure {
                     (format.alignment, format.wraps, format.decimals) = (.right, false, cell.amount?.scale)

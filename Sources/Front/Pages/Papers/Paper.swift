@@ -84,6 +84,15 @@ struct PaperTable {
 
     var width: Int { columns.isEmpty ? 2 : columns.count }
 
+    /// Returns the letters that a column needs: for its longest figure, and for the longest word of its heading.
+    func letters(inColumn place: Int) -> Int {
+        let cells = rows.filter { $0.cells.count > max(1, place) }.map { $0.cells[place] }
+        let words = cells.filter { !$0.isFigure }.map(\.text) + columns.dropFirst(place).prefix(1).map(\.name)
+        let lengths =
+            words.flatMap { $0.split(separator: " ") }.map(\.count) + cells.filter(\.isFigure).map(\.text.count)
+        return lengths.max() ?? 0
+    }
+
     /// Rows of headings. In the second row, nil stands for a place that a heading of the first row covers.
     var heads: [[Head?]] {
         guard columns.contains(where: { !$0.group.isEmpty }) else {
