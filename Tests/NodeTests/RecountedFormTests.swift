@@ -45,6 +45,7 @@ struct RecountedFormTests {
         let filed = try await run(["period": "2025-03", "at": "filed"])
         #expect(
             filed.recount?.revision == 1 && filed.checks.isEmpty && filed.placed.map(\.position) == [filed.position])
+        #expect(try await run(["period": "2025-03", "at": at]).placed.isEmpty, "the act came later")
         #expect(try await run(["period": "2025-03", "public": "true"]).placed.map(\.position) == [nil])
 
         let wrong: [(query: [String: String], field: String, words: String)] = [

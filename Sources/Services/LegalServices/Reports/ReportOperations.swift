@@ -140,8 +140,10 @@ package struct ReportOperations {
         let newestReport = reports[series.periods.count - 1]
         if question.whenComplete { try requireComplete(question, last, at: position) }
         let language = question.language
-        let placed = isSeries ? [] : law.current.placed.revisions(form: question.form, period: last.text)
-        let filed = (recounting == nil ? placed.last : recounting?.revision)?.report
+        let placed =
+            isSeries
+            ? [] : recounting?.revisions ?? law.current.placed.revisions(form: question.form, period: last.text)
+        let filed = placed.last?.report
         let found =
             isSeries
             ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, filed, since: reports[1], language)

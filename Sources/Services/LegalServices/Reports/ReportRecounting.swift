@@ -22,8 +22,8 @@ struct ReportRecounting {
     private let question: ReportQuestion
     /// Greatest number of listed cards.
     private let limit: Int
-    /// Filing whose figures were counted at the position; nil if there is none.
-    let revision: FiledReports.Revision?
+    /// Filings whose figures were counted up to the position. A sheet must not name a later act beside these figures.
+    let revisions: [FiledReports.Revision]
 
     /// - Parameter text: a position, or `ReportRecount.filed`.
     init(_ question: ReportQuestion, at text: String, limit: Int, filed: FiledReports) throws(NodeError) {
@@ -60,7 +60,7 @@ struct ReportRecounting {
         }
         self.question = question
         self.limit = limit
-        revision = revisions.last { [position] in $0.report.position == position }
+        self.revisions = revisions.filter { [position] in $0.report.position <= position }
     }
 
     /// Answers plans at the position.
@@ -82,7 +82,7 @@ struct ReportRecounting {
         var difference = ReportRecount(
             presentPosition: found.presentPosition.index.number, changes: changes(in: form, found),
             cards: found.cards.map(ReportRecount.Card.init), totalCards: UInt64(found.totalCards))
-        difference.revision = revision.map { UInt64($0.number) }
+        difference.revision = revisions.last { $0.report.position == position }.map { UInt64($0.number) }
         difference.destructions = UInt64(found.destructions)
         return (found.position, found.answers, difference)
     }
