@@ -9,15 +9,18 @@ from nodes import TODAY
 COMPARE = 'form[action$="/conflicts/compare"] button'
 
 
-def namesakes(stage: Stage, surname: str, iin: str) -> None:
-    """Registers a suspect, and a search for a man without a number who has his surname and birth date."""
-    known = {"surname": surname, "name": "Ерлан", "identity_kind": "EST", "sex": "M", "citizenship": "KZ",
-             "birth_date": "1985-07-07", "birth_place": {"country": "KZ"}}
+def namesakes(stage: Stage, name: str, iin: str) -> None:
+    """Registers a suspect, and a search for a man without a number who has his name and birth date."""
+    surname, first = name.split()
+    known = {"surname": surname, "name": first, "identity_kind": "EST", "sex": "M", "citizenship": "KZ",
+             "birth_date": f"19{iin[:2]}-{iin[2:4]}-{iin[4:6]}", "birth_place": {"country": "KZ"}}
     cards = [("CR-2", known | {"patronymic": "Серікұлы", "iin": iin}),
              ("WN-1", known | {"patronymic": "Болатұлы", "no_iin_reason": "UNKNOWN"})]
-    documents = [stage.example(kind) | {"doc_id": f"{kind}-{iin}", "person": who, "case_no": f"2639{place}0{iin[3:]}"}
+    documents = [stage.example(kind) | {"doc_id": f"namesake-{iin[:2]}-{place}", "person": who,
+                                        "case_no": f"26390003108{iin[:3]}{place}"}
                  for place, (kind, who) in enumerate(cards)]
-    stage.territory.register("".join(json.dumps(one) + "\n" for one in documents))
+    outcome = stage.territory.register("".join(json.dumps(one) + "\n" for one in documents))
+    assert not outcome["rejected"], f"the cards are refused: {outcome}"
     stage.wait_for_centre()
 
 
@@ -27,14 +30,14 @@ def two_supervisors(stage: Stage) -> None:
         stage.become(officer)
 
 
-def ask_link(stage: Stage, surname: str, iin: str) -> str:
+def ask_link(stage: Stage, name: str, iin: str) -> str:
     """Lets the second supervisor ask to link two namesakes. Returns the number of the request."""
-    namesakes(stage, surname, iin)
+    namesakes(stage, name, iin)
     two_supervisors(stage)
     window = stage.window()
     window.open(stage.address("persons"))
-    for name, text in {"iin": iin, "basis": "75-1/2026", "purpose": "тексеру"}.items():
-        window.type(f"#f-{name}", text)
+    for field, text in {"iin": iin, "basis": "75-1/2026", "purpose": "тексеру"}.items():
+        window.type(f"#f-{field}", text)
     window.press("main .bar button")
     window.press(COMPARE)
     window.one('input[value="link"]').click()

@@ -4,12 +4,12 @@ from browser.consent import COMPARE, namesakes, two_supervisors
 from browser.places import ask
 from browser.stage import Stage
 
-SURNAME, IIN = "Тоқтамысов", "850707306128"
+NAME, IIN = "Тоқтамысов Дархан", "790411305117"
 
 
 def scenario(stage: Stage) -> None:
     """From their desks, two supervisors see the same two persons side by side, and decide that they are one."""
-    namesakes(stage, SURNAME, IIN)
+    namesakes(stage, NAME, IIN)
     two_supervisors(stage)
 
     with stage.job("supervisor", clicks=4) as window:

@@ -4,15 +4,15 @@ from browser.consent import namesakes
 from browser.places import ask
 from browser.stage import Stage
 
-SURNAME, IIN = "Жарылқасынов", "850707307136"
+SURNAME, NAME, IIN = "Жарылқасынов", "Мейірбек", "910923305118"
 
 
 def scenario(stage: Stage) -> None:
     """From the desk, a duty officer reads in the heading whether a man is wanted, and asks about the next one."""
-    namesakes(stage, SURNAME, IIN)
+    namesakes(stage, f"{SURNAME} {NAME}", IIN)
     with stage.job("requester", clicks=2) as window:
         window.press('main .acts a[href$="/persons"]')
-        ask(surname=SURNAME, name="Ерлан", patronymic="Болатұлы", birth="07.07.1985")(stage, window)
+        ask(surname=SURNAME, name=NAME, patronymic="Болатұлы", birth="23.09.1991")(stage, window)
         assert window.title.startswith("ІЗДЕУДЕ"), f"the heading is «{window.title}»"
         assert SURNAME not in window.driver.title, "the history of the browser has the name"
     # The reasons of the first question stay.

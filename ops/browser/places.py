@@ -151,7 +151,7 @@ def all_places(stage):
     """Returns every page of the site, with data on it."""
     act, refused = map(quoted, stage.file_acts())
     disputed = quoted(stage.disagree())
-    link, edition = ask_link(stage, "Мұқанәлиев", "850707308144"), ask_edition(stage)
+    link, edition = ask_link(stage, "Мұқанәлиев Ғабит", "660130305113"), ask_edition(stage)
     first, second = [one["provisional"] for one in stage.records("CR-1")][:2]
     month = stage.month
     return [
