@@ -81,7 +81,9 @@ struct ReleaseRightTests {
         for period in ["2026-Q2", "2026-Q3"] {
             var cards = try Self.cards()
             let act = Decision.Act(number: "41", date: Self.today, basis: "Order 25", officer: "officer")
-            let report = FiledReport(form: "1-M", period: period, note: "", position: 1, figures: [])
+            let report = FiledReport(
+                form: "1-M", period: period, note: "", position: 1,
+                figures: [.init(indicator: "1M.01", territory: "KZ", value: 7)])
             cards.placedReports.apply(Decision(act: act, matter: .reportPlaced(report)))
             let request = try cards.addExample("RQ-1", on: Self.today, edits)
             try Self.decide(&cards, on: request, [("outcome", "ANSWERED")])

@@ -42,7 +42,9 @@ struct StepDocumentTests {
         for isFiled in [false, true] {
             var cards = ProceedingCards(catalogue)
             if isFiled {
-                let report = FiledReport(form: "1-M", period: "2026-Q3", note: "", position: 1, figures: [])
+                let report = FiledReport(
+                    form: "1-M", period: "2026-Q3", note: "", position: 1,
+                    figures: [.init(indicator: "1M.01", territory: "KZ", value: 7)])
                 let act = Decision.Act(number: "41", date: Self.today, basis: "Order 25", officer: "a")
                 cards.placedReports.apply(Decision(act: act, matter: .reportPlaced(report)))
             }

@@ -16,6 +16,7 @@ extension ProcessTests {
             ("KZ-75", "2025-05-07", ["188 1", "293 2"], 1), ("KZ-75", "2025-03-06", ["296 1"], 1),
             // No act covers October.
             ("KZ-75", "2025-10-06", ["188 1"], 2),
+            // The territory has joined later, so its periods without a card are unknown.
             ("KZ-62", "2025-07-01", ["188 1"], 1),
         ]
 
@@ -26,19 +27,19 @@ extension ProcessTests {
         /// Question, page, beginning of the row, and its numbers. Rows of regions and offences have January to
         /// September of 2025 and of 2024, the change, the rate, and the year 2024.
         private static let questions: [(String, String, String, String)] = [
-            ("thefts in Almaty beside last year", "en/1-M/regions/KZ-75", "Theft", "10 8 +25.0 0.5 12"),
-            ("the same in Russian", "ru/1-M/regions/KZ-75", "Кража", "10 8 +25,0 0,5 12"),
-            ("the same in Kazakh", "kk/1-M/regions/KZ-75", "Ұрлық", "10 8 +25,0 0,5 12"),
-            ("has fraud fallen", "en/1-M/regions/KZ-75", "Fraud", "2 4 −50.0 0.1 4"),
-            ("a murder with a theft is a murder", "en/1-M/regions/KZ-75", "Murder", "1 0 – 0.0 1"),
-            ("grave hooliganism with a theft", "en/1-M/regions/KZ-75", "Hooliganism", "1 0 – 0.0 0"),
-            ("all offences in Almaty", "en/1-M/regions/KZ-75", "All offences", "15 12 +25.0 0.7 17"),
-            ("a region with one case", "en/1-M/regions/KZ-62", "Theft", "1 0 – 0.5 0"),
-            ("its total", "ru/1-M/regions/KZ-62", "Всего", "1 0 – 0,5 0"),
+            ("thefts in Almaty beside last year", "en/1-M/regions/KZ-75", "Theft", "10 8 +25.0 0.46 12"),
+            ("the same in Russian", "ru/1-M/regions/KZ-75", "Кража", "10 8 +25,0 0,46 12"),
+            ("the same in Kazakh", "kk/1-M/regions/KZ-75", "Ұрлық", "10 8 +25,0 0,46 12"),
+            ("has fraud fallen", "en/1-M/regions/KZ-75", "Fraud", "2 4 −50.0 0.09 4"),
+            ("a murder with a theft is a murder", "en/1-M/regions/KZ-75", "Murder", "1 0 – 0.05 1"),
+            ("grave hooliganism with a theft", "en/1-M/regions/KZ-75", "Hooliganism", "1 0 – 0.05 0"),
+            ("all offences in Almaty", "en/1-M/regions/KZ-75", "All offences", "15 12 +25.0 0.69 17"),
+            ("a region with one case", "en/1-M/regions/KZ-62", "Theft", "1 – – – –"),
+            ("its total", "ru/1-M/regions/KZ-62", "Всего", "1 – – – –"),
             ("thefts in the country, on the first page", "en/index", "Theft", "11 8 +37.5 – 12"),
             ("all offences in the country", "ru/index", "Всего", "16 12 +33,3 – 17"),
-            ("where thefts happen", "en/1-M/offences/CC-188", "Ulytau Region", "1 0 – 0.5 0"),
-            ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 0 – 0.0 0"),
+            ("where thefts happen", "en/1-M/offences/CC-188", "Ulytau Region", "1 – – – –"),
+            ("murders in a region without any", "en/1-M/offences/CC-99", "Ulytau Region", "0 – – – –"),
             ("a region without data has no zero", "en/1-M/offences/CC-99", "Astana", "– – – – –"),
             ("the year 2024 in Almaty", "en/1-M/2024", "Almaty", "17 17 0"),
             ("nine months of 2024", "en/1-M/2024-9M", "The whole country", "12 12 –"),
@@ -61,7 +62,8 @@ extension ProcessTests {
             let folder = cluster.folder.path("site")
             _ = try centre.done(["product", "build", "--form", "1-M", "--form", "1-AD", "--to", folder])
             for (question, page, name, numbers) in Self.questions {
-                #expect(try Self.row(name, on: "\(folder)/\(page).html") == numbers, "\(question)")
+                let found = try Self.row(name, on: "\(folder)/\(page).html")
+                #expect(found == numbers, "\(question)")
             }
             let table = String(decoding: try TestFile.bytes(folder + "/en/1-AD/2025-Q3.csv"), as: UTF8.self)
             #expect(table.contains(",MONEY,KZ-75,,,259500.00\r\n") && table.contains(",MONEY,KZ-62,,,\r\n"))
@@ -100,7 +102,10 @@ extension ProcessTests {
                     try desk.seat.done(["sender", "list"]).output.contains(sender)
                 }
                 let result = try desk.seat.run(
-                    ["register", "--file", "-", "--rejects", cluster.folder.path(territory + ".rejects")],
+                    [
+                        "register", "--kind", "auto", "--file", "-", "--rejects",
+                        cluster.folder.path(territory + ".rejects"),
+                    ],
                     input: cards(of: territory, fines: fines, from: sender, desk))
                 #expect(result.status == 0, "\(result)")
                 try desk.seat.waitForEmptyBacklog()

@@ -14,7 +14,7 @@ extension FormView {
         let licence = visit(Labels(en: "Licence", kk: "Лицензия", ru: "Лицензия"))
         let link: HTML = "<a href=\"\(terms.licence)\">\(terms.licence)</a>"
         return """
-            <section class="panel"><h2>\(title)</h2>\("<p>\(nextPeriod)</p>", if: nextDue != nil)\
+            <section class="panel after-table"><h2>\(title)</h2>\("<p>\(nextPeriod)</p>", if: nextDue != nil)\
             \("<p>\(contact): \(terms.contact)</p>", if: !terms.contact.isEmpty)\
             \("<p>\(licence): \(link)</p>", if: !terms.licence.isEmpty)</section>
             """

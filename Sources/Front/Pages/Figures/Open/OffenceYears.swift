@@ -166,7 +166,7 @@ struct OffenceYears: Sendable {
         guard people > 0, !known.contains(nil), current.isComplete(in: territory),
             let count = current.count(article, in: territory)
         else { return nil }
-        return Amount(Int64(clamping: (Int128(count) * 2_000_000 + people) / (2 * people)), scale: 1)
+        return Amount(Int64(clamping: (Int128(count) * 20_000_000 + people) / (2 * people)), scale: 2)
     }
 
     /// Day of the numbers of inhabitants; nil if the edition has none.

@@ -30,6 +30,7 @@ extension FormFigures {
         open.report.sections = []
         open.report.position = 0
         open.report.moment = ""
+        open.report.openQuestions = nil
         // The figures equal the filed ones, and the note of the act says if records were unread then.
         open.report.unreadRecords = nil
         // Breakdowns without a list of codes have texts that clerks have typed.

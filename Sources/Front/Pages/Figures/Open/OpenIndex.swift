@@ -33,10 +33,9 @@ struct OpenIndex {
         let folder = years.form.key + "/"
         return """
             <div class="head"><h1>\(visit(Self.question))</h1>\
-            <p>\(pages.figureName), \(visit(years.current.name)).</p></div>\
+            <p>\(pages.figureName), \(visit(years.current.name)).</p></div>\(pages.gap(OffenceYears.nation))\
             <nav class="panel" aria-label="\(visit(Self.question))">\(pages.regionLinks(from: folder))</nav>\
-            \(pages.table(of: OffenceYears.nation, from: folder, most: Self.mostFrequent))\
-            \(pages.gap(OffenceYears.nation))
+            \(pages.table(of: OffenceYears.nation, from: folder, most: Self.mostFrequent))
             """
     }
 
