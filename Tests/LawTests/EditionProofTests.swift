@@ -157,6 +157,11 @@ import Testing
         #expect(try source.load().form("1-M")?.defect == nil, "the form is counted all the same")
     }
 
+    @Test mutating func theSumsOfAnEarlierReleaseAreNoDefect() throws {
+        try change("forms.json", #""key":"12","#, to: #""key":"12","sums":[["F12.01","=","F12.02.14","*"]],"#)
+        #expect(defects.isEmpty)
+    }
+
     @Test mutating func aRuleWithoutItsKazakhTextIsRefused() throws {
         try change("rules.json", "\"message\":[\"", to: "\"message\":[\"x\",\"\",\"")
         #expect(defects.contains { $0.file == "rules.json" && $0.place.hasPrefix("line ") })

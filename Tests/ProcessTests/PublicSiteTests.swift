@@ -130,7 +130,8 @@ extension ProcessTests {
                     return Array(try JSONSerialization.data(withJSONObject: card)) + [10]
                 }
             }
-            let offence = try desk.card("CR-1", without: ["settlement", "severity"])
+            let offence = try desk.card(
+                "CR-1", ["settlement": territory == "KZ-75" ? 1_526_384 : 1_516_589], without: ["severity"])
             let own = try offences.filter { $0.territory == territory }.flatMap { _, day, articles, number in
                 let cited = articles.map { $0.split(separator: " ") }.map {
                     ["code": "CC-\($0[0])", "part": "\($0[1])"]

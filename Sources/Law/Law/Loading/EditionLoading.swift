@@ -228,15 +228,14 @@ struct EditionLoader {
     private func regions() throws(CatalogueDefect) -> [Region] {
         var regions: [Region] = []
         let file = try root("regions.json")
+        // Earlier releases accept an edition whatever the population is, so a defect in it refuses nothing.
+        let day = try? file.day("population_on")
         for cell in try file.elements("regions") {
             regions.append(
                 Region(
                     code: try cell.text("code"), labels: try cell.labels("labels"), centre: try cell.text("centre"),
                     from: try cell.day("from")))
-            // Earlier releases accept an edition whatever these members contain, so a defect refuses nothing.
-            if let count = try? cell.member("population")?.integer(), count > 0,
-                let day = try? file.day("population_on")
-            {
+            if let count = try? cell.member("population")?.integer(), count > 0, let day {
                 regions[regions.count - 1].population = Region.Population(count: count, day: day)
             }
         }

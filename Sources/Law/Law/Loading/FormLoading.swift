@@ -53,6 +53,8 @@ struct FormLoader {
             indicators: indicators, balances: balances,
             lacks: try cell.member("lacks").map { cell throws(CatalogueDefect) in try cell.labels() })
         form.defect = defect
+        // Editions of earlier releases have this member, so it must not count as unknown. It has no effect.
+        _ = cell.member("sums")
         do throws(CatalogueDefect) {
             form.orderCode = try cell.member("order_code")?.text()
             form.restrictingLaw = try cell.member("restricted_by")?.text()
