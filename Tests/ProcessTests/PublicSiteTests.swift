@@ -71,15 +71,17 @@ extension ProcessTests {
             // The site has no page of these nine months, so the letter has the figures, and no address.
             let asked = [
                 "requester": "PRIVATE", "indicator": "Зарегистрировано уголовных правонарушений",
-                "asked_period": "9 месяцев 2025", "cut": "по статьям",
+                "asked_period": "9 месяцев 2025", "cut": "по статьям", "region": "KZ-75",
             ]
-            let request = try desk.open("RQ-1", asked)
+            let request = try desk.open("RQ-1", asked, without: ["settlement"])
             try desk.done(request, "outcome=ANSWERED")
             try untilTrue("the answer is released") { try desk.answer(request).status == 0 }
             let letter = try desk.answer(request).output
             #expect(letter.contains("Ulytau Region: 1 (theft: 1)") && letter.contains("theft: 10;"), "\(letter)")
             #expect(!letter.contains("http"), "\(letter)")
-            let placed = try desk.open("RQ-1", ["indicator": "1M.01", "asked_period": "2024 год"], without: ["cut"])
+            let placed = try desk.open(
+                "RQ-1", ["indicator": "1M.01", "asked_period": "2024 год", "region": "KZ-75"],
+                without: ["cut", "settlement"])
             try untilTrue("the territory knows the act") { try desk.show(placed)["grounds"].list.count == 1 }
             try desk.done(placed, "outcome=REFERRED", "reasons=SR-03")
             #expect(try desk.letter(placed, "en").contains("(1-M, 2024)"))
