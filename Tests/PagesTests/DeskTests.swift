@@ -34,7 +34,7 @@ struct DeskTests {
     @Test func everyOfficerCanOpenThePagesOfTheOwnWork() throws {
         for role in OfficerRole.allCases {
             for work in DeskAnswer.Work.allCases where work.isWork(of: role) {
-                let path = work.path.split(separator: "?").map(String.init)[0]
+                let path = work.path.prefix { $0 != "?" }
                 let page = try #require(PageMatch.find(path.split(separator: "/").map(String.init))?.page, "\(path)")
                 #expect(page.missingRight(of: role) == nil, "\(role) \(work)")
             }

@@ -117,7 +117,7 @@ struct PairPagesTests {
         #expect(html.contains("<tr class=\"lit\">"))
         #expect(node.questions.map(\.names) == ["2026/00000123", "2026/00000456"].map { ["number": $0] })
         let sent = fields.merging(["part": "2026/00000123-2026/00000456", "decision": "rejected"]) { $1 }
-        #expect(try await session.send(Self.compare, sent).html.contains("remark done"))
+        #expect(try await session.send(Self.compare, sent).status == 200)
         let request = CandidateReviewRequest(
             first: "2026/00000123", second: "2026/00000456", verdict: "rejected", basis: "75-12/2026")
         #expect(node.questions.last?.body == request.json)

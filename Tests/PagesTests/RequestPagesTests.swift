@@ -116,7 +116,7 @@ struct RequestPagesTests {
         let expected: [(Contract.Operation, [String])] = [
             (.decidePersons, ["They are one person", "Ахметов Ержан", "N17", "N256", "the open search holds"]),
             (.enactEdition, ["storage_terms.json › terms › CR-4 › years", ">75<", ">5<"]),
-            (.takeStep, ["263900031000017", "shredded", "31.01.2026"]),
+            (.takeStep, ["263900031000017", "Shredded", "31.01.2026"]),
         ]
         for (operation, texts) in expected {
             let session = session(ApprovalAnswer(operation, try Self.request(of: operation), role: .supervisor))

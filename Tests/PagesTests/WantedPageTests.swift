@@ -42,13 +42,13 @@ struct WantedPageTests {
         person.accounts = []
         person.perhaps = [.init(subject: "204", facts: ComparedFacts(same: ["surname"]), accounts: [Self.search])]
         let html = try await Self.page(PersonFindAnswer(freshness: [], subjects: [person]), .en, "perhaps-wanted")
-        #expect(html.contains("PERHAPS WANTED</h2><ul><li>Бөкенов Досым</li><li>The card has no IIN"))
+        #expect(html.contains("PERHAPS WANTED</h1><ul><li>Бөкенов Досым</li><li>The card has no IIN"))
         #expect(html.contains("/en/accounts/3/2026/00000052"))
     }
 
     @Test func anIncompleteAnswerDoesNotSayThatNobodyWasFound() async throws {
         var answer = PersonFindAnswer(freshness: [], subjects: [])
-        #expect(try await Self.page(answer, .en, "nobody").contains("No open search</h2>"))
+        #expect(try await Self.page(answer, .en, "nobody").contains("No open search</h1>"))
         answer.unreadRecords = 2
         let html = try await Self.page(answer, .en, "unread")
         #expect(html.contains("NOT KNOWN WHETHER WANTED") && !html.contains("No person or organisation was found"))
