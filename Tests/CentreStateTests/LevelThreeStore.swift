@@ -20,7 +20,9 @@ extension CentreFixture {
                 DELETE FROM subject WHERE number IN (\(others));
                 """
         }
-        try reopen(withoutIndex: true) { try damage(joining + Self.rewinding) }
+        let past = try rows("SELECT name FROM sqlite_schema WHERE type = 'table' AND name GLOB 'past_*'")
+        let dropping = past.map { "DROP TABLE \($0[0]);" }.joined()
+        try reopen(withoutIndex: true) { try damage(joining + dropping + Self.rewinding) }
     }
 
     private static let rewinding = """
@@ -32,7 +34,7 @@ extension CentreFixture {
         DELETE FROM late_card; DELETE FROM restricted_person;
         UPDATE subject SET person = NULL, core = NULL, matter = NULL, death = NULL;
         UPDATE link SET event = NULL;
-        DELETE FROM counter WHERE name = 'persons';
+        DELETE FROM counter WHERE name IN ('persons', 'oldest position');
         DELETE FROM level; INSERT INTO level VALUES(3, 'esep 3.0.0', 0);
         """
 }
