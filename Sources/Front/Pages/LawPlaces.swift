@@ -17,6 +17,12 @@ enum LawPlaces {
                 kk: "№ \(words[1]) бұйрық, тармақтар: \(paragraphs)",
                 ru: "Приказ № \(words[1]), пункты \(paragraphs)")
         }
+        if words.count > 2, words[0] == "Criminal", words[1] == "Code" {
+            let list = words[2...].joined(separator: " ")
+            return Labels(
+                en: "Criminal Code, Art. \(list)", kk: "Қылмыстық кодекс, баптар: \(list)",
+                ru: "Уголовный кодекс, ст. \(list)")
+        }
         if words.count > 3, words[0] == "Law", words[2] == "Art." { return articles(words[3...], ofLaw: words[1]) }
         guard words.count > 1, words[0] == "L" else { return Labels(en: written, kk: written, ru: written) }
         // Without its number, it is the law on legal statistics.

@@ -53,7 +53,7 @@ struct ClusterTerritory: Page {
 
     private func text(_ cap: LineCapAnswer, _ visit: Visit) -> String {
         var parts: [String] = []
-        if let bytes = cap.bytesPerSecond { parts.append(visit.number(Int(clamping: bytes)) + " B/s") }
+        if let bytes = cap.bytesPerSecond { parts.append(visit.number(Int(clamping: bytes)) + " " + visit(Self.rate)) }
         if let from = cap.from, let to = cap.to { parts.append("\(from)–\(to)") }
         return (parts + [visit(cap.isOpen ? Self.open : Self.closed)]).joined(separator: ", ")
     }
@@ -64,6 +64,7 @@ struct ClusterTerritory: Page {
     private static let received = Labels(
         en: "Entries at the centre", kk: "Орталыққа жеткен жазбалар", ru: "Записей в центре")
     private static let cap = Labels(en: "Limit of the line", kk: "Желі шегі", ru: "Ограничение линии")
+    private static let rate = Labels(en: "B/s", kk: "байт/с", ru: "байт/с")
     private static let open = Labels(
         en: "data is sent now", kk: "дерек қазір жіберіледі", ru: "данные сейчас передаются")
     private static let closed = Labels(

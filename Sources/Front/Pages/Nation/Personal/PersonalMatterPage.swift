@@ -44,8 +44,10 @@ struct PersonalMatterPage: Page {
             .showPersonal, names: ["matter": visit.name("matter")])
         let title = "\(visit(PersonalWords.matter)) № \(matter.matter)"
         let back: HTML = "<a href=\"\(visit.link("personal"))\">← \(visit(PersonalWords.name))</a>"
+        let state = PersonalWords.state(of: matter, visit).prefix { $0 != "." || matter.state != "destroyed" }
+        let late = PersonalWords.isLate(matter, visit) ? ". " + visit(Self.late) : ""
         let content: HTML = """
-            \(LookText.head(title, back))<div class="wide answered">\(above)\(facts(matter, visit))\
+            \(LookText.head(title + ": " + state + late, back))<div class="wide answered">\(above)\(facts(matter, visit))\
             \(holders(matter, visit))\(acts(on: matter, form))</div>
             """
         return .page(title: title, content, status: status)
@@ -149,6 +151,8 @@ struct PersonalMatterPage: Page {
                 ru: "После этого данные можно уничтожить до последнего дня запрета.")),
     ]
 
+    private static let late = Labels(
+        en: "The decision is overdue", kk: "Шешім мерзімі өтіп кетті", ru: "Решение просрочено")
     private static let holdersName = Labels(
         en: "Nodes that held the data", kk: "Деректер болған тораптар", ru: "Узлы, где были данные")
     private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")
