@@ -44,10 +44,12 @@ struct PersonalMatterPage: Page {
             .showPersonal, names: ["matter": visit.name("matter")])
         let title = "\(visit(PersonalWords.matter)) № \(matter.matter)"
         let back: HTML = "<a href=\"\(visit.link("personal"))\">← \(visit(PersonalWords.name))</a>"
+        // Remarks about a destruction follow its first sentence. They stay out of the heading.
         let state = PersonalWords.state(of: matter, visit).prefix { $0 != "." || matter.state != "destroyed" }
         let late = PersonalWords.isLate(matter, visit) ? ". " + visit(Self.late) : ""
+        let head = LookText.head(title + ": " + state + late, back)
         let content: HTML = """
-            \(LookText.head(title + ": " + state + late, back))<div class="wide answered">\(above)\(facts(matter, visit))\
+            \(head)<div class="wide answered">\(above)\(facts(matter, visit))\
             \(holders(matter, visit))\(acts(on: matter, form))</div>
             """
         return .page(title: title, content, status: status)
