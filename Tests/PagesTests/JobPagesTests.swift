@@ -208,7 +208,7 @@ struct JobPagesTests {
     @Test func aClaimLeadsToItsAnswerSheetWithIINAndReasonsAndInNoAddress() async throws {
         let officer = try Self.claimant()
         let visit = officer.visit("proceedings/" + Self.claim, ["number": Self.claim])
-        #expect(try await officer.text(ProceedingPage(), visit).contains("href=\"/en/disclose?for="))
+        #expect(try await !officer.text(ProceedingPage(), visit).contains("/en/disclose"))
         try await officer.giveReasons(at: visit, to: ProceedingPage())
         let page = try await officer.text(ProceedingPage(), visit)
         let form = try #require(page.split(separator: "<form").first { $0.contains("action=\"/en/disclose\"") })

@@ -172,6 +172,7 @@ extension Proceeding {
     fileprivate var withoutTexts: Proceeding {
         var bare = self
         (bare.labels, bare.law, bare.letters, bare.addressee, bare.site) = (.empty, "", [], nil, nil)
+        bare.headings = []
         bare.overseers?.addressee = .empty
         for place in states.indices { bare.states[place].labels = .empty }
         for step in steps.indices {

@@ -118,7 +118,9 @@ extension CardForm {
         let search = CodeSearch(list: list, day: visit.today)
         let read = typed.isEmpty ? nil : search.code(for: typed)
         let found = typed.isEmpty || read != nil ? [] : search.codes(for: typed)
-        let input: HTML = "<input \(control.attributes) class=\"w-s\" value=\"\(search.shown(typed))\""
+        // People type a name where they know no number.
+        let width = search.isNumbered ? "w-s" : "w-m"
+        let input: HTML = "<input \(control.attributes) class=\"\(width)\" value=\"\(search.shown(typed))\""
         let rest: HTML = " list=\"list-\(list.name)\" autocomplete=\"off\">"
         let meaning = read.map { visit($0.labels).capitalizedFirst } ?? ""
         let output: HTML = "<output>\(meaning)</output>"

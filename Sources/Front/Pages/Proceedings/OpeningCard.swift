@@ -55,6 +55,9 @@ struct OpeningCard {
         return record
     }
 
+    /// True while the officer has not said why the card is needed.
+    var isWithheld: Bool { if case .question = content { true } else { false } }
+
     /// IIN of the person whom the card names; nil if the card has none, or is not shown.
     var iin: String? {
         guard case .values(let record) = content,

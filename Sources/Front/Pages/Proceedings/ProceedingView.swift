@@ -19,7 +19,9 @@ struct ProceedingView {
     func reply() -> PageReply {
         let title = line.name.capitalizedFirst
         let head = ProceedingHeading(found: found, visit: visit, request: request).html
-        let content: HTML = "\(notice)\(state)\(fork)\(grounds)\(history)\(steps)\(card.html)"
+        // The form for the reasons comes first, because nobody decides on a card unseen.
+        let (first, last): (HTML, HTML) = card.isWithheld ? (card.html, .empty) : (.empty, card.html)
+        let content: HTML = "\(notice)\(state)\(fork)\(first)\(grounds)\(history)\(steps)\(last)"
         return .page(
             title: title, "\(head)<div class=\"wide answered\">\(content)</div>")
     }

@@ -81,6 +81,7 @@ struct ForeseenPapers {
         let isUntouched = !found.steps.contains { $0.standing == "counted" }
         let context = ConditionContext(edition: edition, received: visit.today)
         for step in proceeding.steps where (step.reference == nil) == isUntouched {
+            var letters = proceeding.letters.filter { $0.kind == step.kind }
             switch step.result {
             case .state(let code):
                 guard code == found.line.state else { continue }
@@ -90,8 +91,16 @@ struct ForeseenPapers {
                 let values = Values([FieldValue(field: field, value: .text(found.line.state))])
                 guard step.condition.holds(over: values, in: context) else { continue }
                 hasAnswer = hasAnswer || step.answer?.condition.holds(over: values, in: context) == true
+                // Paragraphs that depend on other fields alone only add to the letter about a state.
+                let ofStates = letters.filter { $0.condition.fields.contains(field) || $0.condition == .always }
+                if !ofStates.isEmpty {
+                    letters = ofStates.filter { letter in
+                        letter.condition.fields.contains { $0 != field }
+                            || letter.condition.holds(over: values, in: context)
+                    }
+                }
             }
-            hasLetter = hasLetter || proceeding.letters.contains { $0.kind == step.kind }
+            hasLetter = hasLetter || !letters.isEmpty
         }
     }
 }
