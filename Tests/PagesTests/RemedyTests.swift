@@ -50,8 +50,8 @@ struct RemedyTests {
 
     /// Expects no path of a field, no code of a card and no code of a list in a text for people.
     private static func expectPlain(_ text: String, _ language: Language, _ edition: Edition, _ place: String) {
-        // Typed values stand between these marks.
-        let own = text.replacing(/«[^»]*»|&[a-z#0-9]+;/, with: "")
+        // Typed values stand between « and ». Forms have official codes, such as 1-OL.
+        let own = text.replacing(/«[^»]*»|&[a-z#0-9]+;|form \d-[A-Z]+/, with: "")
         #expect(isForPeople(own), "\(place): \(text)")
         for word in own.matches(of: /[A-Za-z][A-Za-z0-9.-]*[A-Za-z0-9]/).map({ String($0.output) }) {
             let isEnglish = language == .en && word.contains(where: \.isLowercase) && !word.contains(".")

@@ -187,7 +187,10 @@ import Wire
         var naming = Fixture.draft(1)
         (naming.kind, naming.edition) = ("CR-2", edition.from)
         naming.writes = [Write(field: field, place: 0, value: try number(2, of: 4, seat: 1, in: first.store))]
-        _ = try first.submit([naming, Self.correction(2, of: 1, replacing: Self.at(4, 3))])
+        _ = try first.submit([naming])
+        var correction = Self.correction(2, of: 1, replacing: Self.at(4, 3))
+        (correction.kind, correction.edition) = (naming.kind, naming.edition)
+        _ = try first.submit([correction])
         try first.store.close()
 
         var second = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 1)])

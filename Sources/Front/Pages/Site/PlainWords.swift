@@ -89,7 +89,11 @@ struct PlainWords {
     ///
     /// - Parameter rest: text after the word. Loses the name in brackets that can follow a code.
     private func name(of word: String, before rest: inout Substring) -> Piece {
-        if let kind = edition.kind(word) { return Piece(text: Self.quoted(kind.labels[language].capitalizedFirst)) }
+        if let kind = edition.kind(word) {
+            // The name of the empty form, under which an officer finds the card.
+            let name = edition.presentation.of(kind).name ?? kind.labels
+            return Piece(text: Self.quoted(name[language].capitalizedFirst))
+        }
         if word.contains(where: \.isUppercase) { return Piece(text: code(word, before: &rest) ?? word) }
         // An English word, such as "region", can be a path by chance.
         guard language != .en || word.contains("_") || word.contains(".") || word == OfficerRole.dpo.rawValue else {
