@@ -129,7 +129,7 @@ struct ClerkPagesTests {
         let page = try await content(RecordPaperPage(), visit)
         #expect(page.contains("<article class=\"panel letter\" lang=\"\(language.rawValue)\">"))
         #expect(page.contains("&lt;b&gt;17&lt;/b&gt;"))
-        #expect(page.contains(": 2. \(RecordSheet.differ[language]) 2; 3"), "a disputed value is not signed unseen")
+        #expect(page.contains(">2. \(RecordSheet.differ[language]) 2; 3"), "a disputed value is not signed unseen")
         #expect(page.contains("<div class=\"signature\"><h3>\(OfficialPaper.signature[language])</h3>"))
         #expect(page.ranges(of: "class=\"room\"").count == 3, "room for name, signature and date, but no addressee")
         #expect(desk.node.checking.questions.allSatisfy { $0.query["purpose"]?.isEmpty == false })

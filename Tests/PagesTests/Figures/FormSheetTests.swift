@@ -50,7 +50,10 @@ struct FormSheetTests {
         let visit = node.visit(language, names: ["form": "1-M", "period": "2026-11"], query: ["file": "xlsx"])
         #expect(try await FormSheetPage().show(visit) == .workbook(name: "1-M_2026-11.xlsx", sheet.workbook))
         let texts = try tabs(sheet).flatMap { [$0.name] + $0.rows.flatMap(\.texts) }
-        #expect(texts.count > 1_000 && texts.filter { $0.contains(/[a-z]{3}/) } == [])
+        // The gazetteer has only Latin names for a few settlements.
+        let places = Set(node.edition.settlements.map { $0.labels[language] })
+        #expect(texts.count > 1_000)
+        #expect(Set(texts).subtracting(places).filter { $0.contains(/[a-z]{3}/) } == [])
     }
 
     @Test mutating func territoriesAndArticlesFollowTheSignatureWithTheYearBefore() async throws {
