@@ -446,6 +446,12 @@ static const unsigned char o_4_inspection[] = {
 static const unsigned char o_4_ra_2[] = {
 #embed "Released/4/RA-2.json"
 };
+static const unsigned char o_4_request[] = {
+#embed "Released/4/REQUEST.json"
+};
+static const unsigned char o_4_regions[] = {
+#embed "Released/4/regions.json"
+};
 static const unsigned char o_4_envelope[] = {
 #embed "Released/4/envelope.json"
 };
@@ -467,6 +473,8 @@ static const struct esep_law_file released[] = {
     {"4", "AD-1.json", o_4_ad_1, sizeof o_4_ad_1},
     {"4", "INSPECTION.json", o_4_inspection, sizeof o_4_inspection},
     {"4", "RA-2.json", o_4_ra_2, sizeof o_4_ra_2},
+    {"4", "REQUEST.json", o_4_request, sizeof o_4_request},
+    {"4", "regions.json", o_4_regions, sizeof o_4_regions},
     {"4", "envelope.json", o_4_envelope, sizeof o_4_envelope},
     {"4", "forms.json", o_4_forms, sizeof o_4_forms},
     {"4", "presentation.json", o_account_types, 0},
