@@ -24,9 +24,22 @@ struct HeadingTests {
         found.line.until = nil
         #expect(text() == "Filed")
         found.isClosed = true
+        #expect(text() == "Filed", "a permission that can still be taken away has not ended")
+        found.next = []
         #expect(text() == "Filed. The proceeding has ended")
         found.heading = HeadingAnswer(code: "CANCELLED", name: "cancelled", since: "2026-12-01", isValid: false)
         #expect(text() == "Cancelled (01.12.2026)")
+    }
+
+    @Test func aLetterIsOfferedOnlyAfterAStepThatHasOne() throws {
+        var found = try ProceedingDesk.filed(.en)
+        let visit = try Visit.ofOperator(.en, "proceedings")
+        (found.line.proceeding, found.line.kind) = ("TRANSFER", "XB-1")
+        found.steps = [.init(number: "1", state: "ALLOWED", stateName: "", day: "2026-12-01", standing: "counted")]
+        for (state, hasLetter) in [("ALLOWED", true), ("SENT", false)] {
+            found.line.state = state
+            #expect(ForeseenPapers(found, visit).hasLetter == hasLetter, "\(state)")
+        }
     }
 
     @Test func aRecordIsCancelledOrWaits() throws {

@@ -36,6 +36,15 @@ struct ProceedingPagesTests {
         }
     }
 
+    @Test func linksLeadToAProceedingThatIsNoLongerListed() async throws {
+        let node = PreparedNode([.listProceedings: ProceedingListAnswer(proceedings: [], next: nil).json])
+        let visit = try ProceedingDesk(node: node, login: "decided").visit(query: ["proceeding": "INSPECTION"])
+        let list = try CardDesk.content(try await ProceedingList().show(visit)).text
+        #expect(list.contains("href=\"/kk/records?kind=IN-1\""))
+        let record = RecordSheet(visit: visit, record: ProceedingDesk.card, history: []).reply()
+        #expect(try CardDesk.content(record).text.contains("href=\"/kk/proceedings/\(ProceedingDesk.number)\""))
+    }
+
     @Test(arguments: [
         (Language.en, "Reasons to refuse"), (.kk, "Бас тарту негіздері"), (.ru, "Основания для отказа"),
     ])

@@ -117,7 +117,7 @@ struct RegisteredCard: Page {
     private static let new = Labels(en: "Next card", kk: "Келесі карточка", ru: "Следующая карточка")
     private static let sameCase = Labels(
         en: "Next card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")
-    private static let proceeding = Labels(
+    static let proceeding = Labels(
         en: "Go to the proceeding", kk: "Іс жүргізуге өту", ru: "Перейти к производству")
     private static let related = Labels(
         en: "Add to this card", kk: "Осы карточкаға қосу", ru: "Добавить к этой карточке")

@@ -56,6 +56,11 @@ struct RecordSheet {
     /// Links to what the officer may do with the record.
     private var acts: HTML {
         var links = [act("paper", RecordPaper.name)]
+        // No list has a closed proceeding, which can still have steps: a consent is withdrawn, a user suspended.
+        if visit.may(.showProceeding), words.edition(of: record.kind).opensProceeding(record.kind) {
+            let address = ProceedingWords(visit).address(record.provisional)
+            links.insert("<a class=\"button\" href=\"\(address)\">\(visit(RegisteredCard.proceeding))</a>", at: 0)
+        }
         if visit.may(.correctRecord) { links.append(act("correct", Self.correct)) }
         if visit.may(.cancelRecord) { links.append(act("cancel", Self.cancel)) }
         if visit.may(.submitDocuments) {

@@ -24,7 +24,8 @@ struct ProceedingHeading {
         if let heading = found.heading { return "\(heading.name.capitalizedFirst) (\(visit.day(heading.since)))" }
         if line.isForked { return visit(ProceedingWords.forked).capitalizedFirst }
         if request != nil { return "\(state). \(visit(Self.second))" }
-        if found.isClosed { return "\(state). \(visit(Self.ended))" }
+        // A granted right or a given consent is closed and still in force. "Ended" would say the opposite.
+        if found.isClosed { return found.next.isEmpty ? "\(state). \(visit(Self.ended))" : state }
         // Without a term, such as a file in the archive, no step is owed.
         guard let until = line.until, !found.next.isEmpty else { return state }
         let roles = ProceedingWords(visit).roles(Set(found.next.flatMap(\.roles)).sorted())

@@ -18,7 +18,7 @@ struct ProceedingList: Page {
         let cards = await ListedCards(visit, lookingAt: page.proceedings.map { ListedCards.Line($0) })
         let list = page.proceedings.isEmpty ? none : Self.table(page.proceedings, cards, visit)
         let next = page.next.map { Self.next($0, visit) } ?? .empty
-        let panel: HTML = "<div class=\"panel\">\(list)\(next)</div>"
+        let panel: HTML = "<div class=\"panel\">\(list)\(next)\(Self.decided(visit))</div>"
         let head = LookText.head(title, "\(visit(Self.meaning))")
         return .page(title: title, "\(head)<div class=\"wide\">\(filter(visit))\(cards.note)\(panel)</div>")
     }
@@ -68,6 +68,15 @@ struct ProceedingList: Page {
         return LookText.table(visit(title), heads, rows, visit)
     }
 
+    /// Returns a link to the opening cards of the chosen kind. They lead to the proceedings that this list lacks.
+    private static func decided(_ visit: Visit) -> HTML {
+        let all = visit.catalogue.editions.reversed().flatMap(\.proceedings)
+        guard visit.may(.listRecords), let chosen = all.first(where: { $0.code == visit.query["proceeding"] })
+        else { return .empty }
+        let address = visit.link(ClerkWords.path("records", ["kind": chosen.opening]))
+        return "<p class=\"note\"><a href=\"\(address)\">\(visit(withDecided))</a></p>"
+    }
+
     private static func next(_ after: String, _ visit: Visit) -> HTML {
         var parts: [String] = []
         for (name, value) in [
@@ -89,6 +98,9 @@ struct ProceedingList: Page {
         en: "Those that your role decides", kk: "Рөліңіз шешетіндер", ru: "Те, которые решает ваша роль")
     private static let onlyLate = Labels(en: "only overdue", kk: "тек мерзімі өткендер", ru: "только просроченные")
     private static let more = Labels(en: "More proceedings", kk: "Келесі іс жүргізулер", ru: "Следующие производства")
+    private static let withDecided = Labels(
+        en: "All cards of this kind, also decided ones", kk: "Осы түрдегі барлық карточкалар, шешілгендерін қоса",
+        ru: "Все карточки этого вида, включая решённые")
     private static let none = Labels(
         en: "No proceeding is open here.", kk: "Мұнда ашық іс жүргізу жоқ.", ru: "Открытых производств здесь нет.")
     private static let noneLate = Labels(
