@@ -10,7 +10,8 @@ from browser.stage import Stage
 def scenario(stage: Stage) -> None:
     """An analyst opens 1-M for a year's first months, and gets the sheet to sign and the workbook of the command."""
     stage.wait_for_centre()
-    with stage.job("analyst", clicks=5) as window:
+    with stage.job("analyst", clicks=6) as window:
+        window.click('.nav details:has(a[href$="/forms"]) summary')
         window.press('.nav a[href$="/forms"]')
         window.press('main a[href*="/forms/1-M/"]')
         period = window.script(

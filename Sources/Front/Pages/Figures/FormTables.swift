@@ -139,13 +139,17 @@ struct FormTables {
     /// Returns tables with a column for each indicator. The first one is compared with the year before. Many
     /// indicators are named by their rows in the signed table.
     private func breakdown(_ title: String, _ lines: [Line], of heads: [IndicatorHead]) -> [(String, PaperTable)] {
-        guard !lines.isEmpty else { return [] }
+        guard let first = lines.first else { return [] }
+        var total = whole
+        if heads.flatMap(\.cuts).contains(where: { $0.name == first.cut && $0.overlaps }) {
+            total.name += " (\(visit(Self.overlapping)))"
+        }
         return heads.chunks(of: 10).map { chunk in
             let columns = chunk.dropFirst().map { head -> PaperTable.Column in
                 guard chunk.count > 4, let number = number(of: head) else { return .init(name: name(head)) }
                 return .init(name: "\(visit(FormSheet.row)) \(number)")
             }
-            let rows = (lines + [whole]).enumerated().map { place, line in
+            let rows = (lines + [total]).enumerated().map { place, line in
                 let others = chunk.dropFirst().map { visit.cell(now[$0, line]) }
                 return PaperTable.Row(
                     cells: [.init(text: line.name)] + comparison(chunk[0], line) + others,
@@ -211,6 +215,9 @@ struct FormTables {
     /// Mark of a cell that stays empty in official forms.
     private static let noBreakdown = PaperTable.Cell(text: "×", isFigure: true)
     private static let total = Labels(en: "Total", kk: "Барлығы", ru: "Всего")
+    private static let overlapping = Labels(
+        en: "a record can count in several rows", kk: "бір жазба бірнеше жолда саналуы мүмкін",
+        ru: "одна запись может входить в несколько строк")
     private static let yearBefore = Labels(en: "The year before", kk: "Алдыңғы жыл", ru: "Предыдущий год")
     private static let dataName = Labels(
         en: "All data (not printed)", kk: "Барлық дерек (басылмайды)", ru: "Все данные (не для печати)")
