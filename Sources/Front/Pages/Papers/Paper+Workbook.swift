@@ -41,8 +41,9 @@ private struct PaperPages {
         (sheet.isLandscape, sheet.fitsWidth) = (paper.isWide, true)
         // A foot is short. The first sentence of the last subtitle names the period.
         let period = paper.subtitles.last?.split(separator: ". ").prefix(1).map(String.init) ?? []
-        sheet.footnote = ([String(paper.title.prefix(50)) + (paper.title.count > 50 ? "…" : "")] + period).joined(
-            separator: ". ")
+        let room = max(10, 84 - period.joined().count)
+        let title = paper.title.count > room ? paper.title.prefix(room) + "…" : paper.title + "."
+        sheet.footnote = ([title] + period).joined(separator: " ")
         sheet.pageNumber = Paper.pageNumber[paper.language]
         let table = blocks.lazy.compactMap { if case .table(let table) = $0 { table } else { nil } }.first
         var widths = table.map(Self.widths) ?? [0]

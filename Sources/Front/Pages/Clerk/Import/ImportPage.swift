@@ -70,7 +70,7 @@ struct ImportPage: Page {
             let name = kind.code + " " + visit(kind.labels).capitalizedFirst
             return "<option value=\"\(kind.code)\"\(" selected", if: kind.code == chosen)>\(name)</option>"
         }
-        let first: HTML = "<option value=\"\">\(visit(Self.eachRow))</option>"
+        let first: HTML = "<option value=\"\">\(visit(Self.asNamed))</option>"
         return row("kind", Self.kind, "<select id=\"kind\" name=\"kind\">\(first)\(options)</select>", visit)
     }
 
@@ -124,9 +124,8 @@ extension ImportPage {
         en: "workbook (.xlsx, .ods), CSV or JSON", kk: "Excel кітабы (.xlsx, .ods), CSV не JSON",
         ru: "книга (.xlsx, .ods), CSV или JSON")
     private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
-    private static let eachRow = Labels(
-        en: "Each row names its card", kk: "Әр жолда карточка түрі көрсетілген",
-        ru: "Вид карточки указан в каждой строке")
+    private static let asNamed = Labels(
+        en: "As the file names it", kk: "Файлда көрсетілгендей", ru: "Как указано в файле")
     private static let load = Labels(en: "Import", kk: "Енгізу", ru: "Загрузить")
     private static let check = Labels(en: "Check only", kk: "Тек тексеру", ru: "Только проверить")
     private static let notLoaded = Labels(
