@@ -33,6 +33,7 @@ struct RequestPagesTests {
 
     private static let step = JSONValue.members([
         "number": .string(caseFile.provisional), "rests_on": .string("abcd"), "retain_until": .string("2026-01-31"),
+        "decision": .string("TERM-N"),
         "fields": .members(["movement": .string("DESTROYED"), "method": .string("SHRED"), "volumes": .integer(2)]),
     ])
 
@@ -88,7 +89,7 @@ struct RequestPagesTests {
             #expect(try content(first) == content(second), "\(operation.id)")
             #expect(first.contains(DecisionForm.waits[language]) && !second.contains(operation.id), "\(operation.id)")
             let text = try content(second).replacing(/<[^>]*>/, with: " ")
-            let dump = text.firstMatch(of: /[{}\[\]]|&quot;|SHA-256|DESTROYED|SHRED|\b(un)?link\b/)
+            let dump = text.firstMatch(of: /[{}\[\]]|&quot;|SHA-256|DESTROYED|SHRED|TERM-N|\b(un)?link\b/)
             #expect(dump == nil, "\(operation.id): \(text)")
             #expect(second.firstMatch(of: /<(dt|th scope="col")>[a-z_]+</) == nil, "\(operation.id): \(text)")
         }

@@ -107,6 +107,7 @@ enum ApprovalWords {
 extension LookWords {
     /// Returns the short name of an account with the state of an entry.
     func entry(_ state: String, of type: String) -> String {
-        (accountType(type)?.shortName(in: visit.language).capitalizedFirst ?? type) + ": " + self.state(state, of: type)
+        (accountType(type)?.shortName(in: visit.language).capitalizedFirst ?? type) + " – "
+            + self.state(state, of: type)
     }
 }

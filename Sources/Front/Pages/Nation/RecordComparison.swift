@@ -30,7 +30,11 @@ struct RecordComparison {
     }
 
     /// Features by which cards of different kinds are similar. Features that agree are marked.
-    var features: HTML { table(visit.catalogue.edition(on: visit.today).likeness.features.compactMap(row)) }
+    /// Cards without such features show all values.
+    var features: HTML {
+        let rows = visit.catalogue.edition(on: visit.today).likeness.features.compactMap(row)
+        return rows.isEmpty ? values : table(rows)
+    }
 
     /// All values of the records. Values that differ are marked.
     var values: HTML {

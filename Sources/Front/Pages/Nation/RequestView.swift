@@ -131,10 +131,31 @@ struct RequestView {
         let step = card(next.kind) { kind, view in view.rows(of: .object(Self.byPath(fields, of: kind))) }
         let card = card(opening.kind) { _, view in view.sections(of: opening.fields) }
         let act = words.act(next)
+        let (facts, paths) = facts(about: opening.kind)
+        let shown = paths.union(["number", "kind", "after", "rests_on", "fields"])
         return """
-            \(panel(titled: act, except: ["number", "kind", "after", "rests_on", "fields"], link))\
+            \(panel(titled: act, except: shown, facts + link))\
             <div class="sheet">\(card)</div><div class="sheet"><section><h2>\(act)</h2>\(step)</section></div>
             """
+    }
+
+    /// Returns the facts on which a step rests, and their paths. They are values of the opening card, or of a card that
+    /// it names.
+    private func facts(about code: String) -> (html: HTML, paths: Set<String>) {
+        let edition = ProceedingWords(visit).edition(with: code)
+        guard let opening = edition.kind(code), case .object(let members) = request else { return (.empty, []) }
+        let named = opening.fields.flatMap { field -> [String] in
+            if case .reference(let kinds) = field.type { kinds } else { [] }
+        }
+        let kinds = [opening] + named.compactMap { edition.kind($0) }
+        var (lines, paths): ([HTML], Set<String>) = ([], [])
+        for member in members where !["number", "kind"].contains(member.name) {
+            guard let kind = kinds.first(where: { $0.field(path: member.name) != nil }) else { continue }
+            let view = CardView(kind, edition: edition, visit: visit)
+            lines.append("<dt>\(view.name(of: member.name))</dt><dd>\(view.text(member.value, at: member.name))</dd>")
+            paths.insert(member.name)
+        }
+        return ("\("<dl class=\"given\">\(lines)</dl>", if: !lines.isEmpty)", paths)
     }
 
     private func card(_ code: String, _ content: (CardKind, CardView) -> HTML) -> HTML {
