@@ -8,6 +8,18 @@ from browser.stage import LANGUAGES
 # Compressed bytes, so that a clerk on 64 kbit/s waits two seconds at most for a page.
 BUDGETS = {"esep.css": 8, "esep.js": 8, "card": 12, "records": 8, "form": 16}
 
+# Paths of fields and names of members in sentences, headings and labels.
+CODES = """
+const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), found = [];
+while (texts.nextNode()) {
+    const one = texts.currentNode.parentElement;
+    if (one.closest('.remark, .notice, h1, h2, label, th[scope=col]') && !one.closest('code, pre')) {
+        found.push(...texts.currentNode.data.match(/\\b[a-z]+_[a-z_]+\\b(?![.])/g) ?? []);
+    }
+}
+return found;
+"""
+
 
 def budgets(stage):
     """Pages and their files stay within their bytes for a slow line."""
@@ -42,6 +54,7 @@ def looks(stage):
 
 def faults(window):
     found = [f"console: {line}" for line in window.messages()]
+    found += [f"code in a sentence: {code}" for code in window.script(CODES)]
     if lost := window.lost_on_paper():
         found.append(f"not on paper: {'; '.join(lost)}")
     for width in (1280, 390):
