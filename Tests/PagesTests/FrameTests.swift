@@ -49,11 +49,11 @@ struct FrameTests {
 
     @Test(arguments: Language.allCases) func aGroupOfTheMenuOpensWithoutAScript(language: Language) {
         let visitor = Visitor(login: "a", name: "A", role: .supervisor, territory: nil, place: nil)
-        let menu = MenuItem.menu(for: visitor, at: "journal")
+        let menu = MenuItem.menu(for: visitor, at: "persons")
         let html = MenuPart.parts(of: menu).map { $0.html(in: language).text }.joined()
-        let group = MenuGroup.oversight.labels[language]
+        let group = MenuGroup.persons.labels[language]
         #expect(
-            html.contains("<summary aria-current=\"true\">\(group)</summary><ul><li><a href=\"/\(language)/journal\""))
+            html.contains("<summary aria-current=\"true\">\(group)</summary><ul><li><a href=\"/\(language)/persons\""))
     }
 
     @Test func aConnectedTerritoryHasNoStrip() throws {
