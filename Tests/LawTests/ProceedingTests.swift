@@ -120,7 +120,10 @@ struct ProceedingTests {
         }
         let problem = try judge("ISSUED")
         let again = try #require(problem)
-        #expect(again.code == "P001" && again.message.en.contains("ISSUED") && again.remedy.en.contains("STORED"))
+        #expect(again.code == "P001" && again.message.en.hasSuffix("Present state: " + state.state.labels.en))
+        let next = state.nextSteps(in: edition).map(\.state.labels.en)
+        #expect(!next.isEmpty && next.allSatisfy { again.remedy.en.contains($0) })
+        #expect(!again.message.en.contains("ISSUED") && !again.remedy.en.contains("STORED"))
         #expect(try judge("STORED") == nil)
         #expect(try judge("STORED", role: "analyst")?.code == "P002")
     }
