@@ -195,9 +195,12 @@ struct RightsProceedingTests {
     }
 
     @Test(arguments: [
-        (#""show":["new_end"]"#, #""show":["reasons_kk"]"#, "IN-2 reasons_kk, which is sealed"),
-        (#""of":"appointment_ref","show":["new_end"]"#, #""show":["new_end"]"#, "needs `of`"),
-        (#""of":"appointment_ref","show":["new_end"]"#, #""of":"act_no","show":["new_end"]"#, "must be the key field"),
+        (#""show":["act_no","new_end"]"#, #""show":["reasons_kk"]"#, "IN-2 reasons_kk, which is sealed"),
+        (#""of":"appointment_ref","show":["act_no","new_end"]"#, #""show":["act_no","new_end"]"#, "needs `of`"),
+        (
+            #""of":"appointment_ref","show":["act_no","new_end"]"#, #""of":"act_no","show":["act_no","new_end"]"#,
+            "must be the key field"
+        ),
     ])
     func aFileThatTellsStrangersTooMuchIsRefused(old: String, new: String, reason: String) throws {
         try requireRefusal(of: "INSPECTION.json", replacing: old, with: new, reason)
