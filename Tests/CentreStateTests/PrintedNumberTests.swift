@@ -97,7 +97,8 @@ struct PrintedNumberTests {
         try expectEqualRowsElsewhere()
     }
 
-    /// Pages store the number that the clerk typed, so the card of the unpaid fine can name the decision by number, too.
+    /// Pages store the number that the clerk typed, so the card of the unpaid fine can name the decision by number,
+    /// too.
     @Test(arguments: [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]])
     func aNumberLeadsThroughACardThatStatesANumberInAnyOrderOfArrival(order: [Int]) throws {
         let (day, third) = (Day(20_515), try fixture.seat("KZ-39"))

@@ -188,8 +188,8 @@ package final class CentreStore: Sendable {
     package var isAwaited: Bool { waitingTrials.load(ordering: .relaxed) > 0 || file.isTurnAwaited }
     /// As `DatabaseFile.isRestartDue`.
     package var isRestartDue: Bool { file.isRestartDue }
-    /// As `DatabaseFile.isCheckpointBehind`.
-    package var isCheckpointBehind: Bool { file.isCheckpointBehind }
+    /// As `DatabaseFile.waitForLateCheckpoint`.
+    package func waitForLateCheckpoint() { file.waitForLateCheckpoint() }
 
     /// True if the write-ahead log holds pages for a checkpoint.
     package var canCheckpoint: Bool { file.canCheckpoint }

@@ -191,8 +191,8 @@ package struct ProceedingCheckAnswer: PlainAnswer, DescribedValue {
     package var cards: [Card]
     /// How the matter stands after all its cards. `stateName` knows only the steps.
     @OptionalMember package var heading: HeadingAnswer? = nil
-    /// `same` or `other`: how the `bin` of the request compares with that of the proceeding. `unknown` if the proceeding
-    /// has none that can be compared. Absent without `bin`.
+    /// `same` or `other`: how the `bin` of the request compares with that of the proceeding. `unknown` if the
+    /// proceeding has none that can be compared. Absent without `bin`.
     @OptionalMember package var firm: String? = nil
     /// True if the proceeding is about a firm whose BIN can be compared.
     @OptionalMember package var takesBin: Bool = false

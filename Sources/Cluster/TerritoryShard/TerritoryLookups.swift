@@ -234,8 +234,9 @@ extension TerritoryStore {
     /// Returns the open findings that the centre has sent: errors first, then by address.
     package func openFindings() throws(StorageError) -> [TakenFinding] {
         try file.read { connection in
-            try connection.rows("SELECT at, code, field, severity FROM findings ORDER BY severity, at, code, field") {
-                row in
+            try connection.rows(
+                "SELECT at, code, field, severity FROM findings ORDER BY severity DESC, at, code, field"
+            ) { row in
                 Finding.Severity(rawValue: UInt8(clamping: row.integer(3))).map {
                     TakenFinding(
                         at: LogAddress(packed: row.integer(0)), code: row.text(1), field: row.text(2), severity: $0)

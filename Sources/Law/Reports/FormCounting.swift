@@ -52,8 +52,8 @@ package struct FormCounting: Sendable {
 }
 
 extension Form {
-    /// The form without the cuts that its totals do not need. A series and the year before show only totals. Figures that
-    /// bodies submit keep their cuts, which tell an unknown figure from zero.
+    /// The form without the cuts that its totals do not need. A series and the year before show only totals. Figures
+    /// that bodies submit keep their cuts, which tell an unknown figure from zero.
     package var withTotalsOnly: Form {
         var form = self
         for indicator in indicators.indices {

@@ -1,7 +1,6 @@
 import CentreState
 import Consensus
 import Dispatch
-import Glibc
 import Logging
 import NodeBase
 import Records
@@ -163,7 +162,7 @@ final class Applier: Sendable {
                 runCheckpoint(listener) { () throws(StorageError) in try store.startCheckpoint() }
             }
             // Many short pauses slow a backlog down to the disk's speed. One long wait would delay acts.
-            if open.span.hasBatch, store.isCheckpointBehind { usleep(20_000) }
+            if open.span.hasBatch { store.waitForLateCheckpoint() }
         }
     }
 

@@ -151,9 +151,11 @@ package final class DatabaseFile: Sendable {
     /// True if the log must restart. Turns should be short until then, so that the checkpoint catches up with them.
     package var isRestartDue: Bool { !isHeld.load(ordering: .acquiring) && isLog(longerThanPercent: 100) }
 
-    /// True if the running checkpoint does not catch up. Turns should pause, or one of them must wait until the whole
-    /// rest is copied.
-    package var isCheckpointBehind: Bool { isLog(longerThanPercent: 150) && checkpointer.isRunning }
+    /// Waits up to 20 ms for a running checkpoint that does not catch up. Without such waits between turns, one turn
+    /// would have to wait until the whole rest is copied.
+    package func waitForLateCheckpoint() {
+        if isLog(longerThanPercent: 150), checkpointer.isRunning { checkpointer.waitForEnd(milliseconds: 20) }
+    }
 
     private func isLog(longerThanPercent percent: Int) -> Bool {
         growth.length * pageSize >= restartLength.load(ordering: .relaxed) * percent / 100

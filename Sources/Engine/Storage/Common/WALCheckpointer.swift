@@ -77,6 +77,13 @@ final class WALCheckpointer: Sendable {
         }
     }
 
+    /// Waits until the running checkpoint has ended, or the time is over.
+    func waitForEnd(milliseconds: Int) {
+        let ended = DispatchSemaphore(value: 0)
+        queue.async { ended.signal() }
+        _ = ended.wait(timeout: .now() + .milliseconds(milliseconds))
+    }
+
     private func end(_ result: Result<Int, StorageError>) {
         state.withLock { state in
             state.isRunning = false

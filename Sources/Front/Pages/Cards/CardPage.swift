@@ -8,7 +8,8 @@ struct CardPage {
     var problems: [DocumentProblemAnswer]?
     /// Reason why the node did not accept the card; nil if the reason is in the content of the card.
     var trouble: ProblemAnswer?
-    /// Number of the card that was registered from this form before; nil if there is none, and empty if the officer cannot learn it.
+    /// Number of the card that was registered from this form before; nil if there is none, and empty if the officer
+    /// cannot learn it.
     var known: String?
     var duplicate: Duplicate?
 

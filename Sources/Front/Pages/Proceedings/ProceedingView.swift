@@ -66,8 +66,8 @@ struct ProceedingView {
             (Self.law, "\(LawPlaces.text(found.law, in: visit.language))"),
         ]
         let list = lines.map { label, text -> HTML in "<dt>\(visit(label))</dt><dd>\(text)</dd>" }
-        return
-            "<div class=\"panel\"><dl class=\"given\">\(list)</dl>\(ProceedingActs(visit: visit, found: found, card: card).html)</div>"
+        let acts = ProceedingActs(visit: visit, found: found, card: card).html
+        return "<div class=\"panel\"><dl class=\"given\">\(list)</dl>\(acts)</div>"
     }
 
     private var grounds: HTML {

@@ -131,8 +131,8 @@ package struct StepJudgement {
         Problem(code: Code.need, path: path, message: reason, remedy: Self.correct)
     }
 
-    /// Returns a problem with the words of its rule. Only a step out of order or out of term needs the present state and
-    /// the possible steps.
+    /// Returns a problem with the words of its rule. Only a step out of order or out of term needs the present state
+    /// and the possible steps.
     private func problem(_ code: String, _ detail: Labels? = nil, path: String = "") -> Problem {
         var problem = edition.problem(code, path: path, severity: .error)
         let (message, remedy) = (problem.message, problem.remedy)

@@ -98,8 +98,8 @@ package struct FindingOperations {
         return .list(counts)
     }
 
-    /// Lists errors first: damaged values, then those of national rules. Warnings of national rules follow, then warnings
-    /// of accepted cards, and late cards last.
+    /// Lists errors first: damaged values, then those of national rules. Warnings of national rules follow, then
+    /// warnings of accepted cards, and late cards last.
     private func ordered(_ filter: FindingFilter) throws(StorageError) -> [FindingLine] {
         var rest = filter
         var lines = filter.isReconciliation ? [] : try store.doubts.list(rest, isOfDamage: true)

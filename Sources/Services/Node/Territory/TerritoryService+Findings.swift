@@ -10,8 +10,8 @@ import TerritoryShard
 import Wire
 
 extension TerritoryService {
-    /// Returns the open findings that receipts have brought, errors first. Receipts name neither the day of a finding nor
-    /// the other record, so a finding counts from the day of its card.
+    /// Returns the open findings that receipts have brought, errors first. Receipts name neither the day of a finding
+    /// nor the other record, so a finding counts from the day of its card.
     func heldFindings(_ call: ServiceCall) throws(NodeError) -> [FindingAnswer] {
         let own = node.seat.territory
         guard try call.caller.territory(asking: call.query["territory"]) ?? own == own else { return [] }
