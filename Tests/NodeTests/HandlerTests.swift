@@ -12,7 +12,9 @@ struct HandlerTests {
         // The HTTP server answers these two, because no handler may see the session of a caller.
         let all = Set(Contract.Operation.all).subtracting([.signIn, .signOut])
         let own = try #require(territory.node)
-        for (node, declared) in [(centre.node, all), (own, all.filter { !$0.row.isNational })] {
+        // With `held=true`, a territory lists the findings that it has received.
+        let local = all.filter { !$0.row.isNational || $0 == .listFindings }
+        for (node, declared) in [(centre.node, all), (own, local)] {
             let handled = node.handlers.operations
             #expect(declared.subtracting(handled).map(\.id) == [], "operations without a handler")
             #expect(handled.subtracting(declared).map(\.id) == [], "handlers that no call reaches")
