@@ -11,7 +11,9 @@ extension ProcessTests {
         @Test func aListOfATerritoryNamesAnEntryThatItCannotDecode() throws {
             let cluster = try TestCluster()
             let seat = try cluster.join("KZ-75")
-            _ = try seat.register(try cluster.generate("KZ-75", count: 5, seed: 1, kind: "CR-1"))
+            _ = try seat.register(try cluster.generate("KZ-75", count: 4, seed: 1, kind: "CR-1"))
+            // A start checks the entries of the last turn, so the damaged one must be in an earlier turn.
+            _ = try seat.register(try cluster.generate("KZ-75", count: 1, seed: 2, kind: "CR-1"))
             try seat.waitForEmptyBacklog()
             #expect(try seat.records().count == 5)
             seat.stop()
