@@ -14,7 +14,8 @@ import Wire
         var dice = Dice(seed: 7)
         for payload in try AccountHistory(seed: 7, fixture: fixture).shuffled(&dice) { try fixture.apply([payload]) }
         try fixture.finishDeferredWork()
-        let all = "SELECT * FROM account_event ORDER BY type, scope, record, part"
+        let columns = try fixture.rows("SELECT name FROM pragma_table_info('account_event')").joined()
+        let all = "SELECT \(columns.joined(separator: ", ")) FROM account_event ORDER BY type, scope, record, part"
         let before = try fixture.rows(all)
         #expect(before.count > 20)
         #expect(try fixture.rows(Self.key) == [["type"], ["scope"]], "voters of release 4 digest them in this order")

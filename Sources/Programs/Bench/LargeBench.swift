@@ -95,7 +95,7 @@ struct LargeBench {
     /// Copies the accounts of all cases under new tokens. The copies name no person, so no rule reads them.
     private static let copy = """
         UPDATE renamed SET new = '~' || lower(hex(randomblob(16)));
-        INSERT INTO account_event SELECT type, new, record, part, effect, state, 0, day, until, year, serial, stamp,
+        INSERT INTO account_event SELECT new, type, record, part, effect, state, 0, day, until, year, serial, stamp,
             cancelled, act FROM event JOIN renamed USING(scope);
         INSERT OR IGNORE INTO account SELECT type, new, 0, year, serial, part, state, 1, opened, ended, until, conflict
             FROM entry JOIN renamed USING(scope);

@@ -19,7 +19,7 @@ enum EventOrder {
             try connection.execute(
                 """
                 CREATE TABLE \(table)(
-                    type TEXT NOT NULL, scope TEXT NOT NULL, record INTEGER NOT NULL, part INTEGER NOT NULL,
+                    scope TEXT NOT NULL, type TEXT NOT NULL, record INTEGER NOT NULL, part INTEGER NOT NULL,
                     effect INTEGER NOT NULL, state TEXT NOT NULL, subject INTEGER NOT NULL, day INTEGER NOT NULL,
                     until INTEGER, year INTEGER NOT NULL, serial INTEGER NOT NULL, stamp INTEGER NOT NULL,
                     cancelled INTEGER NOT NULL, act INTEGER, PRIMARY KEY(scope, type, record, part)) WITHOUT ROWID
