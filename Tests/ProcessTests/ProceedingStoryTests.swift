@@ -142,7 +142,8 @@ extension ProcessTests {
             #expect(try issue(until: Today.text(daysAgo: 2)).status == 0)
             let again = try issue(until: Today.text(daysAgo: -20))
             #expect(again.status == 1 && again.errors.contains("P001"), "\(again)")
-            #expect(again.errors.contains("ISSUED") && again.errors.contains("STORED"), "state and next step: \(again)")
+            #expect(again.errors.contains("Present state: issued"), "\(again)")
+            #expect(again.errors.contains("«in the archive»"), "the next step: \(again)")
             #expect(try desk.list("--late") == [number])
 
             try cluster.centre.start()
