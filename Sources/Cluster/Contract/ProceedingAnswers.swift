@@ -127,7 +127,7 @@ package struct ProceedingAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var facts: JSONValue = .null
     /// Digest of the cards as they are now, for the request of a step. Null below level 5.
     @OptionalMember package var restsOn: String? = nil
-    /// How the matter stands after cards that are no steps, as the public check says it.
+    /// State of the matter after cards that are no steps, as the public check says it.
     @OptionalMember package var heading: HeadingAnswer? = nil
 
     private enum CodingKeys: String, CodingKey {
@@ -189,7 +189,7 @@ package struct ProceedingCheckAnswer: PlainAnswer, DescribedValue {
     /// Day of the step that led to the state.
     package var since: String
     package var cards: [Card]
-    /// How the matter stands after all its cards. `stateName` knows only the steps.
+    /// State of the matter after all its cards. `stateName` knows only the steps.
     @OptionalMember package var heading: HeadingAnswer? = nil
     /// `same` or `other`: how the `bin` of the request compares with that of the proceeding. `unknown` if the
     /// proceeding has none that can be compared. Absent without `bin`.

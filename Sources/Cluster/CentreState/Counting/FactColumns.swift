@@ -40,7 +40,7 @@ final class FactColumns {
             case .person(let subject): try persons?.refresh(subject, connection)
             }
         }
-        // One pass over such a table takes less time than a search for each row.
+        // Reading such a table once takes less time than a search for each row.
         tables = tables.filter { $0.value.stale.count <= max(4_096, $0.value.records.count / 4) }
         dropUnusedCodes()
     }
@@ -115,7 +115,8 @@ final class FactColumns {
 
 /// Columns that follow the commits of a store, for one count at a time.
 ///
-/// `lock` guards `columns` and `index`, and no reference to a column outlives a count.
+/// `lock` guards `columns` and `index`, and no reference to a column outlives a count. The compiler can check neither,
+/// so the class is `@unchecked`.
 final class PresentColumns: @unchecked Sendable {
     let columns: FactColumns
     private let lock = DispatchSemaphore(value: 1)

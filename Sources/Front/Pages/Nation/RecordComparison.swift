@@ -36,7 +36,7 @@ struct RecordComparison {
         return rows.isEmpty ? values : table(rows)
     }
 
-    /// All values of the records. Values that differ are marked.
+    /// Table with every value of the records. Values that differ are marked.
     var values: HTML {
         let views = records.map { ClerkWords(visit).view(of: $0) }
         var paths: [String] = []

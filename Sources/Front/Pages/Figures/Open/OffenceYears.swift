@@ -130,7 +130,7 @@ struct OffenceYears: Sendable {
 
     // MARK: Answers
 
-    /// All columns of counts, newest first.
+    /// Columns of counts, newest first.
     var spans: [Span] { [current] + (before.map { [$0] } ?? []) + earlier }
 
     /// Regions of the edition, and other territories that have figures.
