@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Logging
 @testable import Admin
 @testable import NodeBase
 import Reports
@@ -53,14 +54,14 @@ struct KnownReportsTests {
     @Test func theCentreKnowsHowManyCardsATerritoryRefused() throws {
         let directory = NodeDirectory(folder.path("kz-75-1"))
         try directory.create()
-        let cards = RefusedCards(directory)
+        let cards = RefusedCards(directory, logger: Logger(label: "test"))
         let (november, december) = (Day(year: 2026, month: 11, day: 30), Day(year: 2026, month: 12, day: 1))
         for (count, sender, day) in [(2, "POLICE-75", november), (3, "POLICE-75", november), (7, "COURT-75", december)]
         {
             cards.note(count, of: sender, on: day)
         }
         cards.save()
-        let restarted = RefusedCards(directory)
+        let restarted = RefusedCards(directory, logger: Logger(label: "test"))
         #expect(restarted.rows == cards.rows && cards.rows.map(\.count) == [5, 7])
         let report = NodeReport(freeBytes: 7, certificateEnd: 0, refused: restarted.rows)
         _ = reports.take(.nodeReport(report), of: Self.peer, Self.new)

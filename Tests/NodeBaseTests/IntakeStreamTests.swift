@@ -25,7 +25,7 @@ struct IntakeStreamTests {
         private let state = Mutex(State())
         private let refusal: SubmitOutcome?
         private let record: Records.RecordView?
-        private let contradiction: [Problem]
+        private let contradiction: [Refutation]
         private let registered: Set<String>?
 
         /// - Parameters:
@@ -34,7 +34,7 @@ struct IntakeStreamTests {
         ///   - contradiction: problems of every document that refers to another record.
         ///   - registered: ids of documents that were registered earlier, or nil for all documents.
         init(
-            refusal: SubmitOutcome? = nil, record: Records.RecordView? = nil, contradiction: [Problem] = [],
+            refusal: SubmitOutcome? = nil, record: Records.RecordView? = nil, contradiction: [Refutation] = [],
             registered: Set<String>? = nil
         ) {
             self.refusal = refusal
@@ -95,7 +95,7 @@ struct IntakeStreamTests {
             .refused([])
         }
 
-        func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]] {
+        func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
             state.withLock { $0.durableAtComparison = $0.durable }
             return documents.map { _ in contradiction }
         }
@@ -262,11 +262,21 @@ struct IntakeStreamTests {
     /// The record to which the card refers was cancelled after the first upload.
     @Test func aReferringCardSentAgainIsARepeatAlthoughItsReferenceNoLongerHolds() async throws {
         let problem = Problem(refusal: "V403", field: "start_ref")
-        let store = Store(contradiction: [problem], registered: ["old"])
+        let store = Store(contradiction: [Refutation(problem)], registered: ["old"])
         let outcomes = try await upload(
             [referringCard("new"), card("a"), referringCard("old"), card("b")], to: store)
         #expect(
             outcomes.map(Self.number) == [nil, "1", "the earlier number", "2"], "a new card is still refused")
         #expect(outcomes.first == .refused([problem]))
+    }
+
+    @Test func aFileWithTheNumberOfAWrongCardIsRegisteredWithAWarning() async throws {
+        var problem = Problem(refusal: "V403", field: "start_ref")
+        let store = Store(contradiction: [Refutation(problem, isByNumber: true)], registered: [])
+        let outcomes = try await upload([referringCard("new"), card("a")], to: store)
+        #expect(outcomes.map(Self.number) == ["1", "2"])
+        guard case .registered(_, let warnings)? = outcomes.first else { return }
+        problem.severity = .warning
+        #expect(warnings.last == problem)
     }
 }

@@ -31,7 +31,12 @@ package struct Sentence: Sendable {
     }
 
     package var text: String {
-        zip(values, words.dropFirst()).reduce(into: words[0]) { text, next in text += next.0.text + next.1 }
+        zip(values, words.dropFirst()).reduce(into: words[0]) { text, next in
+            let (value, after) = (next.0.text, next.1)
+            // A value such as the error of a full disk brings its own full stop.
+            let hasStop = value.hasSuffix(".") && value.contains(" ") && (after == "." || after.hasPrefix(". "))
+            text += value + after.dropFirst(hasStop ? 1 : 0)
+        }
     }
 
     package var template: String {

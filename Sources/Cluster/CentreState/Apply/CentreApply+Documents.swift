@@ -115,15 +115,7 @@ extension CentreApply {
             // A document that arrives through two territories makes one record with one number.
             serial = record.number
             try numbers.keepGiven(of: entry, beside: serial, anchor: anchor)
-            let isSame =
-                try isTextClosed
-                ? KeptContent(apply: self).isSame(document.content, anchor) : before.content == document.content
-            if !isSame {
-                findings.append(
-                    try keep(
-                        Law.Finding(code: "V004", severity: .error, path: "doc_id"), of: document, anchor: anchor,
-                        at: entry.at))
-            }
+            findings = try compare(document, at: entry.at, with: before, in: anchor, isTextClosed: isTextClosed)
         } else {
             serial = try numbers.confirm(entry, anchor: anchor)
         }
@@ -132,8 +124,8 @@ extension CentreApply {
             number = serial
             try renumber(anchor, serial)
         }
-        let rows = RecordRows(statements: statements)
-        try rows.insertAmendment(entry.at, of: anchor, number: serial, place: record.documents.count)
+        try RecordRows(statements: statements)
+            .insertAmendment(entry.at, of: anchor, number: serial, place: record.documents.count)
         indexing.learn(
             IndexedDocument(
                 at: entry.at, entry: document.entry, content: document.content, record: place.id,
@@ -151,23 +143,49 @@ extension CentreApply {
         if opens, record.documents.allSatisfy({ !$0.entry.act.opens || added.rank < $0.rank }) {
             counted = (acceptedDay(entry), author.territory)
         }
+        findings += try derive(
+            record, with: added, anchor: anchor, id: place.id, number: number, counted: counted, isUnread: isUnread)
+        return DocumentReceipt(confirmed: serial, findings: findings)
+    }
+
+    /// Compares a second opening of a record with the first one. Stores and returns a finding if they differ.
+    private func compare(
+        _ document: PreparedDocument, at: LogAddress, with first: KnownDocument, in anchor: Int64, isTextClosed: Bool
+    ) throws -> [Law.Finding] {
+        let isSame =
+            try isTextClosed
+            ? KeptContent(apply: self).isSame(document.content, anchor) : first.content == document.content
+        guard !isSame else { return [] }
+        let finding = Law.Finding(code: "V004", severity: .error, path: "doc_id")
+        return [try keep(finding, of: document, anchor: anchor, at: at)]
+    }
+
+    /// Derives the rows of a record again after one more document, and returns the findings.
+    ///
+    /// - Parameters:
+    ///   - record: the record without the added document.
+    ///   - counted: day and territory for which the record now counts.
+    ///   - isUnread: true if a part of the record cannot be read.
+    private func derive(
+        _ record: CentreReading.Record, with added: CentreDocument, anchor: Int64, id: RecordID, number: Serial,
+        counted: (day: Day, territory: String), isUnread: Bool
+    ) throws -> [Law.Finding] {
         let stepValues = try reading.stepValues(of: anchor, kind: record.kind, preparer)
         let changed = preparer.describe(record.documents + [added], accounted: counted.day, stepValues: stepValues)
-        try rows.update(anchor, status: RecordStatus(changed), day: counted.day, territory: counted.territory)
-        if document.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
-        if let changed {
-            let previous = preparer.describe(record, stepValues: stepValues)
-            let blocks = RestrictionWork(apply: self)
-            let persons = try blocks.persons(on: anchor, before: document.entry)
-            destroyedBeside = [:]
-            findings += try settle(
-                changed, anchor: anchor, at: entry.at, number: number, territory: counted.territory,
-                previous: previous, place: record.documents.count)
-            if isUnread, changed.isCancelled, level >= .fifth { try cancelAccounts(ofUnread: changed, anchor, number) }
-            try blocks.noteCorrected(
-                changed, anchor: anchor, id: place.id, former: persons, place: record.documents.count)
-        }
-        return DocumentReceipt(confirmed: serial, findings: findings)
+        try RecordRows(statements: statements)
+            .update(anchor, status: RecordStatus(changed), day: counted.day, territory: counted.territory)
+        if added.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
+        guard let changed else { return [] }
+        let previous = preparer.describe(record, stepValues: stepValues)
+        let blocks = RestrictionWork(apply: self)
+        let persons = try blocks.persons(on: anchor, before: added.entry)
+        destroyedBeside = [:]
+        let findings = try settle(
+            changed, anchor: anchor, at: added.at, number: number, territory: counted.territory, previous: previous,
+            place: record.documents.count)
+        if isUnread, changed.isCancelled, level >= .fifth { try cancelAccounts(ofUnread: changed, anchor, number) }
+        try blocks.noteCorrected(changed, anchor: anchor, id: id, former: persons, place: record.documents.count)
+        return findings
     }
 
     /// Cancels the account entries that a record opened while it could still be read. Without its person, the previous

@@ -2,6 +2,19 @@ package import Law
 package import Records
 package import Roles
 
+/// Contradiction between a document and a record that it names.
+package struct Refutation: Sendable {
+    var problem: Problem
+    /// True if the document names the record by a number. Release 4 accepted such a document, so programs and files
+    /// only get a warning.
+    var isByNumber: Bool
+
+    package init(_ problem: Problem, isByNumber: Bool = false) {
+        self.problem = problem
+        self.isByNumber = isByNumber
+    }
+}
+
 /// Consecutive documents on their way to the next turn of the node. A single card is a batch of one.
 package struct IntakeBatch {
     enum Line {
@@ -30,7 +43,10 @@ package struct IntakeBatch {
     /// True if a draft corrects a record.
     private(set) var corrects = false
 
-    package init() {}
+    private let isTyped: Bool
+
+    /// - Parameter isTyped: true for a card from a form of the pages, whose officer can correct a number at once.
+    package init(isTyped: Bool = false) { self.isTyped = isTyped }
 
     /// Documents that refer to other records. The caller compares them with the records before it takes the drafts.
     var references: [CheckedDocument] { referring.map(\.document) }
@@ -64,14 +80,21 @@ package struct IntakeBatch {
         }
     }
 
-    /// Refuses new documents that contradict records on this node, and removes their drafts.
+    /// Refuses new documents that contradict records on this node and removes their drafts, or adds warnings.
     ///
-    /// - Parameter problems: problems of each document in `references`.
-    mutating func refute(_ problems: [[Problem]], at store: any DraftStore) throws(NodeError) {
-        for place in problems.indices.reversed() where !problems[place].isEmpty {
+    /// - Parameter refutations: those of each document in `references`.
+    mutating func refute(_ refutations: [[Refutation]], at store: any DraftStore) throws(NodeError) {
+        for place in refutations.indices.reversed() where !refutations[place].isEmpty {
             let refuted = referring[place]
-            lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.document, problems[place]))
-            drafts.remove(at: refuted.draft)
+            let errors = refutations[place].filter { isTyped || !$0.isByNumber }.map(\.problem)
+            if errors.isEmpty, case .submitted(let kind, let warnings) = lines[refuted.line] {
+                var added = refutations[place].map(\.problem)
+                for one in added.indices { added[one].severity = .warning }
+                lines[refuted.line] = .submitted(kind: kind, warnings: warnings + added)
+            } else {
+                lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.document, errors))
+                drafts.remove(at: refuted.draft)
+            }
         }
         referring = []
     }

@@ -20,7 +20,7 @@ package protocol DraftStore: Sendable {
     func renewed(_ drafter: Drafter) -> Drafter
     /// Compares each document with the records on this node to which it refers. Returns the problems of each document.
     /// Records that this node does not have cause no problem here; the centre checks them later.
-    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]]
+    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]]
     /// Returns the number of an earlier document with the same id if both have the same content, otherwise nil. This
     /// opens the earlier document, so call it only for a document that was refused.
     func numberIfRepeated(_ document: CheckedDocument) throws(NodeError) -> String?
@@ -81,10 +81,7 @@ extension DraftStore {
     /// Returns nil if there are none.
     package func submit(_ batch: inout IntakeBatch) async throws(NodeError) -> Reply<[SubmitOutcome]>? {
         let references = batch.references
-        if !references.isEmpty {
-            let problems = try await refuted(references)
-            try batch.refute(problems, at: self)
-        }
+        if !references.isEmpty { try batch.refute(try await refuted(references), at: self) }
         let drafts = batch.takeDrafts()
         return drafts.isEmpty ? nil : submit(drafts)
     }

@@ -1,5 +1,5 @@
-import Foundation
 package import Law
+package import Logging
 import Reports
 import Synchronization
 package import Wire
@@ -8,17 +8,29 @@ package import Wire
 /// nowhere, so the centre learns of them only from this number (`NodeReporting`).
 package final class RefusedCards: Sendable {
     private struct State {
-        var rows: [NodeReport.Refused]
+        var rows: [NodeReport.Refused] = []
+        /// False while the rows lack those of the file, which must then not be replaced.
+        var isRead = false
         var isSaved = true
+
+        mutating func add(_ row: NodeReport.Refused) {
+            if let place = rows.firstIndex(where: { $0.sender == row.sender && $0.month == row.month }) {
+                rows[place].count += min(row.count, .max - rows[place].count)
+            } else {
+                rows.append(row)
+                rows.removeFirst(max(0, rows.count - NodeReport.Refused.most))
+            }
+        }
     }
 
-    private let path: String
-    private let state: Mutex<State>
+    private let file: NoteFile
+    private let state = Mutex(State())
 
-    package init(_ directory: NodeDirectory) {
-        path = directory.refusedCards
-        let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
-        state = Mutex(State(rows: text.split(separator: "\n").compactMap { NodeReport.Refused(line: String($0)) }))
+    package init(_ directory: NodeDirectory, logger: Logger) {
+        file = NoteFile(
+            directory.refusedCards, loss: "the numbers of refused cards can be too low until their file works again",
+            logger: logger)
+        save()
     }
 
     /// Numbers of all known months. The oldest ones are forgotten beyond the limit of a report.
@@ -27,25 +39,29 @@ package final class RefusedCards: Sendable {
     package func note(_ count: Int, of sender: String, on day: Day = SystemClock.today) {
         let month = ReportPeriod(holding: day, length: .month).text
         state.withLock { state in
-            if let place = state.rows.firstIndex(where: { $0.sender == sender && $0.month == month }) {
-                state.rows[place].count += UInt64(count)
-            } else {
-                state.rows.append(NodeReport.Refused(sender: sender, month: month, count: UInt64(count)))
-                state.rows.removeFirst(max(0, state.rows.count - NodeReport.Refused.most))
-            }
+            state.add(NodeReport.Refused(sender: sender, month: month, count: UInt64(count)))
             state.isSaved = false
         }
     }
 
-    /// Writes the file if there is something new.
+    /// Writes the file if there is something new. The next call repeats a read or write that has failed.
     package func save() {
+        if !state.withLock({ $0.isRead }) {
+            guard let text = file.read() else { return }
+            state.withLock { state in
+                let newer = state.rows
+                (state.rows, state.isRead) = ([], true)
+                for row in text.split(separator: "\n").compactMap({ NodeReport.Refused(line: String($0)) }) + newer {
+                    state.add(row)
+                }
+            }
+        }
         let text = state.withLock { state -> String? in
             guard !state.isSaved else { return nil }
             state.isSaved = true
             return state.rows.map(\.line).joined(separator: "\n")
         }
-        // An error is ignored: the next start then lacks the last refusals.
-        if let text { try? Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic) }
+        if let text, !file.write(text) { state.withLock { $0.isSaved = false } }
     }
 }
 

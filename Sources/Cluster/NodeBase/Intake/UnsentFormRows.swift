@@ -3,34 +3,33 @@ package import Storage
 
 /// Forms that officers have begun on web pages and not sent, sealed on the disk of this node.
 package struct UnsentFormRows {
-    /// Nil if the file cannot be opened. The forms then last until the node stops.
-    private let file: FormFile?
+    /// If the file cannot be opened, the forms last until the node stops.
+    private let opened: Result<FormFile, StorageError>
+    private let failures: FailureLog
     private let logger: Logger
 
     package init(_ files: OpenedFiles, _ logger: Logger) {
         self.logger = logger
-        file = Self.open(files, logger)
-    }
-
-    private static func open(_ files: OpenedFiles, _ logger: Logger) -> FormFile? {
-        do throws(StorageError) {
-            return try FormFile(path: files.directory.forms, owner: files.owner, keyring: files.keyring)
-        } catch {
-            logger.error("forms that officers begin end with the next stop of the node: \(error)")
-            return nil
+        let failures = FailureLog("forms that officers have begun can be lost when the node stops", logger: logger)
+        self.failures = failures
+        opened = Result { () throws(StorageError) in
+            try failures.watching { () throws(StorageError) in
+                try FormFile(path: files.directory.forms, owner: files.owner, keyring: files.keyring)
+            }
         }
     }
 
+    private var file: FormFile? { try? opened.get() }
+
     package func all(acts: Int, now: UInt64) throws(StorageError) -> [Int64: [UInt8]] {
-        try file?.all(acts: acts, now: now) ?? [:]
+        try failures.watching { () throws(StorageError) in try opened.get().all(acts: acts, now: now) }
     }
 
     package func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws(StorageError) {
-        guard let form else {
-            try file?.delete(number)
-            return
+        try failures.watching { () throws(StorageError) in
+            guard let form else { return try opened.get().delete(number) }
+            try opened.get().keep(form, number: number, acts: acts, until: until)
         }
-        try file?.keep(form, number: number, acts: acts, until: until)
     }
 
     /// Deletes forms at their end, and after each act that blocks or destroys personal data.

@@ -16,6 +16,8 @@ package struct Caller: Hashable, Sendable {
     package var sender: String?
     /// Role of the officer; nil for a caller who has not signed in.
     package var role: OfficerRole?
+    /// True if the officer has typed the request into a page of this node, and sees its refusal at once.
+    package var isTyping = false
 
     /// Role by which a proceeding judges a step of this caller; nil for a system account, which may take every step.
     package var stepRole: String? { sender == nil ? role?.rawValue : Proceeding.sender }

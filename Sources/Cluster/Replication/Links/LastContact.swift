@@ -1,4 +1,4 @@
-import Foundation
+package import Logging
 package import NodeBase
 import Synchronization
 
@@ -13,13 +13,14 @@ package final class LastContact: Sendable {
     /// Least time between two writes of the file. The time of a line that was lost days ago needs no more precision.
     private static let interval: UInt64 = 60_000
 
-    private let path: String
+    private let file: NoteFile
     private let state: Mutex<State>
 
-    package init(_ directory: NodeDirectory) {
-        path = directory.lastContact
-        let text = try? String(contentsOfFile: path, encoding: .utf8)
-        state = Mutex(State(time: text.flatMap { UInt64($0) }))
+    package init(_ directory: NodeDirectory, logger: Logger) {
+        file = NoteFile(
+            directory.lastContact, loss: "the time of the last contact with the centre can be wrong after a start",
+            logger: logger)
+        state = Mutex(State(time: file.read().flatMap { UInt64($0) }))
     }
 
     /// Milliseconds since 1970; nil if this directory had no contact yet.
@@ -33,7 +34,6 @@ package final class LastContact: Sendable {
             state.written = time
             return true
         }
-        // An error is ignored: the next start then shows an earlier time.
-        if isDue { try? Data("\(time)".utf8).write(to: URL(fileURLWithPath: path), options: .atomic) }
+        if isDue { _ = file.write("\(time)") }
     }
 }

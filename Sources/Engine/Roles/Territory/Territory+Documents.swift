@@ -8,25 +8,7 @@ extension Territory {
         // A repeated document keeps its number, whatever the node's state. A document that another territory registered
         // is no repeat, even if this node holds the record: it gets a number here for the same record.
         if let known = work.known(draft.identity), isOwn(known.at.author) {
-            // The entry of a document that was set aside has no place until it is moved into the new log.
-            let isComparable = known.content != nil && work.current(draft.identity) != nil
-            guard isComparable || !(state.awaitsDownlink || state.mustRebuildIndex) else {
-                return .unavailable(
-                    .readOnly(
-                        """
-                        this document was registered before the node was restored, and cannot be compared yet: try \
-                        again when the node has received the centre's data
-                        """))
-            }
-            if known.content == nil,
-                state.formers.contains(where: { $0.author == known.at.author && $0.kind == .partner })
-            {
-                return .unavailable(
-                    .readOnly("the partner has registered this document, and this node cannot open it: submit it there")
-                )
-            }
-            guard known.content == draft.content else { return .otherContent }
-            return .repeated(at: known.at, number: known.number)
+            return outcome(ofRepeat: draft, of: known, isPlaced: work.current(draft.identity) != nil)
         }
         if let registrationStop { return .unavailable(registrationStop) }
         appendStart(&work)
@@ -76,6 +58,30 @@ extension Territory {
         append(.document(document), stamp: stamp, indexed: indexed, &work)
         work.written[draft.identity] = known
         return .registered(at: at, number: number)
+    }
+
+    /// Returns the outcome of a draft whose id this territory has registered before.
+    ///
+    /// - Parameter isPlaced: false for a document that was set aside, until its entry is moved into the new log.
+    private func outcome(ofRepeat draft: Draft, of known: KnownDocument, isPlaced: Bool) -> SubmitOutcome {
+        let isComparable = known.content != nil && isPlaced
+        guard isComparable || !(state.awaitsDownlink || state.mustRebuildIndex) else {
+            return .unavailable(
+                .readOnly(
+                    """
+                    this document was registered before the node was restored, and cannot be compared yet: try \
+                    again when the node has received the centre's data
+                    """))
+        }
+        if known.content == nil,
+            state.formers.contains(where: { $0.author == known.at.author && $0.kind == .partner })
+        {
+            return .unavailable(
+                .readOnly("the partner has registered this document, and this node cannot open it: submit it there")
+            )
+        }
+        guard known.content == draft.content else { return .otherContent }
+        return .repeated(at: known.at, number: known.number)
     }
 
     /// Returns true for the author of the current seat or of another seat of this territory.

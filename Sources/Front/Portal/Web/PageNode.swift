@@ -28,8 +28,9 @@ struct PageNode: Asking {
         if query["language"] == nil, operation.row.query.contains(where: { $0.name == "language" }) {
             query["language"] = language.rawValue
         }
-        let call = ServiceCall(
-            operation, names: names, query: query, body: body?.bytes() ?? [], caller: Caller(officer: ""))
+        var caller = Caller(officer: "")
+        caller.isTyping = query.removeValue(forKey: ImportedRow.mark) == nil
+        let call = ServiceCall(operation, names: names, query: query, body: body?.bytes() ?? [], caller: caller)
         let reply = await answering.answer(Question(call, officer: try await present()))
         if reply.isIncomplete { answers.areIncomplete.store(true, ordering: .relaxed) }
         let json: JSONValue

@@ -105,10 +105,7 @@ extension Operand {
             guard let weight = operand.weight(over: values, in: context),
                 let parts = divisor.weight(over: values, in: context), parts != 0
             else { return nil }
-            let (scaled, overflow) = weight.multipliedReportingOverflow(by: Self.unit)
-            return overflow
-                ? Self.scaled(weight.dividedReportingOverflow(by: parts).partialValue)
-                : scaled.dividedReportingOverflow(by: parts).partialValue
+            return Self.quotient(weight, parts)
         case .moment(let path):
             var found: Int64?
             _ = path.contains(in: values) {
@@ -152,6 +149,13 @@ extension Operand {
     /// Returns the operand as a day; nil if it is missing.
     package func day(over values: Values, in context: ConditionContext) -> Day? {
         weight(over: values, in: context).map { Day(Int32(clamping: $0 / Self.unit)) }
+    }
+
+    private static func quotient(_ weight: Int64, _ parts: Int64) -> Int64 {
+        let (product, overflow) = weight.multipliedReportingOverflow(by: unit)
+        return overflow
+            ? scaled(weight.dividedReportingOverflow(by: parts).partialValue)
+            : product.dividedReportingOverflow(by: parts).partialValue
     }
 
     private static func aggregated(_ codes: [Value], _ list: CodeList, _ name: String, _ aggregation: Aggregation)

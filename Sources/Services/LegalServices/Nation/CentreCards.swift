@@ -77,7 +77,7 @@ package struct CentreCards: DocumentService {
     }
 
     /// Refutes nothing. At the centre, national rules are checked when the entry is applied.
-    package func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]] {
+    package func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
         documents.map { _ in [] }
     }
 

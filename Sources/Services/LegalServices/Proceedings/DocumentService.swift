@@ -96,7 +96,7 @@ extension DocumentService {
         }
         switch read {
         case .drafted(let drafted):
-            return try await store(drafted) {
+            return try await store(drafted, isTyped: caller.isTyping) {
                 drafters.using { drafter -> CheckedDocument? in
                     let checked = bytes.withUnsafeBufferPointer {
                         drafter.check($0, kind: kind, receivedMilliseconds: now)
@@ -130,13 +130,14 @@ extension DocumentService {
     ///
     /// - Parameters:
     ///   - document: correction that `drafted` was made from, if a sender has submitted one.
+    ///   - isTyped: true for a card from a form of the pages.
     ///   - checkedAgain: returns the document that `drafted` was made from, if a sender has submitted it. Called only
     ///     if another document has its id.
     func store(
-        _ drafted: Drafter.Drafted, correcting document: CheckedDocument? = nil,
+        _ drafted: Drafter.Drafted, correcting document: CheckedDocument? = nil, isTyped: Bool = false,
         checkedAgain: () -> CheckedDocument? = { nil }
     ) async throws(NodeError) -> SubmissionOutcome {
-        var batch = IntakeBatch()
+        var batch = IntakeBatch(isTyped: isTyped)
         try batch.add(drafted, correcting: document, at: self)
         let submitted = try await submit(&batch)?.value() ?? []
         let outcomes = try batch.outcomes(of: submitted, at: self) { _ throws(NodeError) in
@@ -197,7 +198,7 @@ extension DocumentService {
                 return drafter.correct(document, target: amendment.target, shown: shown, names: names, opening: opening)
             }
         }
-        return try await store(drafted)
+        return try await store(drafted, isTyped: caller.isTyping)
     }
 }
 

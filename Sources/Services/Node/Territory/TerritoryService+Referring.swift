@@ -11,17 +11,20 @@ import TerritoryShard
 /// Check of references against the shard: finds documents that name a record with the wrong kind or state. If the shard
 /// does not hold the record, the node accepts the reference. The centre checks it when it applies the document.
 extension TerritoryService {
-    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Problem]] {
+    func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
         let named = try documents.map(identities)
         let identities = Set(named.flatMap { $0.map(\.identity) })
         let known = try NodeError.translated(
             node.index.known(identities.sorted { ($0.high, $0.low) < ($1.high, $1.low) }))
-        var problems: [[Problem]] = []
+        var problems: [[Refutation]] = []
         for (document, references) in zip(documents, named) {
-            var found: [Problem] = []
+            var found: [Refutation] = []
             for (reference, identity) in references {
                 guard let held = known[identity] else { continue }
-                found += try refutations(of: document, reference, by: held)
+                let isByNumber = PrintedNumbers.isNumber(reference.text)
+                found += try refutations(of: document, reference, by: held).map {
+                    Refutation($0, isByNumber: isByNumber)
+                }
             }
             problems.append(found)
         }

@@ -52,8 +52,8 @@ final class TerritoryService: SignalledNode, DocumentService {
         let configuration = files.configuration
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
-        lastContact = LastContact(files.directory)
-        refusedCards = RefusedCards(files.directory)
+        lastContact = LastContact(files.directory, logger: logger)
+        refusedCards = RefusedCards(files.directory, logger: logger)
         let levelInForce = LevelInForce(try Self.startingLevel(files), highest: files.highest)
         levelInForce.note(decided: configuration.decided)
         self.levelInForce = levelInForce

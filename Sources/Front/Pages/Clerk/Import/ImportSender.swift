@@ -58,7 +58,7 @@ struct ImportSender: Sendable {
         if let number = CorrectedRows.shared.number(of: row, by: login) { return isCheck ? .sound : .repeated(number) }
         guard row.isDocument else { return .refused(row.problems) }
         guard let document = try? JSONReader.read(row.document) else { return .refused([unreadable]) }
-        var query = ["language": language.rawValue]
+        var query = ["language": language.rawValue, ImportedRow.mark: ""]
         query["kind"] = kind
         if isCheck { query["check"] = "only" }
         var attempts = 0
@@ -94,4 +94,10 @@ struct ImportSender: Sendable {
         return DocumentProblemAnswer(
             code: error.code, field: error.field, message: text.title[language], remedy: remedy)
     }
+}
+
+/// Row of a file that the pages submit. The node judges it like a row of `esep register`, and not like a typed card.
+package enum ImportedRow {
+    /// Name in the query of a page's question. It does not reach the API.
+    package static let mark = "of-file"
 }
