@@ -266,7 +266,7 @@ struct ClerkPagesTests {
             sender: "POL-KZ-39", name: "Police", kind: "RF-1", period: "2026-02", code: "V015", severity: "warning",
             message: "", remedy: "")
         let card = RecordListAnswer.Line(
-            number: "2026/00000123", provisional: "KZ-39/2026/CR-1/000007-P", kind: "CR-1", territory: "KZ-39",
+            number: "2026/00000123", provisional: "KZ-39/2026/CR-2/000007-P", kind: "CR-2", territory: "KZ-39",
             state: "accounted")
         var desk = try ClerkDesk(answers: [
             .listDueReports: .array([]), .listPunctuality: .values([count]), .listMissing: .values([owed]),
@@ -277,7 +277,7 @@ struct ClerkPagesTests {
         #expect(league.contains("Cards for a check</a>"))
         let choice = ["period": "2026-02", "sender": "POL-KZ-39"]
         let sample = try await content(SampleOfCards(), desk.visit("punctuality/sample", query: choice))
-        #expect(sample.contains("KZ-39/2026/CR-1/000007-P"))
+        #expect(sample.contains("KZ-39/2026/CR-2/000007-P") && sample.contains("Show names in this list"))
         let question = try #require(desk.node.checking.questions.last)
         #expect(question.names == ["code": "POL-KZ-39"] && question.query == ["period": "2026-02", "limit": "20"])
         desk.role = .registrar

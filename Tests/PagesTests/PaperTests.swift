@@ -36,6 +36,21 @@ struct PaperTests {
         #expect(Paper.all(in: "\n\n\n", language: .kk).isEmpty)
     }
 
+    @Test func aLetterInAPrintWithOthersNumbersItsOwnPages() throws {
+        var paper = try #require(Paper.all(in: letter(.ru), language: .kk).first)
+        #expect(paper.numberedPages.map { $0.text.contains("Страница 1 из 1") } == [true])
+        let numbers = (1000..<1600).map { "2026/0000\($0)" }
+        paper.blocks = [.text(numbers.joined(separator: ", "))]
+        let pages = paper.numberedPages.map(\.text)
+        #expect(pages.count >= 4 && pages.flatMap { $0.ranges(of: "2026/00001") }.count == numbers.count)
+        for (place, page) in pages.enumerated() {
+            #expect(page.contains("Страница \(place + 1) из \(pages.count)") && page.count < 3500)
+            #expect(page.contains("letterhead") == (place == 0))
+            #expect(page.contains("signature") == (place == pages.count - 1))
+        }
+        #expect(pages.last?.contains("2026/00001599") == true, "the signature stays with the text")
+    }
+
     @Test(arguments: Language.allCases) func pagesAndWorkbooksNumberTheirPagesAlike(language: Language) throws {
         let style = try #require(PageFile.all.first { $0.name == "esep.css" })
         let words = Paper.pageNumber[language].replacing("{page}", with: "\" counter(page) \"")

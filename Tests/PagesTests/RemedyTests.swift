@@ -135,5 +135,8 @@ struct RemedyTests {
         let problems = try await draft.check()
         #expect(try hasMark(CardDesk.content(CardPage(draft: draft, problems: problems).reply())))
         #expect(hasMark("<p>No such page</p>", status: 404) && !hasMark("<p>\(#"role="alert""#)</p>"))
+        for (reason, isError) in [(SignInPage.Reason.first, false), (.ended, false), (.refused, true)] {
+            #expect(hasMark(SignInPage(language: .ru, reason: reason, next: "").content, status: 401) == isError)
+        }
     }
 }

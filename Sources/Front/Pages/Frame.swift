@@ -50,8 +50,9 @@ package struct Frame: Sendable {
     ///   - status: status of the answer. A refused form can also come with 200, after a redirect.
     package func document(title: String, _ content: HTML, status: Int = 200) -> HTML {
         // A screen reader says the title first. Typed texts cannot have these marks, because their quotes are escaped.
-        let hasErrors =
-            status >= 400 || [#"role="alert""#, #"aria-invalid="true""#].contains { content.text.contains($0) }
+        // The status 401 only asks for the sign-in.
+        let isMarked = [#"role="alert""#, #"aria-invalid="true""#].contains { content.text.contains($0) }
+        let hasErrors = isMarked || (status >= 400 && status != 401)
         let title = hasErrors ? text(Self.error) + ": " + title : title
         return """
             <!doctype html>

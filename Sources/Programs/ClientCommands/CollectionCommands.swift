@@ -65,14 +65,20 @@ struct CollectionTake: Command {
     @Option(help: "2026-Q3, 2026-H1 or 2026.") var period: String
     @Option(help: "Recipient whose file was lost or is outdated; can be repeated. Only these are noted.")
     var again: [String] = []
+    @Option(help: "The language of the workbook: en, kk, ru.") var language = "kk"
     @OptionGroup var connection: Connection
+
+    func validate() throws {
+        guard Language(rawValue: language) != nil else { throw ValidationError("--language is en, kk or ru.") }
+    }
 
     func execute() async throws {
         let catalogue = try await ProductBuild.editions(connection)
         let now = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
         let book = try await connection.withClient { client in
             try await CollectionBook(
-                collection, period: period, node: AskingClient(client: client), catalogue: catalogue, now: now)
+                collection, period: period, in: Language(rawValue: language) ?? .kk, node: AskingClient(client: client),
+                catalogue: catalogue, now: now)
         }
         let digest = CollectionRequest.digest(of: book.bytes)
         let request = CollectionRequest(

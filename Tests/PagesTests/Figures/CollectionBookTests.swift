@@ -26,18 +26,25 @@ struct CollectionBookTests {
 
     init() throws { node = CountedNode(edition: try FormPageTests.edition.get(), counts: [200]) }
 
-    private func book(_ key: String, _ period: String, from node: (any Asking)? = nil) async throws -> String {
+    private func book(_ key: String, _ period: String, in language: Language = .ru, from node: (any Asking)? = nil)
+        async throws -> String
+    {
         let catalogue = Catalogue(editions: [self.node.edition])
         let book = try await CollectionBook(
-            key, period: period, node: node ?? self.node, catalogue: catalogue, now: 1_797_750_000_000)
+            key, period: period, in: language, node: node ?? self.node, catalogue: catalogue, now: 1_797_750_000_000)
         #expect(book.name == "\(key)_\(period).xlsx")
         return String(decoding: book.bytes, as: UTF8.self)
     }
 
-    @Test func eachCollectionHasItsFiguresInBothLanguages() async throws {
+    @Test(arguments: Language.allCases)
+    func eachCollectionHasItsFiguresInTheChosenLanguage(language: Language) async throws {
         #expect(node.edition.collections.list.count == 6)
         for collection in node.edition.collections.list {
-            let text = try await book(collection.key, collection.periods[0] == "H1" ? "2026-H1" : "2026-Q3")
+            let text = try await book(
+                collection.key, collection.periods[0] == "H1" ? "2026-H1" : "2026-Q3", in: language)
+            for other in Language.allCases {
+                #expect(text.contains(collection.labels[other].capitalizedFirst) == (other == language))
+            }
             for section in collection.sections {
                 let indicators = try #require(node.edition.form(section.form)).indicators
                 let labels =
@@ -45,9 +52,7 @@ struct CollectionBookTests {
                     .map(\.labels) + [section.labels]
                 #expect(labels.count == section.figures.count + 1)
                 for label in labels {
-                    #expect(
-                        text.contains(label.kk.capitalizedFirst) && text.contains(label.ru.capitalizedFirst),
-                        "\(label.en)")
+                    #expect(text.contains(label[language].capitalizedFirst), "\(label.en)")
                 }
             }
             #expect(text.contains("№ 112-ө, 04.12.2026"), "the acts that made the figures official")
@@ -72,14 +77,14 @@ struct CollectionBookTests {
     /// The form on administrative offences is due on the 20th, and the collection on the 14th.
     @Test func figuresThatAreFiledLaterAreMarked() async throws {
         let text = try await book("CRIME", "2026-Q3", from: Unfiled(node: node, form: "1-AD"))
-        #expect(text.contains("Предварительные данные") && text.contains("Алдын ала дерек"))
+        #expect(text.contains("Предварительные данные") && !text.contains("Алдын ала дерек"))
     }
 
     @Test func missingTerritoriesAreNamedAboveTheFigures() async throws {
         var node = node
         node.gaps = [.init(code: "KZ-10", name: "Abai", territory: "KZ-10")]
         let text = try await book("CRIME", "2026-Q3", from: node)
-        #expect(text.contains("Данные могут быть неполными: KZ-10"))
+        #expect(text.contains("Данные могут быть неполными: ") && text.contains("Абай"))
     }
 
     @Test func figuresThatBreakARuleAreNotHandedOver() async throws {

@@ -107,7 +107,7 @@ struct RegisteredCard: Page {
     private static let safe = Labels(
         en: "It is stored safely, even if the power fails now. The centre will confirm the number.",
         kk: "Ол қазір жарық өшсе де сақталады. Нөмірді орталық растайды.",
-        ru: "Она сохранена и не пропадёт при отключении электричества. Номер подтвердит центр.")
+        ru: "Документ сохранён и не пропадёт при отключении электричества. Номер подтвердит центр.")
     private static let oneCopy = Labels(
         en: "The card has one copy now, because the partner node is away or behind. Keep the paper.",
         kk: "Карточканың әзірге бір ғана көшірмесі бар: серіктес торап байланыста емес не артта қалған. "

@@ -35,7 +35,9 @@ final class ReadingReasons: Sendable {
     private static func matters(of visit: Visit) -> [String] {
         if let matter = visit.matter { return [matter] }
         // A list shows many persons, who have nothing to do with the records before.
-        if [RecordList().path, ProceedingList().path].contains(visit.path) { return [visit.path] }
+        if [RecordList().path, ProceedingList().path, SampleOfCards.address].contains(visit.path) {
+            return [visit.path]
+        }
         return [visit.name("number"), records]
     }
 

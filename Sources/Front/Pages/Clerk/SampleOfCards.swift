@@ -15,13 +15,16 @@ struct SampleOfCards: Page {
             .sampleRecords, names: ["code": visit.query["sender"] ?? ""],
             query: ["period": visit.query["period"] ?? "", "limit": Self.size])
         let words = ClerkWords(visit)
-        let rows = drawn.records.map { RecordList.row($0, words) }
+        let cards = await ListedCards(visit, lookingAt: drawn.records.map { ListedCards.Line($0) })
+        let rows = drawn.records.map { RecordList.row($0, words, cards) }
         let title = visit(Self.title)
         let none: HTML = "<p>\(visit(Self.none))</p>"
         let list = rows.isEmpty ? none : RecordList.table(rows, caption: title, words)
         let head = LookText.head(title, "\(visit(Self.meaning))")
-        return .page(title: title, "\(head)<div class=\"wide\"><div class=\"panel\">\(list)</div></div>")
+        return .page(title: title, "\(head)<div class=\"wide\">\(cards.note)<div class=\"panel\">\(list)</div></div>")
     }
+
+    func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { ReasonsForm(visit: visit).take() }
 
     static let title = Labels(en: "Cards for a check", kk: "Тексерілетін карточкалар", ru: "Карточки для проверки")
     private static let meaning = Labels(

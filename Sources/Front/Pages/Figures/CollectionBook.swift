@@ -3,7 +3,7 @@ package import Law
 import Reports
 import Sheets
 
-/// Electronic collection of one period as a workbook, in Kazakh and Russian. Equal figures give equal bytes.
+/// Electronic collection of one period as a workbook. Equal figures give equal bytes.
 package struct CollectionBook: Sendable {
     /// Name of the file, such as `CRIME_2026-Q3.xlsx`.
     package let name: String
@@ -13,9 +13,9 @@ package struct CollectionBook: Sendable {
     ///
     /// - Throws: `ProblemAnswer` if a form is missing, or if its figures must not be used.
     package init(
-        _ key: String, period text: String, node: any Asking, catalogue: Catalogue, now: UInt64
+        _ key: String, period text: String, in language: Language, node: any Asking, catalogue: Catalogue, now: UInt64
     ) async throws(ProblemAnswer) {
-        let visit = OpenSite.visit(.en, node: node, catalogue: catalogue, now: now)
+        let visit = OpenSite.visit(language, node: node, catalogue: catalogue, now: now)
         guard let period = ReportPeriod(text),
             let row = ReportSchedule.collections(
                 of: catalogue, due: period.lastDay...period.lastDay.adding(days: 62)
@@ -29,46 +29,35 @@ package struct CollectionBook: Sendable {
             forms[form] = try await FiledForm(form, row, visit)
         }
         name = "\(key)_\(period.text).xlsx"
-        bytes = Self.bytes(of: row, forms)
+        bytes = Self.bytes(of: row, forms, visit)
     }
 
     /// Returns a tab for each section. The first one has the letterhead.
-    private static func bytes(of row: DueCollection, _ forms: [String: FiledForm]) -> [UInt8] {
-        let periods = [row.period, row.period.yearBefore].map { together(PeriodWords.name($0)) }
-        let heads =
-            [FormTexts.figure.kk, FormTexts.figure.ru, together(FormTexts.unit)] + periods + [
-                together(FormTexts.change)
-            ]
+    private static func bytes(of row: DueCollection, _ forms: [String: FiledForm], _ visit: Visit) -> [UInt8] {
+        let periods = [row.period, row.period.yearBefore].map(PeriodWords.name)
+        let heads = ([FormTexts.figure, FormTexts.unit] + periods + [FormTexts.change]).map {
+            visit($0).capitalizedFirst
+        }
         let sections = row.collection.sections.enumerated().compactMap { place, section -> Paper.Annex? in
             guard let form = forms[section.form] else { return nil }
             let rows = section.figures.flatMap(form.lines).map { PaperTable.Row(cells: $0) }
             let table = PaperTable(columns: heads.map { .init(name: $0) }, rows: rows)
-            let notes = [form.standing.kk, form.standing.ru].filter { !$0.isEmpty }.map { Paper.Block.text($0) }
-            return Paper.Annex(
-                tab: "\(place + 1). \(section.labels.kk.capitalizedFirst)",
-                blocks: [.heading(together(section.labels))] + notes + [.table(table)])
+            let notes = [form.standing].filter { !$0.isEmpty }.map { Paper.Block.text($0) }
+            let name = visit(section.labels).capitalizedFirst
+            return Paper.Annex(tab: "\(place + 1). \(name)", blocks: [.heading(name)] + notes + [.table(table)])
         }
-        var paper = Paper(language: .kk, title: together(row.collection.labels), isWide: true)
-        (paper.office, paper.subtitles) = (together(OfficialPaper.anyOffice), [periods[0]])
-        let rules = [PublicRule.words, GravestArticle.words, SettlementBands.words].flatMap { [$0.kk, $0.ru] }
+        var paper = Paper(language: visit.language, title: visit(row.collection.labels).capitalizedFirst, isWide: true)
+        paper.subtitles = [visit(periods[0]).capitalizedFirst]
+        let rules = [PublicRule.words, GravestArticle.words, SettlementBands.words].map { visit($0) }
         paper.blocks = [.legend(rules)] + (sections.first?.blocks ?? [])
         paper.annexes = Array(sections.dropFirst())
         return WorkbookWriter.bytes(of: paper.sheets(tab: sections.first?.tab ?? row.collection.key))
-    }
-
-    /// Returns the cells of a text in Kazakh and in Russian.
-    fileprivate static func both(_ labels: Labels) -> [PaperTable.Cell] {
-        [.init(text: labels.kk.capitalizedFirst), .init(text: labels.ru.capitalizedFirst)]
-    }
-
-    /// Returns a text in both languages.
-    fileprivate static func together(_ labels: Labels) -> String {
-        labels.kk.capitalizedFirst + " / " + labels.ru.capitalizedFirst
     }
 }
 
 /// Figures of one form in a collection.
 private struct FiledForm {
+    let visit: Visit
     var figures: FormFigures
     /// Acts that filed the form for its periods within the collection's period, with their notes.
     var acts: [String] = []
@@ -76,6 +65,7 @@ private struct FiledForm {
     var isPreliminary = false
 
     init(_ key: String, _ row: DueCollection, _ visit: Visit) async throws(ProblemAnswer) {
+        self.visit = visit
         figures = try await FormFigures(
             form: key, period: row.period, territory: nil, figure: nil, comparesPeriods: false, isPublic: true,
             for: visit)
@@ -127,21 +117,20 @@ private struct FiledForm {
     // MARK: Rows
 
     /// Acts that made the figures official, and territories whose documents can be missing.
-    var standing: Labels {
-        let acts = acts.joined(separator: "; ")
-        let missing = figures.incomplete.sorted().joined(separator: ", ")
-        func text(_ language: Language, _ filed: String, _ preliminary: String, _ without: String) -> String {
-            [
-                acts.isEmpty ? "" : filed + ": " + acts, isPreliminary ? preliminary : "",
-                missing.isEmpty ? "" : without + ": " + missing,
-                figures.report.unreadRecords == nil ? "" : ReportRunAnswer.unreadMark[language],
-            ].filter { !$0.isEmpty }.joined(separator: ". ")
-        }
-        return Labels(
-            en: text(.en, "Filed", "Preliminary", "Data can be missing"),
-            kk: text(.kk, "Орналастырылды", "Алдын ала дерек", "Дерегі толық болмауы мүмкін"),
-            ru: text(.ru, "Размещено", "Предварительные данные", "Данные могут быть неполными"))
+    var standing: String {
+        let missing = figures.incomplete.sorted().map { ClerkWords(visit).territory($0) }.joined(separator: ", ")
+        return [
+            acts.isEmpty ? "" : visit(Self.filed) + ": " + acts.joined(separator: "; "),
+            isPreliminary ? visit(Self.preliminary) : "",
+            missing.isEmpty ? "" : visit(Self.incomplete) + ": " + missing,
+            figures.report.unreadRecords == nil ? "" : visit(ReportRunAnswer.unreadMark),
+        ].filter { !$0.isEmpty }.joined(separator: ". ")
     }
+
+    private static let filed = Labels(en: "Filed", kk: "Орналастырылды", ru: "Размещено")
+    private static let preliminary = Labels(en: "Preliminary", kk: "Алдын ала дерек", ru: "Предварительные данные")
+    private static let incomplete = Labels(
+        en: "Data can be missing", kk: "Дерегі толық болмауы мүмкін", ru: "Данные могут быть неполными")
 
     /// Returns the row of a figure, and a row for each part of its breakdowns.
     func lines(of figure: ElectronicCollection.Figure) -> [[PaperTable.Cell]] {
@@ -152,23 +141,20 @@ private struct FiledForm {
         let before = hasYearBefore ? figures.valueBefore(head.code, whole) : nil
         // A percentage of few cases says nothing.
         let change = now != nil && before?.unscaled ?? 0 >= 10 ? figures.change(head, whole) : nil
-        var line = CollectionBook.both(head.labels)
-        line.append(.init(text: CollectionBook.together(figures.edition.unitLabels(head.unit))))
-        for amount in [now, before, change] { line.append(Self.cell(amount)) }
-        var lines = [line]
+        var lines = [
+            [cell(head.labels), cell(figures.edition.unitLabels(head.unit))] + [now, before, change].map(Self.cell)
+        ]
         let empty = PaperTable.Cell(text: "")
         for name in figure.cuts {
             guard let cut = head.cuts.first(where: { $0.name == name }) else { continue }
             for band in figures.bands where cut.isSettlement && band.indicator == head.code {
-                let names = CollectionBook.both(band.settlement.labels.prefixed(by: cut.labels))
                 let range = PaperTable.Cell(text: SettlementBands.text(of: band.lowest), isFigure: true)
-                lines.append(names + [empty, range, empty, empty])
+                lines.append([cell(band.settlement.labels.prefixed(by: cut.labels)), empty, range, empty, empty])
             }
             for part in figures.report.parts
             where part.cut == name && part.indicator == head.code && part.territory == whole {
-                line = CollectionBook.both(labels(of: part.code, in: cut).prefixed(by: cut.labels))
-                line += [empty, Self.cell(Amount(part.value)), empty, empty]
-                lines.append(line)
+                let label = cell(labels(of: part.code, in: cut).prefixed(by: cut.labels))
+                lines.append([label, empty, Self.cell(Amount(part.value)), empty, empty])
             }
         }
         return lines
@@ -183,6 +169,8 @@ private struct FiledForm {
         if let known = cut.codeList.flatMap({ figures.edition.codeList($0) })?.code(code) { return known.labels }
         return Labels(en: code, kk: code, ru: code)
     }
+
+    private func cell(_ labels: Labels) -> PaperTable.Cell { .init(text: visit(labels).capitalizedFirst) }
 
     private static func cell(_ amount: Amount?) -> PaperTable.Cell {
         // Only the length of the text counts here: it needs room for the gaps between groups of digits.

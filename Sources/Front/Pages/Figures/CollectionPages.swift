@@ -81,7 +81,8 @@ struct CollectionOfPeriod: Page {
                 return .redirect(visit.link(Self.path(collection, period)))
             }
             let book = try await CollectionBook(
-                collection, period: period, node: visit.node, catalogue: visit.catalogue, now: visit.now)
+                collection, period: period, in: visit.language, node: visit.node, catalogue: visit.catalogue,
+                now: visit.now)
             request.proof = CollectionRequest.digest(of: book.bytes)
             let _: CollectionsAnswer = try await visit.node.ask(.changeCollections, body: request)
             return .workbook(name: book.name, book.bytes)
@@ -170,11 +171,17 @@ struct CollectionOfPeriod: Page {
         en: "Make the file (.xlsx)", kk: "Файлды жасау (.xlsx)", ru: "Составить файл (.xlsx)")
     private static let meaning = Labels(
         en: """
-            The file is for everybody who waits, or for the recipients that you mark. The journal notes that it was \
-            handed over.
+            The file is for everybody who waits, or for the recipients that you mark. It has the language of this \
+            page. The journal notes that it was handed over.
             """,
-        kk: "Файл күтіп отырғандардың бәріне не белгіленген алушыларға арналған. Оның берілгені журналға жазылады.",
-        ru: "Файл – для отмеченных получателей, а без отметок для всех, кто ждёт. Передача записывается в журнал.")
+        kk: """
+            Файл күтіп отырғандардың бәріне не белгіленген алушыларға арналған. Ол осы беттің тілінде жасалады. Оның \
+            берілгені журналға жазылады.
+            """,
+        ru: """
+            Файл – для отмеченных получателей, а без отметок для всех, кто ждёт. Он составляется на языке этой \
+            страницы. Передача записывается в журнал.
+            """)
     private static let proof = Labels(
         en: "Proof of the receipt", kk: "Алынғанын растайтын құжат", ru: "Подтверждение получения")
     private static let naming = Labels(

@@ -40,7 +40,8 @@ struct OutboxPage: Page {
         guard let kept = await visit.answers.answer(key, for: visit),
             let answer = try? OutboxAnswer(json: kept.answer)
         else { return "<p class=\"refusal\" role=\"status\">\(visit(Self.gone))</p>" }
-        let sheets = answer.messages.flatMap(\.papers).map { PaperText.sheet($0.text, in: .kk) }
+        let sheets = answer.messages.flatMap(\.papers).flatMap { Paper.all(in: $0.text, language: .kk) }.flatMap(
+            \.numberedPages)
         guard !sheets.isEmpty else { return "<p class=\"remark\" role=\"status\">\(visit(Self.nothingDue))</p>" }
         return "\(sheets)"
     }

@@ -2,27 +2,27 @@ import Law
 
 /// Paper on a page. The browser prints the sheet alone, and `esep.css` numbers its pages.
 extension Paper {
-    var html: HTML { Self.sheet([self]) }
+    var html: HTML { sheet("\(head)\(html(of: blocks))\(end)") }
 
-    /// Returns one sheet with a paper, or with the same paper in several languages.
-    static func sheet(_ papers: [Paper]) -> HTML {
-        guard let first = papers.first else { return .empty }
-        let parts: [HTML] = papers.map { "<div lang=\"\($0.language.rawValue)\">\($0.content)</div>" }
-        let kind = first.isWide ? " form" : ""
-        return "<article class=\"panel letter\(kind)\" lang=\"\(first.language.rawValue)\">\(parts)</article>"
+    func sheet(_ content: HTML) -> HTML {
+        "<article class=\"panel letter\(" form", if: isWide)\" lang=\"\(language.rawValue)\">\(content)</article>"
     }
 
-    private var content: HTML {
+    var head: HTML {
         let sides: HTML = "<div>\(Self.lines(references))</div><div>\(Self.lines(addressee))</div>"
+        return """
+            <div class="letterhead">\(Self.lines(letterhead))</div><div class="sides">\(sides)</div>\
+            <div class="title"><h2>\(title)</h2>\(Self.lines(subtitles))</div>
+            """
+    }
+
+    /// Signature and annexes.
+    var end: HTML {
         let signature: HTML = """
             <div class="signature"><h3>\(OfficialPaper.signature[language])</h3><div>\(Self.lines(signer))</div></div>
             """
         let further: [HTML] = annexes.map { "<div class=\"annex\">\(html(of: $0.blocks))</div>" }
-        return """
-            <div class="letterhead">\(Self.lines(letterhead))</div><div class="sides">\(sides)</div>\
-            <div class="title"><h2>\(title)</h2>\(Self.lines(subtitles))</div>\(html(of: blocks))\
-            \(signature, if: !signer.isEmpty)\(further)
-            """
+        return "\(signature, if: !signer.isEmpty)\(further)"
     }
 
     /// Returns paragraphs. The room for handwriting at the end of a line becomes a rule.
@@ -33,7 +33,7 @@ extension Paper {
         }
     }
 
-    private func html(of blocks: [Block]) -> [HTML] {
+    func html(of blocks: [Block]) -> [HTML] {
         blocks.map { block -> HTML in
             switch block {
             case .heading(let text): "<h3>\(text)</h3>"

@@ -102,7 +102,7 @@ enum PaperText {
     }
 
     static func sheet(_ text: String, in language: Language) -> HTML {
-        Paper.sheet(Paper.all(in: text, language: language))
+        "\(Paper.all(in: text, language: language).map(\.html))"
     }
 
     /// Returns buttons for the same letter in the other languages, with the reasons of this one.

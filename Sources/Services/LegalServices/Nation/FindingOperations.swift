@@ -17,12 +17,15 @@ package struct FindingOperations {
     let law: LawInForce
     let acts: CentreActs
     let overview: TerritoryOverview
+    let cards: CentreCards
 
-    package init(store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview) {
+    package init(store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, cards: CentreCards)
+    {
         self.store = store
         self.law = law
         self.acts = acts
         self.overview = overview
+        self.cards = cards
     }
 
     package func add(to handlers: inout Handlers) {
@@ -78,8 +81,10 @@ package struct FindingOperations {
         _ = try await acts.vouched(.cards)
         let all = try NodeError.translated(store.punctuality.records(of: call.name("code"), in: period))
         let drawn = all.shuffled().prefix(limit).sorted()
-        let queries = RecordQueries(store: store, law: law, acts: acts)
-        return .value(RecordListAnswer(records: try queries.lines(at: drawn), next: nil))
+        var lines = try RecordQueries(store: store, law: law, acts: acts).lines(at: drawn)
+        let values = try cards.clearValues(of: lines.map { $0.number ?? $0.provisional }, for: call.caller)
+        for (place, about) in values.enumerated() { lines[place].about = about }
+        return .value(RecordListAnswer(records: lines, next: nil))
     }
 
     private func punctuality(_ call: ServiceCall) async throws(NodeError) -> Answer {

@@ -416,7 +416,9 @@ extension CentreService {
             collections: collections)
     }
 
-    var findings: FindingOperations { FindingOperations(store: store, law: law, acts: acts, overview: overview) }
+    var findings: FindingOperations {
+        FindingOperations(store: store, law: law, acts: acts, overview: overview, cards: cards)
+    }
 
     var personalData: PersonalDataOperations {
         let keys = keys

@@ -16,7 +16,9 @@ struct ImportReport {
     private var words: ClerkWords { ClerkWords(visit) }
 
     func reply() -> PageReply {
-        let head = words.head(run.fileName, over: visit(ImportPage.title), below: "<p>\(state)</p>")
+        let hasErrors = !present.isRunning && !present.refused.isEmpty
+        let below: HTML = "<p\(" role=\"alert\"", if: hasErrors)>\(state)</p>"
+        let head = words.head(run.fileName, over: visit(ImportPage.title), below: below)
         let isWaiting: HTML = present.isRunning ? " data-wait" : .empty
         let top: HTML = "<div id=\"progress\"\(isWaiting)>\(sums)\(bar)</div>"
         let rest: HTML =
