@@ -153,6 +153,8 @@ extension ProcessTests {
             try cluster.territories[1].start()
             try waitForReport()
             try cluster.answersAreTheSame(at: centre)
+            // This centre refuses looks without a basis, and the jobs of release 4 cannot give one for a feed.
+            if level == 4 { #expect(try centre.done(["feed", "analysis"]).errors.contains("--basis and --purpose")) }
             #expect(centre.stop() == 0)
             centre.extra = []
             try centre.start()
@@ -162,6 +164,7 @@ extension ProcessTests {
             }
             try waitForReport()
             try cluster.answersAreTheSame(at: centre)
+            if level == 4 { #expect(try centre.run(["feed", "analysis"]).errors.contains("needs a basis")) }
         }
 
         /// Proofs and backups of a released program are good. A restored territory continues under a new seat.

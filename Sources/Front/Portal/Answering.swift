@@ -35,7 +35,7 @@ package struct Answering: Sendable {
         let question = admitted.question
         let row = question.row
         do throws(ProblemAnswer) {
-            if row.takesBasisInQuery { try requireBasis(question.call.caller) }
+            if row.takesBasisInQuery { try await requireBasis(question.call) }
             if [.showStatus, .showDesk].contains(question.call.operation), !isForwarded, await node.asksLeader() {
                 // The leader knows the state of all nodes. Without a leader, this node answers from its own knowledge.
                 do throws(ProblemAnswer) { return try await forward(question) } catch {}
@@ -56,11 +56,13 @@ package struct Answering: Sendable {
     var isTerritory: Bool { territory != nil }
 
     /// Throws if a query for personal data has no basis or purpose, and a decision of the centre requires them.
-    private func requireBasis(_ caller: Caller) throws(ProblemAnswer) {
-        let given = [("basis", caller.basis), ("purpose", caller.purpose)]
+    private func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
+        let given = [("basis", call.caller.basis), ("purpose", call.caller.purpose)]
         guard let missing = given.first(where: { !$0.1.isReason })?.0,
             !node.answersLooksWithoutBasis
         else { return }
+        // The feed of release 4 has no options for reasons, so its jobs can get them only after the upgrade.
+        if call.operation == .feedFacts, try await asked(node.quickStatus).level == 4 { return }
         throw NodeError(
             .forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.",
             remedy: "Add --basis and --purpose. The journal stores them.", field: missing
