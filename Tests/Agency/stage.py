@@ -130,7 +130,7 @@ def the_examples_of_the_manual_are_accepted_as_a_stream(stage):
     file.write_text("".join(json.dumps(card) + "\n" for card in cards))
     first, again = stage.register(file, "auto")[0], stage.register(file, "auto")[0]
     numbers = [receipt["number"] for receipt in first]
-    assert len(set(numbers)) == 4 and [(one["number"], one["repeat"]) for one in again] == list(zip(numbers, numbers))
+    assert len(set(numbers)) == 4 and [one["repeat"] for one in again] == numbers
     record = stage.record(numbers[0])
     assert record["state"] == "cancelled" and len(record["fields"]["articles"]) == 2, record
     assert "marks" not in record["fields"], record

@@ -257,7 +257,6 @@ import esep
             let (status, lines) = try await post(
                 addresses.socket, "/v1/documents", type: "application/x-ndjson", .bytes(Array(text.utf8)))
             #expect(status == 200)
-            #expect(lines.filter { $0.contains("\"repeat\"") }.map { $0.contains("\"number\"") } == [true])
             let answers = try lines.map { try DocumentAnswer(line: Array($0.utf8)) }
             let tooLong = DocumentProblemAnswer(
                 code: "J002", field: "", message: "The document has more than \(Limits.documentBytes) bytes.",
@@ -270,6 +269,22 @@ import esep
                     .refused(line: 4, problems: [tooLong]), .repeated(line: 5, number: "KZ-75/2026/CR-1/100000-P"),
                     .registered(line: 6, number: "KZ-75/2026/CR-1/100001-P"),
                 ])
+        }
+    }
+
+    /// Released programs count each line with a number as a new document.
+    @Test(arguments: [("", ""), ("?numbers=all", #","number":"KZ-75/2026/CR-1/100000-P""#)])
+    func aRepeatInAStreamHasANumberOnlyOnRequest(query: String, number: String) async throws {
+        let folder = try TemporaryFolder()
+        try await FakeNode(directory: folder.url.path).serve { addresses in
+            let twice = Array("{\"a\":1}\n{\"a\":1}".utf8)
+            let (_, lines) = try await post(
+                addresses.socket, "/v1/documents" + query, type: "application/x-ndjson", .bytes(twice))
+            let repeated = #"{"line":2,"repeat":"KZ-75/2026/CR-1/100000-P""# + number + "}"
+            #expect(lines == [#"{"line":1,"number":"KZ-75/2026/CR-1/100000-P"}"#, repeated])
+            #expect(
+                try DocumentAnswer(line: Array(repeated.utf8)) == .repeated(line: 2, number: "KZ-75/2026/CR-1/100000-P")
+            )
         }
     }
 

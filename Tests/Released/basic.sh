@@ -34,8 +34,10 @@ holds '.line == 6 and .field == "case_no" and .code and .remedy' "the file of re
 offence=$(jq -r 'select(.line == 1).number' "$work/receipts")
 accident=$(jq -r 'select(.line == 5).number' "$work/receipts")
 [[ $offence == KZ-39/20??/CR-1/000001-P ]] || broken "the receipt has the number $offence"
-ends 2 "${registering[@]}" --rejects "$work/rejects-again"
+ends 2 "${registering[@]}" --receipts "$work/receipts-again" --rejects "$work/rejects-again"
 holds '.accepted == 0 and .duplicates == 5' "esep register, repeated"
+cp "$work/receipts-again" "$work/answer"
+holds 'length == 5 and all(.repeat and .number == null)' "the receipts of repeats"
 
 # The clerk corrects and cancels.
 gives '.repeat == false' record correct "$offence" --set victims_count=2 --reason ERR "${territory[@]}"

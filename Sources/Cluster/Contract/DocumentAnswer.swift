@@ -3,13 +3,16 @@ import JSON
 /// Line of the answer to a stream: the result for one document.
 ///
 ///     {"line":1,"number":"KZ-75/2026/CR-1/000123-P"}     registered; can have "warnings", a list like "problems"
-///     {"line":2,"repeat":"KZ-75/…","number":"KZ-75/…"}   was registered before; both members have the number
+///     {"line":2,"repeat":"KZ-75/2026/CR-1/000123-P"}     was registered before
 ///     {"line":2,"sound":true,"warnings":[…]}             valid, with warnings; only if the stream is not stored
 ///     {"line":3,"problems":[{"code":"V009","field":"region","message":"…","remedy":"…"}]}
 ///     {"line":0,"totals":{…}}       last line for a counted stream
 ///     {"line":4,"stopped":{…}}      problem that ended the stream before this line; always the last line
 ///
 /// A node with a partner adds `"copies":2` to a number, or `"copies":1` if the partner may lack the document.
+///
+/// Released programs take each line with `number` for a new document. So a repeat has this member only for a caller who
+/// asks with `numbers=all`.
 ///
 /// Line numbers count all lines of the upload from 1. Empty lines are counted, but get no answer.
 package enum DocumentAnswer: Hashable, Sendable {
@@ -21,32 +24,37 @@ package enum DocumentAnswer: Hashable, Sendable {
     case totals(BatchTotalsAnswer)
 
     /// Appends `{"line":N,"number":"…"}` and a line end, without creating a `JSONValue`.
-    package static func append(line: Int, number: String, isRepeat: Bool, copies: Int? = nil, to output: inout [UInt8])
-    {
+    private static func append(
+        line: Int, number: String, asRepeat: Bool, asNumber: Bool, copies: Int?, to output: inout [UInt8]
+    ) {
         output.append(contentsOf: "{\"line\":".utf8)
         output.append(contentsOf: String(line).utf8)
-        if isRepeat {
+        if asRepeat {
             output.append(contentsOf: ",\"repeat\":".utf8)
             JSONWriting.append(number, to: &output)
         }
-        output.append(contentsOf: ",\"number\":".utf8)
-        JSONWriting.append(number, to: &output)
+        if asNumber {
+            output.append(contentsOf: ",\"number\":".utf8)
+            JSONWriting.append(number, to: &output)
+        }
         if let copies { output.append(contentsOf: ",\"copies\":\(copies)".utf8) }
         output.append(UInt8(ascii: "}"))
         output.append(UInt8(ascii: "\n"))
     }
 
-    package func append(to output: inout [UInt8]) {
+    package func append(to output: inout [UInt8], numbersRepeats: Bool = false) {
         let json: JSONValue
         switch self {
         case .registered(let line, let number, let warnings, let copies):
             guard !warnings.isEmpty else {
-                return Self.append(line: line, number: number, isRepeat: false, copies: copies, to: &output)
+                return Self.append(
+                    line: line, number: number, asRepeat: false, asNumber: true, copies: copies, to: &output)
             }
             json = .members(["line": .integer(Int64(line)), "number": .string(number)]).with(copies: copies).with(
                 warnings: warnings)
         case .repeated(let line, let number, let copies):
-            return Self.append(line: line, number: number, isRepeat: true, copies: copies, to: &output)
+            return Self.append(
+                line: line, number: number, asRepeat: true, asNumber: numbersRepeats, copies: copies, to: &output)
         case .sound(let line, let warnings):
             json = .members(["line": .integer(Int64(line)), "sound": .bool(true)]).with(warnings: warnings)
         case .refused(let line, let problems):
@@ -108,7 +116,7 @@ package enum DocumentAnswer: Hashable, Sendable {
         let isNumber = bytes[position...].starts(with: ",\"number\":\"".utf8)
         guard isNumber || bytes[position...].starts(with: ",\"repeat\":\"".utf8) else { return nil }
         let text = bytes[(position + 11)...].prefix { $0 != UInt8(ascii: "\"") }
-        // A repeat continues with the same number. Any other line must end here.
+        // A repeat can continue with the same number. Any other line must end here.
         guard !text.contains(UInt8(ascii: "\\")), !isNumber || text.endIndex == bytes.count - 1 else { return nil }
         let number = String(decoding: text, as: UTF8.self)
         return isNumber

@@ -19,6 +19,8 @@ struct Upload {
     let control: ControlTotals?
     /// True if the documents are checked and not stored.
     let isOnlyChecked: Bool
+    /// True if the answer to a repeat has the member `number`, too.
+    let numbersRepeats: Bool
     /// Language of the reasons for refused documents.
     let language: Language
     let caller: Caller
@@ -36,6 +38,7 @@ struct Upload {
         self.channel = channel
         self.requireRight = requireRight
         kind = call.query["kind"]
+        numbersRepeats = call.query["numbers"] == "all"
         caller = call.caller
         do throws(NodeError) {
             control = try call.control()
@@ -64,7 +67,7 @@ struct Upload {
     private func run(
         _ intake: any Intake, _ body: RequestBody, _ writer: inout any ResponseBodyWriter
     ) async throws {
-        let progress = Progress(language: language)
+        let progress = Progress(language: language, numbersRepeats: numbersRepeats)
         try await withThrowingTaskGroup(of: Void.self) { tasks in
             tasks.addTask { await handIn(body, to: intake, progress) }
             tasks.addTask { [channel] in
@@ -157,9 +160,11 @@ private final class Progress: Sendable {
 
     private let state = Mutex(State())
     private let language: Language
+    private let numbersRepeats: Bool
 
-    init(language: Language) {
+    init(language: Language, numbersRepeats: Bool) {
         self.language = language
+        self.numbersRepeats = numbersRepeats
     }
 
     func plan(_ planned: [LineSplitter.Planned], nextLine: Int) {
@@ -202,7 +207,8 @@ private final class Progress: Sendable {
             DocumentAnswer.registered(line: line, number: number, warnings: warnings, copies: copies).append(
                 to: &output)
         case .repeated(let number):
-            DocumentAnswer.repeated(line: line, number: number, copies: copies).append(to: &output)
+            DocumentAnswer.repeated(line: line, number: number, copies: copies)
+                .append(to: &output, numbersRepeats: numbersRepeats)
         case .refused(let problems):
             DocumentAnswer.refused(line: line, problems: problems.map { $0.answer(in: language) }).append(
                 to: &output)

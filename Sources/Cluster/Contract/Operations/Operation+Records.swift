@@ -10,7 +10,8 @@ extension Operation {
                 .optional(
                     "control",
                     "Control totals of a stream: documents=N,persons=N,amount=N.NN. The last line compares them."),
-                .optional("check", "only: check and count the documents without storing them."), .language,
+                .optional("check", "only: check and count the documents without storing them."),
+                .optional("numbers", "all: a repeat in a stream has the member number, too."), .language,
             ], request: .documents, answer: .documents, status: 201))
     package static let listRecords = Operation(
         "listRecords",
