@@ -56,6 +56,10 @@ struct OwnProceedingTests {
             count += 1
             #expect(try await ask(nodes.service, as: role, .showProceeding, of: number)["kind"] == .string(kind))
         }
+        for (kind, state) in [("CN-1", "GIVEN"), ("IX-4", "ASKED")] {
+            let list = try await ask(nodes.service, as: .dpo, .listRecords, ["kind": kind, "about": "true"]).line
+            #expect(list.contains("\"result\":\"\(state)\"") && list.contains("valid_to"), "\(list)")
+        }
         #expect(count == edition.proceedings.count - 2, "only bodies write an inspection act and a question")
         #expect(try await nodes.service.records(RecordFilter(limit: 99)).records.count == count)
         for (kind, role) in [("BR-1", OfficerRole.supervisor), ("CR-1", .supervisor), ("DM-2", .dpo)] {

@@ -57,16 +57,16 @@ struct AuditorPagesTests {
             .showJournal: .values([line]),
         ])
         let session = NationSession(node: node, language: language, role: .auditor, login: "evidence")
-        let fields = ["policies": "PO-1", "from": "1.3.2026"]
+        let fields = ["from": "1.3.2026"]
         let page = try await session.send("journal/evidence", fields)
         for text in ["<dd>\(Labels.word(for: true)[language])</dd>", "С. Омарова", "000001-P", "a.serikova"] {
             #expect(page.html.contains(text), "\(text) is missing")
         }
         let queries = node.questions.map(\.query)
-        #expect(queries == [[:], [:], ["kind": "PO-1", "newest": "true"], ["from": "2026-03-01"]])
+        #expect(queries == [[:], [:], ["kind": "PO-1", "newest": "true", "about": "true"], ["from": "2026-03-01"]])
         let cut = try await session.send("journal/evidence", fields.merging(["limit": "1"]) { $1 })
         #expect(cut.html.ranges(of: ": 1.</p>").count == 2, "policies and journal can have more lines")
-        #expect(try await session.send("journal/evidence", ["from": "1.3.2026"]).status == 422)
+        #expect(try await session.send("journal/evidence", ["from": "31.2.2026"]).status == 422)
         #expect(try await session.open("journal").html.contains("/\(language.rawValue)/journal/evidence\""))
     }
 
@@ -77,7 +77,7 @@ struct AuditorPagesTests {
             .showJournal: .array([]),
         ])
         let session = NationSession(node: node, language: .kk, role: .auditor, login: "evidence-empty")
-        let page = try await session.send("journal/evidence", ["policies": "PO-1", "from": "1.3.2026"])
+        let page = try await session.send("journal/evidence", ["from": "1.3.2026"])
         #expect(page.html.contains("Мұнда әзірге жазба жоқ."))
     }
 }

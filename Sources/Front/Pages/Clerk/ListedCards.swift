@@ -10,6 +10,8 @@ struct ListedCards {
         var number: String
         var kind: String
         var about: JSONValue
+        /// Proceeding whose state has a column of its own.
+        var proceeding: String?
     }
 
     private let visit: Visit
@@ -57,6 +59,7 @@ struct ListedCards {
         var (names, others): ([String], [HTML]) = ([], [])
         for field in fields(of: line.kind) where skipped == nil || field.role != skipped {
             guard let value = values[field.path] else { continue }
+            if line.proceeding != nil, field.codeList == line.proceeding { continue }
             let text = words.text(Self.firstMembers(of: value, field), of: field)
             if [.surname, .name, .patronymic, .entityName].contains(field.role) {
                 names.append(text)
@@ -90,5 +93,6 @@ extension ListedCards.Line {
 
     init(_ line: ProceedingListAnswer.Line) {
         self.init(number: line.number ?? line.provisional, kind: line.kind, about: line.about)
+        proceeding = line.proceeding
     }
 }

@@ -11,22 +11,13 @@ struct EvidencePage: LookPage {
 
     func intro(_ visit: Visit) -> HTML { "\(visit(Self.meaning))" }
 
-    func fields(_ form: LookForm) -> HTML {
-        let visit = form.visit
-        let kinds = visit.catalogue.allKinds.map { ($0.code, $0.code + " " + $0.labels[visit.language]) }
-        return """
-            \(form.choice("policies", Self.policies, [("", "–")] + kinds, isOptional: false))\
-            \(JournalPage.dayRows(form))\(LineLimit.row(form))
-            """
-    }
+    func fields(_ form: LookForm) -> HTML { JournalPage.dayRows(form) + LineLimit.row(form) }
 
-    func problems(_ visit: Visit) -> [LookProblem] {
-        let missing = LookProblem("policies", visit(Self.noKind))
-        return (visit.field("policies").isEmpty ? [missing] : []) + JournalPage.wrongDays(visit)
-    }
+    func problems(_ visit: Visit) -> [LookProblem] { JournalPage.wrongDays(visit) }
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
-        let ofCards = ["kind": visit.field("policies"), "newest": "true", "limit": visit.field("limit")]
+        let kind = visit.catalogue.edition(on: visit.today).presentation.policies
+        let ofCards = ListedCards.query.merging(["kind": kind, "newest": "true", "limit": visit.field("limit")]) { $1 }
         let ofJournal = LookQuery.of(visit, JournalPage.days(visit))
         let queries: [(name: String, operation: Contract.Operation, query: [String: String])] = [
             ("settings", .showConfig, [:]), ("officers", .listOfficers, [:]),
@@ -66,8 +57,5 @@ struct EvidencePage: LookPage {
         en: "Settings, officers, policies and journal on one page to print (Law 94-V, Art. 25).",
         kk: "Баптаулар, қызметкерлер, саясаттар мен журнал басып шығаруға арналған бір бетте (№ 94-V Заң, 25-бап).",
         ru: "Настройки, сотрудники, политики и журнал на одной странице для печати (Закон № 94-V, ст. 25).")
-    private static let policies = Labels(en: "Card of the policies", kk: "Саясаттар карточкасы", ru: "Карточка политик")
-    private static let noKind = Labels(
-        en: "Choose the card with which policies are registered.", kk: "Саясаттар тіркелетін карточканы таңдаңыз.",
-        ru: "Выберите карточку, которой регистрируют политики.")
+    private static let policies = Labels(en: "Policies", kk: "Саясаттар", ru: "Политики")
 }

@@ -19,6 +19,8 @@ package struct Presentation: Hashable, Sendable {
     package var daily: [String: [String]] = [:]
     /// Region in which the centre has its office; nil if its officers must choose one for each card.
     package var centreRegion: String?
+    /// Card kind of the policies, which an authority gets as evidence.
+    package var policies = ""
 
     /// Greatest number of fields by which a list shows one card.
     static let shownMost = 6

@@ -17,6 +17,7 @@ enum PresentationLoader {
         guard let root = file?.root else { return base }
         var presentation = base
         if let region = root.member("centre_region") { presentation.centreRegion = try region.text() }
+        if let kind = root.member("policies") { presentation.policies = try kind.text() }
         for (role, kinds) in try root.member("daily")?.members() ?? [] { presentation.daily[role] = try texts(kinds) }
         for cell in try root.elements("kinds") { presentation.kinds[try cell.text("kind")] = try kind(cell) }
         return presentation
@@ -49,6 +50,7 @@ enum PresentationLoader {
             {
                 throw cell.unresolved("no region \(try cell.text())")
             }
+            if let cell = root.member("policies"), stated.policies != own.policies { _ = try known(cell, in: edition) }
             for (role, kinds) in try root.member("daily")?.members() ?? [] where stated.daily[role] != own.daily[role] {
                 for cell in try kinds.elements() { _ = try known(cell, in: edition) }
             }

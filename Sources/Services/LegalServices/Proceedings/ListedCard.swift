@@ -10,6 +10,8 @@ struct ListedCard {
     private let fields: [Field]
     private let follows: [String]
     private let rendering: Rendering
+    /// Present state of the proceeding, if a shown field has the states as its codes.
+    private var state: JSONValue.Member?
 
     init(_ record: ReadRecord, at node: some DocumentService, _ rendering: Rendering) throws(NodeError) {
         // Today's edition decides, so that all cards of a kind are listed alike.
@@ -17,7 +19,10 @@ struct ListedCard {
         self.rendering = rendering
         let follows = presentation.of(record.kind).follows
         (self.follows, fields, records) = (follows, presentation.shown(of: record.kind), [record])
-        guard !follows.isEmpty, let found = try node.proceeding(openedBy: record) else { return }
+        guard let proceeding = record.edition.proceeding(openedBy: record.kind.code) else { return }
+        let stateField = fields.first { $0.codeList == proceeding.code }
+        guard !follows.isEmpty || stateField != nil, let found = try node.proceeding(openedBy: record) else { return }
+        state = stateField.map { .init($0.path, .string(found.state.state.code)) }
         records += found.state.steps.map(found.record(of:)).filter { step in
             follows.contains { path in step.kind.field(path: path).flatMap { step.values.first($0.number) } != nil }
         }
@@ -30,6 +35,7 @@ struct ListedCard {
     func values(where admits: (Field, CardKind) -> Bool) -> JSONValue {
         let cards = records.map { (kind: $0.kind, values: $0.computedValues) }
         let members = fields.compactMap { shown -> JSONValue.Member? in
+            if state?.name == shown.path { return admits(shown, cards[0].kind) ? state : nil }
             for card in follows.contains(shown.path) ? Array(cards.reversed()) : [cards[0]] {
                 guard let field = card.kind.field(path: shown.path) else { continue }
                 let values = card.values[field.number].map { rendering.value($0.value, of: field) }
