@@ -116,6 +116,30 @@ struct HousePagesTests {
     }
 
     @Test(arguments: Language.allCases)
+    func aWarningHasNamesInPlaceOfCodesAndKeepsCommandsAndPaths(language: Language) throws {
+        let visit = try Visit.ofOperator(language, "cluster", answers: [:])
+        let warnings = [
+            "The last day of the rates or codes in the list mci is 2026-12-31: `esep catalogue enact` brings an "
+                + "edition with the next ones.",
+            "The last day of the collection CRIME for 2026-Q3 is 2026-12-31: `esep collection take` makes it and "
+                + "lists who waits.",
+            "The last day of the card 2026/00000007 (IX-2) of POL-KZ-39 is 2026-12-31: hand in the next one, or end "
+                + "this one with a step (`esep desk show 2026/00000007`).",
+        ]
+        for html in warnings.map({ ClusterWords.warning($0, visit).text }) {
+            #expect(html.contains("«") && html.contains("31.12.2026") && !html.contains("lang="), "\(html)")
+            #expect(!["mci", "CRIME", "Q3", "IX-2"].contains { html.contains($0) }, "\(html)")
+        }
+        let kept = ClusterWords.warning("See /copies/2026-12-31 and `esep journal show --to 2026-12-31`.", visit)
+        #expect(kept.text.ranges(of: "2026-12-31").count == 2)
+    }
+
+    @Test func aRefusedPageNamesOnlyRolesThatCanOpenIt() {
+        let html = ProblemText.page(withoutRightTo: .listRecords, and: EvidencePage().operations, in: .en).text
+        #expect(html.contains(" data-protection officer, auditor.") && !html.contains("registrar"), "\(html)")
+    }
+
+    @Test(arguments: Language.allCases)
     func anOperatorChangesTheRulesOfAccessByAnAct(language: Language) async throws {
         let config = ConfigAnswer(takesUnregisteredSenders: true, answersLooksWithoutBasis: false)
         let node = PreparedNode([.showConfig: config.json, .changeConfig: config.json])

@@ -116,7 +116,7 @@ struct RequestPagesTests {
     @Test func theSecondOfficerSeesPersonsChangesAndTheCaseFileAndEachLookHasItsBasis() async throws {
         let expected: [(Contract.Operation, [String])] = [
             (.decidePersons, ["They are one person", "Ахметов Ержан", "N17", "N256", "the open search holds"]),
-            (.enactEdition, ["storage_terms.json › terms › CR-4 › years", ">75<", ">5<"]),
+            (.enactEdition, ["Storage terms › ", "(CR-4) › Years", ">75<", ">5<"]),
             (.takeStep, ["263900031000017", "Shredded", "31.01.2026"]),
         ]
         for (operation, texts) in expected {
@@ -126,6 +126,18 @@ struct RequestPagesTests {
             let looks = session.node.questions.filter { [.listConflicts, .showRecord].contains($0.operation) }
             #expect(looks.map { $0.query["basis"] } == (operation == .enactEdition ? [] : ["Second officer, № 7"]))
         }
+    }
+
+    @Test func theChangesOfAnEditionAreNamedAndNoValueIsLeftOut() throws {
+        let visit = try Visit.ofOperator(.ru, "", answers: [:])
+        let term = EditionWords(file: "storage_terms.json", place: ["terms", "CR-4"], visit)
+        let value = term.value("law: Order 7; after: handed_on; years: 5; unheard_of: 2026-01-31")
+        #expect(value.hasPrefix("Основание: Order 7; Отсчёт от: «") && !value.contains("handed_on"), "\(value)")
+        #expect(value.hasSuffix("»; Лет: 5; unheard_of: 2026-01-31"), "\(value)")
+        let rate = EditionWords(file: "code_lists.json", place: ["lists", "mci", "codes", "2027"], visit)
+        #expect(rate.place == "Списки кодов › Месячный расчётный показатель, тенге › Коды › 2027")
+        #expect(
+            rate.value("to: 2027-12-31; with: (tenge: (9))") == "Последний день: 31.12.2027; Значения: (Тенге: (9))")
     }
 
     @Test func noConsentIsOfferedToWhatThePageCannotShow() async throws {

@@ -178,9 +178,13 @@ struct RequestView {
     private func edition() throws(ProblemAnswer) -> HTML {
         guard case .array(let changes)? = request["changes"] else { throw ActRows.missing("", Self.unreadable) }
         let rows: [HTML] = changes.map { change in
-            let place = ((change["file"]?.strings ?? []) + (change["place"]?.strings ?? [])).joined(separator: " › ")
-            let cells: [HTML] = ["before", "after"].map { "<td>\(change[$0]?.strings.first ?? "–")</td>" }
-            return "<tr><th scope=\"row\">\(place)</th>\(cells)</tr>"
+            let (file, place) = (change["file"]?.strings.first ?? "", change["place"]?.strings ?? [])
+            let words = EditionWords(file: file, place: place, visit)
+            let values = ["before", "after"].map { change[$0]?.strings.first.map(words.value) ?? "–" }
+            return """
+                <tr><th scope="row">\(words.place)<br><code class="hint">\(file)</code></th>\
+                <td>\(values[0])</td><td>\(values[1])</td></tr>
+                """
         }
         let table = LookText.table(visit(Self.place), [Self.place, Self.before, Self.after], rows, visit)
         let cut = request["changes_left_out"] == nil ? .empty : warning(Self.cut)

@@ -17,7 +17,7 @@ struct ClusterMembers: Page {
         let rows: [HTML] = members.map { member in
             row(member, verdicts[member.name], visit)
         }
-        let warnings: [HTML] = check.warnings.map { "<p class=\"warn\">\(visit.language.sentence(Sentence($0)))</p>" }
+        let warnings = check.warnings.map { ClusterWords.warning($0, visit) }
         let columns = [Self.node, Self.address, Self.state, Self.behind, Self.restart]
         let table = LookText.table(visit(Self.title), columns, rows, visit)
         let content: HTML = """

@@ -1,11 +1,31 @@
 import Contract
 import Law
+import Reports
 
 /// Words for territories, and for spans of time.
 enum ClusterWords {
     /// Returns the name of a territory.
     static func place(_ code: String, _ visit: Visit) -> String {
         visit.catalogue.find(on: visit.today) { $0.region(code) }.map { visit($0.labels) } ?? code
+    }
+
+    /// Returns a warning of a node. Nodes write it for the terminal, with the codes and days that commands take.
+    static func warning(_ text: String, _ visit: Visit) -> HTML {
+        let edition = visit.catalogue.newest
+        func quoted(_ labels: Labels?) -> String? { labels.map { "«" + visit($0).capitalizedFirst + "»" } }
+        // The first branch passes over commands.
+        let named = text.replacing(/`[^`]*`|( list | collection |[ (])([\w-]+)(?=[ ):,]|\.(?: |$)|$)/) { match in
+            guard let start = match.1, let word = match.2.map(String.init) else { return String(match.0) }
+            let name: String? =
+                switch start {
+                case " list ": quoted(edition.codeList(word)?.labels)
+                case " collection ": quoted(edition.collections.list.first { $0.key == word }?.labels)
+                case "(": quoted(edition.kind(word)?.labels)
+                default: word.contains("-") ? ReportPeriod(word).map { visit(PeriodWords.name($0)) } : nil
+                }
+            return String(start) + (name ?? visit.day(word))
+        }
+        return "<p class=\"warn\">\(visit.language.sentence(Sentence(named)))</p>"
     }
 
     /// Returns the heading of the list of territories, such as `18 of 20 territories without a line`.

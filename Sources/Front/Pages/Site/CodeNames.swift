@@ -10,6 +10,8 @@ enum CodeNames {
         case action
         /// Operation that needs a second officer, the state of its request, and the request's members and their values.
         case request, approval, member, value
+        /// File of an edition, or a member in it.
+        case edition
         /// State or role of a node, or state of a territory.
         case node
         /// State of a record, act of a document, and reason why a step of a proceeding does not count.

@@ -20,9 +20,7 @@ struct NodePanel {
             rows.append((Self.backup, LookWords(visit).moment(backup.madeAt)))
         }
         let shown: [HTML] = rows.map { name, text in "<dt>\(visit(name))</dt><dd>\(text)</dd>" }
-        let warnings: [HTML] = ([node.reason] + node.warnings).filter { !$0.isEmpty }.map { text in
-            "<p class=\"warn\">\(visit.language.sentence(Sentence(text)))</p>"
-        }
+        let warnings = ([node.reason] + node.warnings).filter { !$0.isEmpty }.map { ClusterWords.warning($0, visit) }
         return """
             <section class="panel"><h2>\(visit(Self.title)): \(node.name)</h2>
             \("<div class=\"known\">\(warnings)</div>", if: !warnings.isEmpty)<dl class="given">\(shown)</dl></section>

@@ -35,8 +35,14 @@ package struct ProblemText: Sendable {
     package static let noRight = CodeNames.name(.problem, "forbidden")
 
     /// Returns the content of a page that the officer may not open. It names the roles that may.
-    package static func page(withoutRightTo operation: Contract.Operation, in language: Language) -> HTML {
-        let roles = OfficerRole.allCases.filter { AccessTable.grant(of: operation, for: $0) != nil }
+    ///
+    /// - Parameter others: further operations that the page needs.
+    package static func page(
+        withoutRightTo operation: Contract.Operation, and others: [Contract.Operation] = [], in language: Language
+    ) -> HTML {
+        let roles = OfficerRole.allCases.filter { role in
+            ([operation] + others).allSatisfy { AccessTable.grant(of: $0, for: role) != nil }
+        }
         let why: HTML = "<p>\(namelessRole[language])</p>"
         return """
             <div class="head wide"><h1>\(noRight[language])</h1></div>

@@ -144,9 +144,8 @@ struct PageServer: Sendable {
             guard let page else { throw .noSuchPath(visit.path) }
             if let operation = page.missingRight(of: visit.visitor.role) {
                 await node.noteRefusal(of: operation, Caller(officer: "officer:" + visit.visitor.login))
-                return .page(
-                    title: ProblemText.noRight[language], ProblemText.page(withoutRightTo: operation, in: language),
-                    status: 403)
+                let text = ProblemText.page(withoutRightTo: operation, and: page.operations, in: language)
+                return .page(title: ProblemText.noRight[language], text, status: 403)
             }
             return try await isForm ? page.act(visit) : page.show(visit)
         } catch {
