@@ -181,9 +181,9 @@ def import_file(stage):
     return f"{len(seen)} states of the progress seen; loaded again: {again[-1]}"
 
 
-def load(stage, window, path):
+def load(stage, window, path, language="kk"):
     """Loads a file. Returns the sums that the page showed until the end."""
-    window.open(stage.address("import"))
+    window.open(stage.address("import", language=language))
     window.one("#file").send_keys(path)
     window.press('button[value="import"]')
     seen = []

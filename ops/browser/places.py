@@ -98,7 +98,7 @@ def refused_file(stage, window):
     path = f"{stage.folder}/refused.ndjson"
     with open(path, "w") as file:
         file.write(json.dumps(document | {"doc_id": document["case_no"]}, ensure_ascii=False) + "\n")
-    load(stage, window, path)
+    load(stage, window, path, window.script("return document.documentElement.lang"))
 
 
 def ask(**fields):
@@ -175,6 +175,8 @@ def all_places(stage):
         Place("discrepancies", "registrar", "findings?of=discrepancies"),
         Place("discrepancy", "registrar", f"discrepancies/{disputed}?field=victims_count"),
         Place("findings", "registrar", "findings"),
+        Place("findings-missing", "registrar", "findings?of=missing"),
+        Place("check", "registrar", "check"),
         Place("due-territory", "registrar", "due"),
         Place("sample", "supervisor", f"punctuality/sample?sender=POL-KZ-39&period={month}"),
         Place("form-territory", "registrar", f"forms/1-M/{month}"),
