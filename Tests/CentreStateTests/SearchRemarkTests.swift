@@ -49,7 +49,7 @@ struct SearchRemarkTests {
 
     private func remarks() throws -> [String] {
         let search = try #require(try fixture.store.accounts.list(type: "3", limit: 1).first)
-        return try fixture.store.accounts.remarks(of: search, on: Self.day)
+        return try fixture.store.remarks.grounds(of: search, on: Self.day).map(\.code)
     }
 
     private func findings() throws -> Int {
@@ -86,7 +86,7 @@ struct SearchRemarkTests {
         let joined = [("case_no", Value.text("75-1")), ("decision", .text("JOIN")), ("decision_date", .day(Self.day))]
         try register("CR-3", "D1", joined)
         let entry = try #require(try fixture.store.accounts.list(type: "2", limit: 1).first)
-        #expect(try fixture.store.accounts.remarks(of: entry, on: Self.day) == ["R305"])
+        #expect(try fixture.store.remarks.grounds(of: entry, on: Self.day).map(\.code) == ["R305"])
     }
 
     private func fingerprintsAreTaken() throws {

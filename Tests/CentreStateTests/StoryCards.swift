@@ -134,7 +134,6 @@ final class StoryCentre {
         let entry = try entry(type, of: name)
         let today = Day(milliseconds: fixture.leaderMilliseconds)
         let remarks = try fixture.store.remarks.grounds(of: entry, on: today)
-        #expect(try remarks.map(\.code) == fixture.store.accounts.remarks(of: entry, on: today))
         #expect(try fixture.store.accounts.entry(type: type, number: entry.number.text)?.state == entry.state)
         #expect(try fixture.store.check.accounts().differences == [])
         let words = remarks.flatMap { [$0.code, $0.fact?.rawValue ?? $0.state, $0.day?.text, $0.until?.text] }

@@ -48,7 +48,7 @@ struct GeneratorTests {
         var generator = try DocumentGenerator(
             catalogue: try Self.catalogue.get(), settings: Self.settings(count: 500, seed: 7))
         var buffer: [UInt8] = []
-        while generator.fill(&buffer, lines: 100) > 0 {}
+        while generator.next(into: &buffer) != nil {}
         let again = try Self.lines(Self.settings(count: 500, seed: 7)).map { $0 + "\n" }.joined()
         #expect(Array(again.utf8) == buffer)
         #expect(try Self.lines(Self.settings(count: 500, seed: 8)) != Self.lines(Self.settings(count: 500, seed: 7)))

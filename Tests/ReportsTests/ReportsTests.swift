@@ -131,10 +131,15 @@ struct PeriodTests {
 
     @Test func everyFormOfTheScheduleIsListedWithWhatItLacks() throws {
         let edition = try Self.edition.get()
-        let rows = ReportSchedule.rows(edition: edition, asOf: Day(year: 2026, month: 4, day: 7))
+        let rows = edition.forms.compactMap { form in
+            let ended = ReportPeriod(
+                holding: Day(year: 2026, month: 3, day: 31), length: ReportSchedule.length(of: form))
+            return ReportSchedule.row(
+                form, period: ended, asOf: Day(year: 2026, month: 4, day: 7), calendar: edition.calendar)
+        }
         // The form DISCIPLINE is not in the official schedule and has no due day.
         #expect(edition.forms.count { $0.dueDay == nil } == 1)
-        #expect(rows.count == 2 * 26)
+        #expect(rows.count == 26)
         for row in rows {
             let form = try #require(edition.form(row.form))
             #expect((row.lacks == nil) == !form.indicators.isEmpty, "\(row.form)")

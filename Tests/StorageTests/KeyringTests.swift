@@ -138,7 +138,6 @@ import Vault
         let leaf = try #require(try ring.leafKey(author: 4, leaf: 3))
         try ring.puncture(author: 4, leaves: [3])
         try ring.store([UInt8](repeating: 0xAB, count: 40), name: "authority")
-        try ring.vacuum()
         let bytes = Data(try scratch.bytes())
         for marker in [seed.bytes, leaf.bytes, [UInt8](repeating: 0xAB, count: 40)] {
             #expect(bytes.range(of: Data(marker)) == nil)

@@ -36,13 +36,6 @@ extension Replica {
     /// Target of a transfer in progress.
     package var transferTarget: ReplicaID? { leading?.transfer?.target }
 
-    /// True if the member lacks at most `slack` entries of the leader's log. Such a learner can be promoted.
-    package func isCaughtUp(_ id: ReplicaID, slack: Int) -> Bool {
-        guard let leading, let place = leading.place(of: id) else { return false }
-        let follower = leading.followers[place]
-        return follower.mode == .replicate && follower.match.distance(to: log.last) <= slack
-    }
-
     /// Returns the last index that can be removed from the log: it is released for applying, and every follower that
     /// was heard has it. At most `entriesMax` entries are kept for followers.
     package func compactionPoint(entriesMax: Int) -> LogIndex {

@@ -56,13 +56,6 @@ package struct SenderRegister: Hashable, Sendable {
         senders[code]?.certificates.isEmpty == false
     }
 
-    /// True if the sender has a certificate that is valid on a day.
-    package func hasCertificate(_ code: String, on day: Day) -> Bool {
-        senders[code]?.certificates.contains {
-            $0.revoked == nil && $0.certificate.from <= day && day <= $0.certificate.to
-        } ?? false
-    }
-
     /// - Parameters:
     ///   - day: the day of the document.
     ///   - received: the day on which the document was received. A certificate that is in force then is also valid for

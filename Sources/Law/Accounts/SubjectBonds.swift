@@ -32,16 +32,6 @@ package struct SubjectBonds: Hashable, Sendable {
     /// Returns the number under which the subject's accounts are stored.
     package func root(of subject: SubjectNumber) -> SubjectNumber { roots[subject] ?? subject }
 
-    /// Returns the roots of the subjects without duplicates, in the order of their first subjects.
-    package func roots(of subjects: [SubjectNumber]) -> [SubjectNumber] {
-        var found: [SubjectNumber] = []
-        for subject in subjects {
-            let root = root(of: subject)
-            if !found.contains(root) { found.append(root) }
-        }
-        return found
-    }
-
     /// Returns all subjects of the group, including the given one, ascending.
     package func members(of subject: SubjectNumber) -> [SubjectNumber] {
         var found: Set<SubjectNumber> = [subject]

@@ -85,15 +85,6 @@ package struct DocumentGenerator: Sendable {
             signer: fault?.isText != true && world.signs(card.sender) ? card.sender : nil)
     }
 
-    /// Appends up to `lines` lines.
-    ///
-    /// - Returns: the number of appended lines; 0 if all lines are written.
-    package mutating func fill(_ buffer: inout [UInt8], lines: Int) -> Int {
-        var count = 0
-        while count < lines, next(into: &buffer) != nil { count += 1 }
-        return count
-    }
-
     /// Draws a fault for the card, or nil if the line stays valid. Draws among the fitting faults that were drawn least
     /// often, so that a short run contains all of them.
     private mutating func drawFault(for card: PlannedCard, in state: LifeState) -> Fault? {

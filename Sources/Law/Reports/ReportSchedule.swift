@@ -62,16 +62,6 @@ package enum ReportSchedule {
         }
     }
 
-    /// Returns two rows for each form, in the order of the schedule: the last period that ended before `day`, and the
-    /// current one.
-    package static func rows(edition: Edition, asOf day: Day) -> [DueRow] {
-        edition.forms.flatMap { form in
-            let running = ReportPeriod(holding: day, length: length(of: form))
-            let ended = ReportPeriod(holding: running.firstDay.adding(days: -1), length: length(of: form))
-            return [ended, running].compactMap { row(form, period: $0, asOf: day, calendar: edition.calendar) }
-        }
-    }
-
     /// Returns the periods of all forms with a due day in the range, by due day, then in the order of the schedule. A
     /// period has the forms of the edition on its last day, by which it is counted.
     package static func rows(catalogue: Catalogue, due days: ClosedRange<Day>, asOf day: Day) -> [DueRow] {

@@ -8,14 +8,10 @@ extension CentreStore {
     }
 
     static func bundleEpochs(_ connection: Connection) throws -> [BundleEpoch] {
-        let select = try connection.statement("SELECT number, key, open_from FROM bundle_epoch ORDER BY number")
-        var epochs: [BundleEpoch] = []
-        while try select.next() {
-            epochs.append(
-                BundleEpoch(
-                    number: UInt32(clamping: select.integer(0)), key: select.bytes(1),
-                    openFrom: UInt32(clamping: select.integer(2)), officer: ""))
+        return try connection.rows("SELECT number, key, open_from FROM bundle_epoch ORDER BY number") {
+            BundleEpoch(
+                number: UInt32(clamping: $0.integer(0)), key: $0.bytes(1),
+                openFrom: UInt32(clamping: $0.integer(2)), officer: "")
         }
-        return epochs
     }
 }

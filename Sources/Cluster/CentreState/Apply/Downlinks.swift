@@ -37,9 +37,8 @@ struct Downlinks {
 
     func end(of territory: String) throws -> UInt64 {
         if let held = ends[territory] { return held }
-        let select = try connection.statement("SELECT last FROM downlink_end WHERE territory = ?")
-        select.bind(territory)
-        defer { select.reset() }
-        return try select.next() ? UInt64(select.integer(0)) : 0
+        return try connection.row("SELECT last FROM downlink_end WHERE territory = ?", territory) {
+            UInt64($0.integer(0))
+        } ?? 0
     }
 }

@@ -199,10 +199,7 @@ struct NumberLedger: CentreDuty {
 
     private func reservedNumber(of at: LogAddress) throws -> Serial? {
         guard try hasReservedNumbers() else { return nil }
-        let select = try connection.statement("SELECT number FROM told WHERE at = ?")
-        select.bind(at.packed)
-        defer { select.reset() }
-        return try select.next() ? Serial(packed: select.integer(0)) : nil
+        return try connection.row("SELECT number FROM told WHERE at = ?", at.packed) { Serial(packed: $0.integer(0)) }
     }
 
     /// - Parameter number: the number that the entry gets; nil if it gets a new one.

@@ -40,10 +40,9 @@ package struct CentreRefolding {
     private func refoldedTerms(
         after anchor: Int64, _ connection: Connection
     ) throws -> (last: Int64?, terms: [NodeIndex.Term]) {
-        let select = try connection.statement("SELECT at FROM record WHERE at > ? ORDER BY at LIMIT ?")
-        select.bind(anchor, Int64(Self.sliceRecords))
-        var anchors: [Int64] = []
-        while try select.next() { anchors.append(select.integer(0)) }
+        let anchors: [Int64] = try connection.rows(
+            "SELECT at FROM record WHERE at > ? ORDER BY at LIMIT ?", anchor, Int64(Self.sliceRecords)
+        ) { $0.integer(0) }
         var terms: [NodeIndex.Term] = []
         for anchor in anchors {
             guard let record = try CentreReading(store: store, connection: connection).record(anchor),

@@ -113,10 +113,9 @@ package struct CentreCheck {
     package func stateDigests() throws(StorageError) -> (applied: LogIndex, tables: [(name: String, digest: Digest)]) {
         try store.file.read { connection in
             var tables: [(name: String, digest: Digest)] = []
-            let names = try connection.statement(
-                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name")
-            var list: [String] = []
-            while try names.next() { list.append(names.text(0)) }
+            let list: [String] = try connection.rows(
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name"
+            ) { $0.text(0) }
             for name in list { tables.append((name, try digest(of: name, connection))) }
             return (try CentreStore.applied(connection), tables)
         }

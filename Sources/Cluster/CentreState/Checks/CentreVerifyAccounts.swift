@@ -60,9 +60,7 @@ final class AccountsCheck {
     }
 
     private func count(_ table: String) throws -> Int64 {
-        let select = try connection.statement("SELECT COUNT(*) FROM \(table)")
-        defer { select.reset() }
-        return try select.next() ? select.integer(0) : 0
+        return try connection.row("SELECT COUNT(*) FROM \(table)") { $0.integer(0) } ?? 0
     }
 
     func step() throws {

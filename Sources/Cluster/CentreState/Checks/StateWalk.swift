@@ -55,13 +55,12 @@ struct StateWalk {
     }
 
     private func tables(from last: String) throws -> [String] {
-        let select = try connection.statement(
+        let names: [String] = try connection.rows(
             """
             SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name >= ? ORDER BY name
-            """)
-        select.bind(last)
-        var names: [String] = []
-        while try select.next() { names.append(select.text(0)) }
+            """,
+            last
+        ) { $0.text(0) }
         return names.filter { !Self.leftOut.contains($0) }
     }
 

@@ -101,11 +101,9 @@ package struct UnreadRecords {
 
     /// Opens every block of all records and of the journal.
     ///
-    /// - Parameters:
-    ///   - looks: false to leave out the journal.
-    ///   - isDeleted: true for a key that this node has deleted. A restored store can be older than the act.
+    /// - Parameter isDeleted: true for a key that this node has deleted. A restored store can be older than the act.
     package func census(
-        looks: Bool = true, isDeleted: (AuthorNumber, UInt64) throws -> Bool = { _, _ in false }
+        isDeleted: (AuthorNumber, UInt64) throws -> Bool = { _, _ in false }
     ) throws(StorageError) -> BlockCensus {
         try store.file.read { connection in
             let reading = CentreReading(store: store, connection: connection)
@@ -115,7 +113,6 @@ package struct UnreadRecords {
                 guard let record = try reading.record(records.integer(0)) else { continue }
                 try add(record, to: &census, connection, isDeleted)
             }
-            guard looks else { return census }
             let journal = try connection.statement("SELECT at FROM journal ORDER BY at")
             while try journal.next() {
                 try add(look: LogAddress(packed: journal.integer(0)), to: &census, reading, isDeleted)

@@ -63,11 +63,9 @@ struct DeferredTasks: CentreDuty {
 
     /// Deletes all tasks of a kind, because another one replaces them. Returns their paths.
     func forget(_ work: DeferredWork) throws -> [String] {
-        let delete = try connection.statement("DELETE FROM due WHERE day = ? AND code = ? RETURNING path")
-        delete.bind(Int64(DeferredWork.day.number), work.rawValue)
-        var paths: [String] = []
-        while try delete.next() { paths.append(delete.text(0)) }
-        return paths
+        return try connection.rows(
+            "DELETE FROM due WHERE day = ? AND code = ? RETURNING path", Int64(DeferredWork.day.number), work.rawValue
+        ) { $0.text(0) }
     }
 
     /// Deletes the tasks and the scheduled tests of a record that ends.

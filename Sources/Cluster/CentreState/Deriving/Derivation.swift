@@ -151,10 +151,8 @@ struct Derivation: CentreDuty {
     }
 
     func records(from first: Int64) throws -> [(anchor: Int64, kind: String)] {
-        let select = try connection.statement("SELECT at, kind FROM record WHERE at >= ? ORDER BY at LIMIT ?")
-        select.bind(first, Self.recordLimit)
-        var records: [(anchor: Int64, kind: String)] = []
-        while try select.next() { records.append((select.integer(0), select.text(1))) }
-        return records
+        return try connection.rows(
+            "SELECT at, kind FROM record WHERE at >= ? ORDER BY at LIMIT ?", first, Self.recordLimit
+        ) { ($0.integer(0), $0.text(1)) }
     }
 }

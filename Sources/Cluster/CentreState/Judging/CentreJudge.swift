@@ -47,9 +47,7 @@ struct Judging {
 
     /// Returns the first day on which a grace ends.
     static func nextDue(_ connection: Connection) throws -> Day? {
-        let select = try connection.statement("SELECT day FROM due ORDER BY day LIMIT 1")
-        defer { select.reset() }
-        return try select.next() ? Day(Int32(select.integer(0))) : nil
+        return try connection.row("SELECT day FROM due ORDER BY day LIMIT 1") { Day(Int32($0.integer(0))) }
     }
 }
 

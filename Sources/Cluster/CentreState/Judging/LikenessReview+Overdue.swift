@@ -44,14 +44,12 @@ extension LikenessReview {
     }
 
     private func overduePairs(of anchor: Int64, _ review: LikenessRules.Review) throws -> [Int64] {
-        let select = try connection.statement(
+        return try connection.rows(
             """
             SELECT CASE first WHEN ?1 THEN second ELSE first END FROM candidate
             WHERE (first = ?1 OR second = ?1) AND verdict IS NULL AND day + ?2 < ?3 ORDER BY first, second
-            """)
-        select.bind(anchor, Int64(review.days), Int64(today.number))
-        var others: [Int64] = []
-        while try select.next() { others.append(select.integer(0)) }
-        return others
+            """,
+            anchor, Int64(review.days), Int64(today.number)
+        ) { $0.integer(0) }
     }
 }

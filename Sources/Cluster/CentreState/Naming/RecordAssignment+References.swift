@@ -46,12 +46,7 @@ extension RecordAssignment {
         let subjects = try apply.subjects(of: anchor)
         try keepTerms(of: anchor, before)
         for key in record.keys { apply.indexing.learn(key, leadsTo: UInt64(anchor)) }
-        if let table = law.tables[record.kind.code] {
-            try FactRows(apply: apply).write(
-                record, anchor: anchor, to: table,
-                territory: apply.countedRegion(of: record, openedBy: stored.territory), subjects: subjects,
-                isNew: false)
-        }
+        try FactRows(apply: apply).rewrite(record, stored, subjects: subjects)
         try apply.accounts.update(
             record, anchor: anchor, number: stored.number, subjects: subjects,
             formerScopes: previous.claims.map(\.scope))

@@ -58,10 +58,9 @@ struct RecordJoining: CentreDuty {
     }
 
     private func record(_ number: Serial) throws -> CentreReading.Record? {
-        let select = try connection.statement("SELECT record FROM confirmed WHERE number = ?")
-        select.bind(number.packed)
-        defer { select.reset() }
-        return try select.next() ? reading.record(select.integer(0)) : nil
+        return try connection.row("SELECT record FROM confirmed WHERE number = ?", number.packed) {
+            try reading.record($0.integer(0))
+        }
     }
 
     private func territory(of record: CentreReading.Record) -> String {

@@ -20,17 +20,14 @@ package struct CentreErasures {
     /// of the log again, and needs all keys for the entries before the act.
     package func orders(after number: UInt64, limit: Int) throws(StorageError) -> [Order] {
         let orders = try store.file.read { connection in
-            let select = try connection.statement(
-                "SELECT n, author, leaf, idx FROM erased_key WHERE n > ? ORDER BY n LIMIT ?")
-            select.bind(Int64(number), Int64(limit))
-            var orders: [Order] = []
-            while try select.next() {
-                orders.append(
-                    Order(
-                        number: UInt64(select.integer(0)), author: AuthorNumber(UInt32(select.integer(1))),
-                        leaf: UInt64(select.integer(2)), index: LogIndex(UInt64(select.integer(3)))))
+            return try connection.rows(
+                "SELECT n, author, leaf, idx FROM erased_key WHERE n > ? ORDER BY n LIMIT ?",
+                Int64(number), Int64(limit)
+            ) {
+                Order(
+                    number: UInt64($0.integer(0)), author: AuthorNumber(UInt32($0.integer(1))),
+                    leaf: UInt64($0.integer(2)), index: LogIndex(UInt64($0.integer(3))))
             }
-            return orders
         }
         guard let last = orders.last else { return [] }
         if store.file.durableMark < last.index.number { try makeDurable() }
@@ -43,9 +40,7 @@ package struct CentreErasures {
     /// Returns the number of the last order; 0 if there is none.
     package func last() throws(StorageError) -> UInt64 {
         try store.file.read { connection in
-            let select = try connection.statement("SELECT IFNULL(MAX(n), 0) FROM erased_key")
-            defer { select.reset() }
-            return try select.next() ? UInt64(select.integer(0)) : 0
+            return try connection.row("SELECT IFNULL(MAX(n), 0) FROM erased_key") { UInt64($0.integer(0)) } ?? 0
         }
     }
 

@@ -23,10 +23,9 @@ package struct CentreOutbox {
 
     private func entries(where condition: String) throws(StorageError) -> [CentreJournal.Row] {
         let addresses: [LogAddress] = try store.file.read { connection in
-            let select = try connection.statement("SELECT at FROM journal WHERE \(condition) ORDER BY at")
-            defer { select.reset() }
-            var addresses: [LogAddress] = []
-            while try select.next() { addresses.append(LogAddress(packed: select.integer(0))) }
+            let addresses: [LogAddress] = try connection.rows("SELECT at FROM journal WHERE \(condition) ORDER BY at") {
+                LogAddress(packed: $0.integer(0))
+            }
             return addresses.filter { $0.author == .centre }
         }
         return try addresses.map { at throws(StorageError) in try store.journal.row(at: at) }
@@ -59,9 +58,7 @@ package struct CentreOutbox {
     /// Returns the last confirmed number as `year << 32 | serial`; 0 if there is none.
     package func lastNumber() throws(StorageError) -> UInt64 {
         try store.file.read { connection in
-            let select = try connection.statement("SELECT IFNULL(MAX(number), 0) FROM confirmed")
-            defer { select.reset() }
-            return try select.next() ? UInt64(select.integer(0)) : 0
+            return try connection.row("SELECT IFNULL(MAX(number), 0) FROM confirmed") { UInt64($0.integer(0)) } ?? 0
         }
     }
 

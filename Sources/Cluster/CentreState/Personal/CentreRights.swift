@@ -15,13 +15,10 @@ extension CentreProceedings {
     /// - Parameter anchor: the last card of the previous page; 0 for the first page.
     package func openings(code: String, after anchor: Int64, limit: Int) throws(StorageError) -> [Int64] {
         try store.file.read { connection in
-            let select = try connection.statement(
-                "SELECT record FROM proceeding WHERE code = ? AND record > ? ORDER BY record LIMIT ?")
-            select.bind(code, anchor, Int64(limit))
-            defer { select.reset() }
-            var anchors: [Int64] = []
-            while try select.next() { anchors.append(select.integer(0)) }
-            return anchors
+            return try connection.rows(
+                "SELECT record FROM proceeding WHERE code = ? AND record > ? ORDER BY record LIMIT ?",
+                code, anchor, Int64(limit)
+            ) { $0.integer(0) }
         }
     }
 }

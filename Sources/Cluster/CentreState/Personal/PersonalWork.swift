@@ -75,11 +75,7 @@ struct PersonalWork: CentreDuty {
         try keepTerms(terms, of: anchor)
         for document in closed.documents { try noteKeys(of: document, erasure) }
         let rows = FactRows(apply: apply)
-        if let table = law.tables[after.kind.code] {
-            try rows.write(
-                after, anchor: anchor, to: table, territory: apply.countedRegion(of: after, openedBy: stored.territory),
-                subjects: subjects, isNew: false)
-        }
+        try rows.rewrite(after, stored, subjects: subjects)
         try apply.pastRows.forgetPersons(of: stored, former: former, present: subjects)
         try rows.writeDiscrepancies(of: after, anchor: anchor, territory: stored.territory, previous: before)
         let formerScopes = before.claims.map(\.scope)

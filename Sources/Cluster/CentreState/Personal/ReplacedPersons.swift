@@ -53,21 +53,18 @@ extension CentrePersonalData {
     /// Returns the replacements in a slot, in the order in which they were applied.
     private func replacements(of slot: UInt16, in anchor: Int64) throws(StorageError) -> [Replacement] {
         try store.file.read { connection in
-            let select = try connection.statement(
+            return try connection.rows(
                 """
                 SELECT amendment.at, former.subject FROM former
                 JOIN amendment ON amendment.record = former.record AND amendment.place = former.place
                 WHERE former.record = ? AND former.slot = ? ORDER BY former.place
-                """)
-            select.bind(anchor, Int64(slot))
-            var found: [Replacement] = []
-            while try select.next() {
-                found.append(
-                    Replacement(
-                        at: LogAddress(packed: select.integer(0)),
-                        former: SubjectNumber(UInt64(select.integer(1)))))
+                """,
+                anchor, Int64(slot)
+            ) {
+                Replacement(
+                    at: LogAddress(packed: $0.integer(0)),
+                    former: SubjectNumber(UInt64($0.integer(1))))
             }
-            return found
         }
     }
 

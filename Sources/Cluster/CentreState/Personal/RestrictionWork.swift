@@ -113,11 +113,10 @@ struct RestrictionWork: CentreDuty {
     /// Notes the late ones among the next cards that arrived or were corrected before all former acts were read.
     /// Corrected ones come first, because a person whom an officer has left on another card is not late.
     func noteArrived() throws {
-        let select = try connection.statement(
-            "SELECT record, matter, -subject FROM late_card WHERE subject <= 0 ORDER BY subject, record LIMIT ?")
-        select.bind(Int64(Self.arrivedLimit))
-        var cards: [(anchor: Int64, last: UInt32, place: Int64)] = []
-        while try select.next() { cards.append((select.integer(0), UInt32(select.integer(1)), select.integer(2))) }
+        let cards: [(anchor: Int64, last: UInt32, place: Int64)] = try connection.rows(
+            "SELECT record, matter, -subject FROM late_card WHERE subject <= 0 ORDER BY subject, record LIMIT ?",
+            Int64(Self.arrivedLimit)
+        ) { ($0.integer(0), UInt32($0.integer(1)), $0.integer(2)) }
         let delete = try connection.statement("DELETE FROM late_card WHERE subject = ? AND record = ?")
         let reading = CentreReading(store: store, connection: connection)
         for card in cards {

@@ -21,17 +21,14 @@ struct PartedCards: CentreDuty {
     }
 
     func rows(of anchor: Int64) throws -> [Row] {
-        let select = try connection.statement(
-            "SELECT slot, subject, at, number FROM parted WHERE record = ? ORDER BY slot")
-        select.bind(anchor)
-        var rows: [Row] = []
-        while try select.next() {
-            rows.append(
-                Row(
-                    slot: UInt16(select.integer(0)), subject: SubjectNumber(UInt64(select.integer(1))),
-                    at: select.integer(2), number: select.integer(3)))
+        return try connection.rows(
+            "SELECT slot, subject, at, number FROM parted WHERE record = ? ORDER BY slot",
+            anchor
+        ) {
+            Row(
+                slot: UInt16($0.integer(0)), subject: SubjectNumber(UInt64($0.integer(1))),
+                at: $0.integer(2), number: $0.integer(3))
         }
-        return rows
     }
 
     func insert(_ row: Row, of anchor: Int64) throws {

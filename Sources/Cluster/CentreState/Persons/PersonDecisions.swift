@@ -319,10 +319,7 @@ struct PersonDecisions: CentreDuty {
     }
 
     private func anchor(of card: Serial) throws -> Int64? {
-        let select = try connection.statement("SELECT record FROM confirmed WHERE number = ?")
-        select.bind(card.packed)
-        defer { select.reset() }
-        return try select.next() ? select.integer(0) : nil
+        return try connection.row("SELECT record FROM confirmed WHERE number = ?", card.packed) { $0.integer(0) }
     }
 
     // MARK: Rows

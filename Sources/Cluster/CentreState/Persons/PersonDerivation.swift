@@ -179,11 +179,10 @@ struct PersonDerivation: CentreDuty {
     /// Notes the next persons whose cards belong to several persons now. An official must know of them, because
     /// somebody may have received data of another.
     func noteDivided(after last: Int64) throws {
-        let select = try connection.statement(
-            "SELECT DISTINCT number FROM earlier WHERE number > ? ORDER BY number LIMIT ?")
-        select.bind(last, Int64(Self.rowLimit))
-        var numbers: [Int64] = []
-        while try select.next() { numbers.append(select.integer(0)) }
+        let numbers: [Int64] = try connection.rows(
+            "SELECT DISTINCT number FROM earlier WHERE number > ? ORDER BY number LIMIT ?",
+            last, Int64(Self.rowLimit)
+        ) { $0.integer(0) }
         let insert = try connection.statement(
             """
             INSERT OR IGNORE INTO divided_person(number, person, is_urgent)

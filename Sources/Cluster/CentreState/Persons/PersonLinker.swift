@@ -333,11 +333,7 @@ extension CentreApply {
         let former = try slots(of: anchor)
         let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
         let subjects = try personLinker.link(record, previous: record, by: cause)
-        if let table = law.tables[record.kind.code] {
-            try FactRows(apply: self).write(
-                record, anchor: anchor, to: table, territory: countedRegion(of: record, openedBy: stored.territory),
-                subjects: subjects, isNew: false)
-        }
+        try FactRows(apply: self).rewrite(record, stored, subjects: subjects)
         try accounts.update(
             record, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: record.claims.map(\.scope))
         if record.isOpened { try accounts.deriveAwaiting(record, anchor: anchor) }

@@ -239,14 +239,13 @@ struct PersonQuestions: CentreDuty {
             """)
         asked.bind(first, last)
         let rows = try Self.rows(asked)
-        let open = try connection.statement(
+        let findings: [(record: Int64, code: String)] = try connection.rows(
             """
             SELECT DISTINCT record, code FROM finding
             WHERE record BETWEEN ? AND ? AND withdrawn IS NULL AND code IN (?, ?) ORDER BY record, code
-            """)
-        open.bind(first, last, PersonQuestion.numberOfTwo.code, PersonQuestion.severalFit.code)
-        var findings: [(record: Int64, code: String)] = []
-        while try open.next() { findings.append((open.integer(0), open.text(1))) }
+            """,
+            first, last, PersonQuestion.numberOfTwo.code, PersonQuestion.severalFit.code
+        ) { ($0.integer(0), $0.text(1)) }
         for (record, code) in findings { try withdrawFindings(code, of: record) }
         for row in rows { try raise(row, by: nil) }
     }

@@ -61,16 +61,6 @@ struct PersonNumbers {
         return try select.next() ? SubjectNumber(UInt64(select.integer(0))) : subject
     }
 
-    /// Returns the persons of the subjects without duplicates, in the order of their first subjects.
-    func persons(of subjects: [SubjectNumber]) throws -> [SubjectNumber] {
-        var found: [SubjectNumber] = []
-        for subject in subjects {
-            let person = try person(of: subject)
-            if !found.contains(person) { found.append(person) }
-        }
-        return found
-    }
-
     /// Returns all subjects of the person to whom this one belongs, ascending.
     func members(of subject: SubjectNumber) throws -> [SubjectNumber] {
         if let members = known?.members[subject] { return members }

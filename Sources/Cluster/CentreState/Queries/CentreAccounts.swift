@@ -83,11 +83,6 @@ package struct CentreAccounts {
         }
     }
 
-    /// Returns the codes of the remarks that answers show beside an account entry.
-    package func remarks(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
-        try store.remarks.codes(of: account, on: day)
-    }
-
     /// Returns the state of an account entry on a day.
     package func state(of account: StoredAccount, on day: Day) -> String {
         law.rules.type(account.scope.type, on: account.opened)?

@@ -25,14 +25,10 @@ extension CentreStore {
     package func bodies() throws(StorageError) -> [TerritoryBody] { try file.read { try Self.bodies($0) } }
 
     static func bodies(_ connection: Connection) throws -> [TerritoryBody] {
-        let select = try connection.statement("SELECT code, name, closed_by, successor, handed FROM body ORDER BY code")
-        var bodies: [TerritoryBody] = []
-        while try select.next() {
-            bodies.append(
-                TerritoryBody(
-                    code: select.text(0), name: select.text(1), closedBy: select.isNull(2) ? nil : select.text(2),
-                    successor: select.text(3), handed: select.optionalInteger(4)))
+        return try connection.rows("SELECT code, name, closed_by, successor, handed FROM body ORDER BY code") {
+            TerritoryBody(
+                code: $0.text(0), name: $0.text(1), closedBy: $0.isNull(2) ? nil : $0.text(2),
+                successor: $0.text(3), handed: $0.optionalInteger(4))
         }
-        return bodies
     }
 }

@@ -47,14 +47,10 @@ package struct CentreDoubts {
     /// Returns the addresses that records of a territory can have, or all addresses.
     private static func addresses(of territory: String?, _ connection: Connection) throws -> [Range<UInt64>] {
         guard let territory else { return [0..<UInt64(Int64.max)] }
-        let select = try connection.statement("SELECT number FROM author WHERE territory = ? ORDER BY number")
-        select.bind(territory)
-        var addresses: [Range<UInt64>] = []
-        while try select.next() {
-            let author = UInt64(select.integer(0))
-            addresses.append(author << 40..<(author + 1) << 40)
+        return try connection.rows("SELECT number FROM author WHERE territory = ? ORDER BY number", territory) { row in
+            let author = UInt64(row.integer(0))
+            return author << 40..<(author + 1) << 40
         }
-        return addresses
     }
 
     /// Returns true if the facts of a record name another sender. They are read many times faster than the record, and

@@ -24,13 +24,9 @@ extension CentreStore {
     }
 
     static func members(_ connection: Connection) throws -> [StoredMember] {
-        let rows = try connection.statement("SELECT number, name, address FROM member ORDER BY number")
-        var members: [StoredMember] = []
-        while try rows.next() {
-            members.append(
-                StoredMember(replica: ReplicaID(UInt64(rows.integer(0))), name: rows.text(1), address: rows.text(2)))
+        return try connection.rows("SELECT number, name, address FROM member ORDER BY number") {
+            StoredMember(replica: ReplicaID(UInt64($0.integer(0))), name: $0.text(1), address: $0.text(2))
         }
-        return members
     }
 
     /// Returns the first leaf number that no applied entry of the centre has used for a block.
@@ -50,9 +46,8 @@ extension CentreStore {
     }
 
     static func generation(_ connection: Connection) throws -> UInt32 {
-        let select = try connection.statement("SELECT IFNULL(MAX(generation), 0) FROM recovery")
-        defer { select.reset() }
-        return try select.next() ? UInt32(clamping: select.integer(0)) : 0
+        return try connection.row("SELECT IFNULL(MAX(generation), 0) FROM recovery") { UInt32(clamping: $0.integer(0)) }
+            ?? 0
     }
 }
 

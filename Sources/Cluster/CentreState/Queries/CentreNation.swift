@@ -99,20 +99,18 @@ final class CentreNation: NationView {
 
     private func accounts(type: String, of subject: SubjectNumber) throws -> [NationAccount] {
         if let known = memory.accounts[subject]?[type] { return known }
-        let select = try apply.connection.statement(
+        let found: [NationAccount] = try apply.connection.rows(
             """
             SELECT scope, state, is_ended, IFNULL(ended, opened), year, serial FROM account
             WHERE subject = ? AND subject > 0 AND type = ?
-            """)
-        select.bind(Int64(try apply.persons().person(of: subject).number), type)
-        var found: [NationAccount] = []
-        while try select.next() {
-            let opening = Serial(year: UInt16(select.integer(4)), serial: UInt32(select.integer(5)))
-            found.append(
-                NationAccount(
-                    scope: select.text(0), state: select.text(1),
-                    ended: select.integer(2) == 0 ? nil : Day(Int32(select.integer(3))),
-                    opening: ConfirmedNumber(opening).text))
+            """,
+            Int64(try apply.persons().person(of: subject).number), type
+        ) { row in
+            let opening = Serial(year: UInt16(row.integer(4)), serial: UInt32(row.integer(5)))
+            return NationAccount(
+                scope: row.text(0), state: row.text(1),
+                ended: row.integer(2) == 0 ? nil : Day(Int32(row.integer(3))),
+                opening: ConfirmedNumber(opening).text)
         }
         memory.accounts[subject, default: [:]][type] = found
         return found

@@ -23,9 +23,7 @@ extension CentreStore {
     }
 
     static func applied(_ connection: Connection) throws -> LogIndex {
-        let select = try connection.statement("SELECT idx FROM applied WHERE id = 1")
-        defer { select.reset() }
-        return try select.next() ? LogIndex(UInt64(select.integer(0))) : 0
+        return try connection.row("SELECT idx FROM applied WHERE id = 1") { LogIndex(UInt64($0.integer(0))) } ?? 0
     }
 
     /// Returns the day (UTC+5) of the last leader's time in the log. Terms of account entries end by this day, so all
@@ -40,9 +38,7 @@ extension CentreStore {
 
     /// Returns the leader's time in the last applied proposal. 0 before the first proposal.
     static func leaderMilliseconds(_ connection: Connection) throws -> UInt64 {
-        let state = try connection.statement("SELECT leader FROM applied WHERE id = 1")
-        defer { state.reset() }
-        return try state.next() ? UInt64(bitPattern: state.integer(0)) : 0
+        return try connection.row("SELECT leader FROM applied WHERE id = 1") { UInt64(bitPattern: $0.integer(0)) } ?? 0
     }
 
     /// Returns the seats of all territories, ascending by author, with frontiers and downlink positions.

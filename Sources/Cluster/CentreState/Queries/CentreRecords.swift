@@ -296,12 +296,10 @@ package struct CentreRecords {
     /// Returns the subjects that a record describes, ascending.
     package func subjects(of anchor: Int64) throws(StorageError) -> [SubjectNumber] {
         try store.file.read { connection in
-            let select = try connection.statement(
-                "SELECT DISTINCT subject FROM party WHERE record = ? ORDER BY subject")
-            select.bind(anchor)
-            var subjects: [SubjectNumber] = []
-            while try select.next() { subjects.append(SubjectNumber(UInt64(bitPattern: select.integer(0)))) }
-            return subjects
+            return try connection.rows(
+                "SELECT DISTINCT subject FROM party WHERE record = ? ORDER BY subject",
+                anchor
+            ) { SubjectNumber(UInt64(bitPattern: $0.integer(0))) }
         }
     }
 }

@@ -25,12 +25,6 @@ package struct StoredRemark: Hashable, Sendable {
 package struct CentreRemarks {
     let store: CentreStore
 
-    /// Returns the codes of the remarks on an account entry, ascending.
-    func codes(of account: StoredAccount, on day: Day) throws(StorageError) -> [String] {
-        guard !account.isEnded(on: day), !store.law.shownBeside.isEmpty else { return [] }
-        return try store.file.readDerived { try findings(on: account, $0).map(\.code) }
-    }
-
     /// Returns the remarks on an account entry with their facts, in the order of their codes. A remark has only its
     /// code if the person is blocked, or if the card does not state the fact any more.
     package func grounds(of account: StoredAccount, on day: Day) throws(StorageError) -> [StoredRemark] {

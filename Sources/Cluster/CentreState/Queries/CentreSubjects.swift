@@ -106,11 +106,10 @@ package struct CentreSubjects {
         limit: Int = 5000
     ) throws(StorageError) -> (cards: [(number: Serial, stated: [PartyIdentity])], isCut: Bool) {
         try store.file.read { connection in
-            let select = try connection.statement(
-                "SELECT record, subject FROM parted ORDER BY number DESC, record, slot LIMIT ?")
-            select.bind(Int64(limit + 1))
-            var rows: [(anchor: Int64, subject: SubjectNumber)] = []
-            while try select.next() { rows.append((select.integer(0), SubjectNumber(UInt64(select.integer(1))))) }
+            let rows: [(anchor: Int64, subject: SubjectNumber)] = try connection.rows(
+                "SELECT record, subject FROM parted ORDER BY number DESC, record, slot LIMIT ?",
+                Int64(limit + 1)
+            ) { ($0.integer(0), SubjectNumber(UInt64($0.integer(1)))) }
             let reading = CentreReading(store: store, connection: connection)
             var cards: [(number: Serial, stated: [PartyIdentity])] = []
             for (anchor, subject) in rows.prefix(limit) {

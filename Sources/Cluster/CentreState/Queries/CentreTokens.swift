@@ -47,11 +47,10 @@ package struct CentreTokens {
     /// author's key tree. Several seeds can come with one token; the number is 0 for a single seed.
     package func seed(of author: AuthorNumber) throws(StorageError) -> (tokenHash: [UInt8], name: UInt32)? {
         try file.read { connection in
-            let select = try connection.statement(
-                "SELECT hash, seed FROM token JOIN author ON number = used_by WHERE used_by = ?")
-            select.bind(Int64(author.number))
-            defer { select.reset() }
-            return try select.next() ? (select.bytes(0), UInt32(clamping: select.integer(1))) : nil
+            return try connection.row(
+                "SELECT hash, seed FROM token JOIN author ON number = used_by WHERE used_by = ?",
+                Int64(author.number)
+            ) { ($0.bytes(0), UInt32(clamping: $0.integer(1))) }
         }
     }
 }

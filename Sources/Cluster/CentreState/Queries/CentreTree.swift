@@ -46,9 +46,7 @@ package struct CentreTree {
     /// Returns the generation of the centre. Each recovery renames the tree.
     package func recoveries() throws(StorageError) -> UInt32 {
         try store.file.read { connection in
-            let select = try connection.statement("SELECT MAX(generation) FROM recovery")
-            defer { select.reset() }
-            return try select.next() ? UInt32(clamping: select.integer(0)) : 0
+            return try connection.row("SELECT MAX(generation) FROM recovery") { UInt32(clamping: $0.integer(0)) } ?? 0
         }
     }
 
@@ -75,14 +73,13 @@ package struct CentreTree {
     /// Returns the first leaf that stands for a single entry: that of the raise that began the tree. Leaves before it
     /// also cover earlier entries, such as a raise to the second level directly before.
     private static func firstLeaf(_ connection: Connection) throws -> UInt64 {
-        let select = try connection.statement(
+        return try connection.row(
             """
             SELECT chain.leaf FROM level JOIN chain ON chain.at = level.at
             WHERE level.number >= ? AND chain.leaf IS NOT NULL ORDER BY level.number LIMIT 1
-            """)
-        select.bind(Int64(Level.third.number))
-        defer { select.reset() }
-        return try select.next() ? UInt64(select.integer(0)) : 0
+            """,
+            Int64(Level.third.number)
+        ) { UInt64($0.integer(0)) } ?? 0
     }
 
     /// Returns the authors of a territory's or the centre's logs that have an entry with this index.
@@ -162,9 +159,9 @@ package struct CentreTree {
     // MARK: Hashes
 
     static func size(_ connection: Connection) throws -> UInt64 {
-        let select = try connection.statement("SELECT MAX(n) FROM leaf")
-        defer { select.reset() }
-        return try select.next() ? select.optionalInteger(0).map { UInt64($0) + 1 } ?? 0 : 0
+        return try connection.row("SELECT MAX(n) FROM leaf") { row in
+            row.optionalInteger(0).map { UInt64($0) + 1 } ?? 0
+        } ?? 0
     }
 
     private static func root(of size: UInt64, _ connection: Connection) throws -> Digest {

@@ -13,10 +13,9 @@ struct DocumentNumbers {
 
     private func presentAnchor(of text: String) throws -> Int64? {
         if let confirmed = ConfirmedNumber(text) {
-            let select = try connection.statement("SELECT record FROM confirmed WHERE number = ?")
-            select.bind(confirmed.number.packed)
-            defer { select.reset() }
-            return try select.next() ? select.integer(0) : nil
+            return try connection.row("SELECT record FROM confirmed WHERE number = ?", confirmed.number.packed) {
+                $0.integer(0)
+            }
         }
         guard let number = ProvisionalNumber(text) else { return nil }
         // A plain JOIN would read all provisional numbers.
@@ -33,10 +32,9 @@ struct DocumentNumbers {
     }
 
     func confirmedNumber(of anchor: Int64) throws -> Serial? {
-        let select = try connection.statement("SELECT year << 32 | serial FROM record WHERE at = ?")
-        select.bind(anchor)
-        defer { select.reset() }
-        return try select.next() ? Serial(packed: select.integer(0)) : nil
+        return try connection.row("SELECT year << 32 | serial FROM record WHERE at = ?", anchor) {
+            Serial(packed: $0.integer(0))
+        }
     }
 
     /// Returns the records with a document that had this number before.
@@ -46,20 +44,16 @@ struct DocumentNumbers {
 
     private func former(_ text: String) throws -> [(anchor: Int64, at: LogAddress)] {
         guard let number = ConfirmedNumber(text)?.text ?? ProvisionalNumber(text)?.text else { return [] }
-        let select = try connection.statement("SELECT record, at FROM former_number WHERE number = ? ORDER BY at")
-        select.bind(number)
-        var documents: [(anchor: Int64, at: LogAddress)] = []
-        while try select.next() { documents.append((select.integer(0), LogAddress(packed: select.integer(1)))) }
-        return documents
+        return try connection.rows("SELECT record, at FROM former_number WHERE number = ? ORDER BY at", number) {
+            ($0.integer(0), LogAddress(packed: $0.integer(1)))
+        }
     }
 
     /// Returns the numbers that documents of a record had before.
     func formerNumbers(of anchor: Int64) throws -> [String] {
-        let select = try connection.statement("SELECT number FROM former_number WHERE record = ? ORDER BY at, number")
-        select.bind(anchor)
-        var numbers: [String] = []
-        while try select.next() { numbers.append(select.text(0)) }
-        return numbers
+        return try connection.rows("SELECT number FROM former_number WHERE record = ? ORDER BY at, number", anchor) {
+            $0.text(0)
+        }
     }
 
     /// Returns the address of the document with this number.
@@ -83,10 +77,9 @@ struct DocumentNumbers {
     /// Returns the address of a lost document for which a confirmed number is reserved.
     func lostDocument(with text: String) throws -> LogAddress? {
         guard let confirmed = ConfirmedNumber(text) else { return nil }
-        let select = try connection.statement("SELECT at FROM told WHERE number = ? ORDER BY at LIMIT 1")
-        select.bind(confirmed.number.packed)
-        defer { select.reset() }
-        return try select.next() ? LogAddress(packed: select.integer(0)) : nil
+        return try connection.row("SELECT at FROM told WHERE number = ? ORDER BY at LIMIT 1", confirmed.number.packed) {
+            LogAddress(packed: $0.integer(0))
+        }
     }
 
     /// Counts the confirmed numbers that are reserved for lost documents of these authors.

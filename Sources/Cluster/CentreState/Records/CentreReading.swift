@@ -138,18 +138,15 @@ struct CentreReading {
     }
 
     func bytes(_ at: LogAddress) throws -> [UInt8]? {
-        let select = try connection.statement("SELECT bytes FROM archive WHERE at = ?")
-        select.bind(at.packed)
-        defer { select.reset() }
-        return try select.next() ? select.bytes(0) : nil
+        return try connection.row("SELECT bytes FROM archive WHERE at = ?", at.packed) { $0.bytes(0) }
     }
 
     /// Returns the salt of the author's last start before an entry. The nonces of the entry's blocks contain it.
     func salt(of at: LogAddress) throws -> UInt64 {
-        let select = try connection.statement("SELECT salt FROM salt WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1")
-        select.bind(LogAddress(author: at.author, index: 0).packed, at.packed)
-        defer { select.reset() }
-        return try select.next() ? UInt64(bitPattern: select.integer(0)) : 0
+        return try connection.row(
+            "SELECT salt FROM salt WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1",
+            LogAddress(author: at.author, index: 0).packed, at.packed
+        ) { UInt64(bitPattern: $0.integer(0)) } ?? 0
     }
 }
 

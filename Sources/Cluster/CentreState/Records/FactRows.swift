@@ -36,6 +36,14 @@ struct FactRows: CentreDuty {
         }
     }
 
+    /// Writes the facts of a stored record again, if its kind has a table.
+    func rewrite(_ record: DescribedRecord, _ stored: CentreReading.Record, subjects: [UInt16: SubjectNumber]) throws {
+        guard let table = law.tables[record.kind.code] else { return }
+        try write(
+            record, anchor: stored.anchor, to: table,
+            territory: apply.countedRegion(of: record, openedBy: stored.territory), subjects: subjects, isNew: false)
+    }
+
     /// Replaces the facts of a stored record if new rules give others than the table has. Returns true if they did.
     func correct(
         _ record: DescribedRecord, _ stored: CentreReading.Record, subjects: [UInt16: SubjectNumber]

@@ -129,12 +129,7 @@ struct ProceedingWork: CentreDuty {
         let anchor = stored.anchor
         guard let record = try apply.reading.describe(stored, apply.preparer) else { return }
         let subjects = try apply.subjects(of: anchor)
-        if let table = law.tables[record.kind.code] {
-            try FactRows(apply: apply).write(
-                record, anchor: anchor, to: table,
-                territory: apply.countedRegion(of: record, openedBy: stored.territory), subjects: subjects,
-                isNew: false)
-        }
+        try FactRows(apply: apply).rewrite(record, stored, subjects: subjects)
         try apply.accounts.update(
             record, anchor: anchor, number: stored.number, subjects: subjects, formerScopes: formerScopes)
         store.recent.withLock { $0.drop(anchor) }
@@ -181,11 +176,10 @@ struct ProceedingWork: CentreDuty {
     ///
     /// - Parameter day: first day of the edition.
     func moveTerms(from day: Day) throws {
-        let select = try connection.statement(
-            "SELECT record FROM proceeding WHERE closed = 0 AND until >= ? ORDER BY record")
-        select.bind(Int64(day.number))
-        var anchors: [Int64] = []
-        while try select.next() { anchors.append(select.integer(0)) }
+        let anchors: [Int64] = try connection.rows(
+            "SELECT record FROM proceeding WHERE closed = 0 AND until >= ? ORDER BY record",
+            Int64(day.number)
+        ) { $0.integer(0) }
         for anchor in anchors {
             let until = try apply.reading.record(anchor).flatMap(found)?.state.until
             if try until != row(anchor)?.until { try update(anchor, nil) }

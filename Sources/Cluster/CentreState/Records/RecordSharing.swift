@@ -110,11 +110,10 @@ struct RecordSharing: CentreDuty {
         guard let body = bodies.first(where: { $0.code == act.territory }), let handed = body.handed
         else { return .refused(code: "handed", reason: "all records of \(act.territory) were handed over") }
         let heir = try apply.registry().heir(of: act.territory)
-        let select = try connection.statement(
-            "\(CentreStore.everHeld(after: "?2")) ORDER BY 1 LIMIT \(Self.handedAtOnce)")
-        select.bind(act.territory, handed)
-        var anchors: [Int64] = []
-        while try select.next() { anchors.append(select.integer(0)) }
+        let anchors: [Int64] = try connection.rows(
+            "\(CentreStore.everHeld(after: "?2")) ORDER BY 1 LIMIT \(Self.handedAtOnce)",
+            act.territory, handed
+        ) { $0.integer(0) }
         for anchor in anchors {
             let entries = try entries(of: anchor)
             guard let change = try holders(anchor, entries).handover(from: act.territory, to: heir) else { continue }
@@ -265,11 +264,10 @@ extension CentreStore {
     /// Returns the number of records that a territory opened or was given, released ones included.
     package func recordsEverHeld(by territory: String) throws(StorageError) -> UInt64 {
         try file.read { connection in
-            let select = try connection.statement(
-                "SELECT COUNT(*) FROM (\(Self.everHeld(after: "0")))")
-            select.bind(territory)
-            defer { select.reset() }
-            return try select.next() ? UInt64(select.integer(0)) : 0
+            return try connection.row(
+                "SELECT COUNT(*) FROM (\(Self.everHeld(after: "0")))",
+                territory
+            ) { UInt64($0.integer(0)) } ?? 0
         }
     }
 }

@@ -176,9 +176,7 @@ extension CentreStore {
     /// Number of the decisions that territories have brought back. It only grows.
     package func returnedActCount() throws(StorageError) -> Int {
         try file.read { connection in
-            let select = try connection.statement("SELECT COUNT(*) FROM returned_act")
-            defer { select.reset() }
-            return try select.next() ? Int(select.integer(0)) : 0
+            return try connection.row("SELECT COUNT(*) FROM returned_act") { Int($0.integer(0)) } ?? 0
         }
     }
 

@@ -94,12 +94,7 @@ struct UnreadWork: CentreDuty {
         apply.destroyedBeside = [:]
         let subjects = try apply.personLinker.link(record, previous: previous ?? record, by: cause)
         let rows = FactRows(apply: apply)
-        if let table = law.tables[record.kind.code] {
-            try rows.write(
-                record, anchor: anchor, to: table,
-                territory: apply.countedRegion(of: record, openedBy: stored.territory), subjects: subjects,
-                isNew: false)
-        }
+        try rows.rewrite(record, stored, subjects: subjects)
         try rows.writeDiscrepancies(of: record, anchor: anchor, territory: stored.territory, previous: previous)
         try apply.placing.noteNumbers(in: record)
         try apply.accounts.update(

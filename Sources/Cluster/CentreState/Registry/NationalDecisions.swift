@@ -65,9 +65,9 @@ struct NationalDecisions: CentreDuty {
 
     /// Sends all decisions to a territory that is seated for the first time, before anything else.
     func sendAll(to territory: String) throws {
-        let select = try connection.statement("SELECT at FROM decision ORDER BY at")
-        var addresses: [LogAddress] = []
-        while try select.next() { addresses.append(LogAddress(packed: select.integer(0))) }
+        let addresses: [LogAddress] = try connection.rows("SELECT at FROM decision ORDER BY at") {
+            LogAddress(packed: $0.integer(0))
+        }
         for at in addresses { try apply.downlinks.send(entry: at, to: territory) }
     }
 }

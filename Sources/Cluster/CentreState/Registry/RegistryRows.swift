@@ -50,12 +50,9 @@ struct RegistryRows {
     }
 
     func seats(of territory: String) throws -> [UInt32] {
-        let select = try connection.statement("SELECT seat FROM author WHERE territory = ?")
-        select.bind(territory)
-        defer { select.reset() }
-        var seats: [UInt32] = []
-        while try select.next() { seats.append(UInt32(clamping: select.integer(0))) }
-        return seats
+        return try connection.rows("SELECT seat FROM author WHERE territory = ?", territory) {
+            UInt32(clamping: $0.integer(0))
+        }
     }
 
     // MARK: Tokens

@@ -35,14 +35,13 @@ struct NextTables {
             try connection.execute("DROP TABLE \(left)")
         }
         for table in tables {
-            let select = try connection.statement(
+            let parts: [(isIndex: Bool, name: String, text: String)] = try connection.rows(
                 """
                 SELECT type = 'index', name, substr(sql, instr(sql, '(')) FROM sqlite_schema
                 WHERE tbl_name = ? AND sql IS NOT NULL ORDER BY type DESC, name
-                """)
-            select.bind(table)
-            var parts: [(isIndex: Bool, name: String, text: String)] = []
-            while try select.next() { parts.append((select.integer(0) != 0, select.text(1), select.text(2))) }
+                """,
+                table
+            ) { ($0.integer(0) != 0, $0.text(1), $0.text(2)) }
             let name = TableSet.next.name(table)
             for part in parts {
                 try connection.execute(
@@ -110,11 +109,9 @@ struct NextTables {
     }
 
     private func names(_ prefix: String) throws -> [String] {
-        let select = try connection.statement(
-            "SELECT name FROM sqlite_schema WHERE type = 'table' AND substr(name, 1, ?) = ? ORDER BY name")
-        select.bind(prefix.count, prefix)
-        var names: [String] = []
-        while try select.next() { names.append(select.text(0)) }
-        return names
+        return try connection.rows(
+            "SELECT name FROM sqlite_schema WHERE type = 'table' AND substr(name, 1, ?) = ? ORDER BY name",
+            prefix.count, prefix
+        ) { $0.text(0) }
     }
 }

@@ -28,14 +28,12 @@ extension RecordView {
     ///
     /// An element that the set already contains and a value equal to the present one are written, too, because the
     /// author stated them.
-    package func correction(
-        _ changes: [Change], firstPlace: UInt16 = 0
-    ) throws(CorrectionProblem) -> [Write] {
-        guard changes.count < Int(UInt16.max - firstPlace) else { throw .tooManyWrites }
+    package func correction(_ changes: [Change]) throws(CorrectionProblem) -> [Write] {
+        guard changes.count < Int(UInt16.max) else { throw .tooManyWrites }
         var writes: [Write] = []
         writes.reserveCapacity(changes.count)
         for (offset, change) in changes.enumerated() {
-            let place = firstPlace + UInt16(offset)
+            let place = UInt16(offset)
             switch change {
             case .set(let field, let value):
                 let shown = self[field]?.versions.map(\.dot).sorted() ?? []

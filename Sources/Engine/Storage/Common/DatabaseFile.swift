@@ -252,16 +252,6 @@ package final class DatabaseFile: Sendable {
         }
     }
 
-    /// Rewrites the whole file, so that it contains no deleted data.
-    ///
-    /// - Returns: false if readers kept the log from being emptied (`emptyLog`).
-    package func vacuum() throws(StorageError) -> Bool {
-        try whileOpen {
-            try writing.use { try $0.execute("VACUUM") }
-        }
-        return try emptyLog()
-    }
-
     /// Copies the file to `other` in steps between turns. Changes of a turn also go into the copy, which therefore
     /// shows the state at its end. No snapshot stays open between the steps, so the write-ahead log does not grow with
     /// the size of the file.

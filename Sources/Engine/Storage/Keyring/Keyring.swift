@@ -147,11 +147,6 @@ package final class Keyring: Sendable {
         try file.read { try isPunctured(author: author, leaf: leaf, $0) }
     }
 
-    /// Rewrites the whole file, so that it contains no bytes of deleted keys.
-    package func vacuum() throws(StorageError) {
-        guard try file.vacuum() else { throw .notErased(file: file.path) }
-    }
-
     // MARK: The file
 
     /// Removes the bytes of deleted keys from the file and its log, if there may be any.

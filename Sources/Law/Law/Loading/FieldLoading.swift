@@ -7,8 +7,6 @@ struct FieldScope {
     var placement: Placement?
     /// Code lists that replace the lists of the block's fields, by relative path.
     var lists: [String: String] = [:]
-    /// True inside the elements of a set, where paths stay relative.
-    var isElement = false
 }
 
 /// Reads the fields of cards and blocks. Conditions stay unread until all paths of the kind are known.
@@ -55,7 +53,6 @@ struct FieldLoader {
             field.role = known
         }
         var element = FieldScope()
-        element.isElement = true
         element.base = scope.base
         element.placement = field.placement
         for member in try cell.elements("members") {
@@ -80,7 +77,6 @@ struct FieldLoader {
             for (path, list) in try lists.members() { inner.lists[path] = try list.text() }
         }
         if cell.flag("set") {
-            inner.isElement = true
             var set = Field(
                 number: inner.base, path: at, labels: try cell.labels("labels"), type: .group,
                 requirement: cell.flag("req") ? .required : .optional, isSet: true, isFact: cell.flag("fact"),
