@@ -15,8 +15,8 @@ struct NodeStart: Command {
         discussion: """
             Prints one line "ready …" on stdout when the node is ready. Logs go to stderr. SIGTERM and SIGINT stop the \
             node cleanly. A territory's node waits up to five seconds for the centre. Until then it answers queries, \
-            but refuses documents with 503. If the node's files were copied, it refuses documents until the centre has \
-            assigned it a new seat.
+            and documents wait. If the node's files were copied, it refuses documents until the centre has assigned it \
+            a new seat.
 
             The network API uses HTTPS beyond 127.0.0.1. A node of the centre signs its own certificate with the \
             names by which people reach it. A territory's node needs files from `esep cert issue`.

@@ -21,7 +21,7 @@ struct RecoverCommands: AsyncParsableCommand {
                  summaries, too.
               3. On the machine of the node with the most entries: esep centre recover apply with the same arguments
                  copies the files that will change, and prints a sentence. Run the command that it prints.
-              4. esep node start, then esep centre recover verify (stopped) or esep node verify --accounts (running).
+              4. esep centre recover verify, then esep node start.
               5. Territories send lost entries again, and these get their old numbers back. New numbers begin after a
                  gap; below level 5, only when all have reported. esep cluster status names the territories that have
                  not reported. esep centre recover go-on ends the wait for them.

@@ -9,7 +9,7 @@ struct RecoverGoOn: Command {
         commandName: "go-on", abstract: "Stop waiting for the reports of territories after a recovery.",
         discussion: """
             A recovered centre answers about persons only after the first report of a territory, and accepts no \
-            bundles of a territory that has not reported over a line. This command ends both waits. Documents in such \
+            entries from bundles of a territory that has not reported. This command ends both waits. Documents in such \
             bundles get new confirmed numbers. The act is journaled.
 
             A centre below level 5 also assigns no new numbers until all have reported. After this command, the \
