@@ -1,5 +1,6 @@
-import Law
 import Testing
+
+@testable import Law
 
 /// Checks values as people and spreadsheets write them, and the decoding of files.
 @Suite struct SpellingTests {
@@ -221,5 +222,20 @@ import Testing
         for name in ["Сәбитов", "Ivanov", "Салтыков-Щедрин", "Омаров"] {
             #expect(Names.otherKeys(surname: name, name: "Қайрат") == [], "\(name)")
         }
+    }
+}
+
+extension SearchTerm {
+    /// Returns the terms to find a person of this name: by the fold that voters use, and by all ways to read the name.
+    /// The first term is the name as it is spelled here.
+    fileprivate static func finding(surname: String, name: String, birth: Day?) -> [SearchTerm] {
+        let key = Names.key(surname: surname, name: name)
+        let others = Names.otherKeys(surname: surname, name: name)
+        // A correctly spelled name is indexed only under the plain key. Any other name is indexed under every key that
+        // it can be read as.
+        let terms = ([key] + others).flatMap { key in
+            [false, true].flatMap { named(key, birth: birth?.text, isOther: $0, slot: 0) }
+        }
+        return birth == nil ? terms : terms.filter { $0.domain.hasPrefix("name+birth") }
     }
 }

@@ -82,3 +82,11 @@ struct MergeLawTests {
         }
     }
 }
+
+extension RecordState {
+    fileprivate func merged(with other: RecordState) -> RecordState {
+        var state = self
+        state.merge(other)
+        return state
+    }
+}

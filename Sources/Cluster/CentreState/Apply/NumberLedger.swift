@@ -38,20 +38,14 @@ struct NumberLedger: CentreDuty {
     private func isTaken(_ number: Serial) throws -> Bool {
         guard Int64(number.serial) <= (try apply.counters.value(CentreCounters.told(number.year))) else { return false }
         if try isConfirmed(number) { return true }
-        let select = try connection.statement(
+        return try connection.holds(
             """
             SELECT 1 FROM told WHERE number = ?1 UNION ALL SELECT 1 FROM former_number WHERE number = ?2
-            """)
-        select.bind(number.packed, ConfirmedNumber(number).text)
-        defer { select.reset() }
-        return try select.next()
+            """, number.packed, ConfirmedNumber(number).text)
     }
 
     private func isConfirmed(_ number: Serial) throws -> Bool {
-        let select = try connection.statement("SELECT 1 FROM confirmed WHERE number = ?")
-        select.bind(number.packed)
-        defer { select.reset() }
-        return try select.next()
+        try connection.holds("SELECT 1 FROM confirmed WHERE number = ?", number.packed)
     }
 
     // MARK: Reserved numbers

@@ -39,12 +39,10 @@ final class AccountsCheck {
     /// Returns true if accounts wait to be derived again, as after a raise of the level.
     func isDeriving() throws -> Bool {
         if try !PersonRules.areInForce(connection) || InPlaceDerivation.percent(connection) != nil { return true }
-        let waiting = try connection.statement("SELECT 1 FROM due WHERE day = ? AND code IN (?, ?, ?) LIMIT 1")
-        waiting.bind(
+        return try connection.holds(
+            "SELECT 1 FROM due WHERE day = ? AND code IN (?, ?, ?) LIMIT 1",
             Int64(DeferredWork.day.number), DeferredWork.accounts.rawValue, DeferredWork.moved.rawValue,
             DeferredWork.records.rawValue)
-        defer { waiting.reset() }
-        return try waiting.next()
     }
 
     func run() throws {
@@ -60,7 +58,7 @@ final class AccountsCheck {
     }
 
     private func count(_ table: String) throws -> Int64 {
-        return try connection.row("SELECT COUNT(*) FROM \(table)") { $0.integer(0) } ?? 0
+        try connection.row("SELECT COUNT(*) FROM \(table)") { $0.integer(0) } ?? 0
     }
 
     func step() throws {

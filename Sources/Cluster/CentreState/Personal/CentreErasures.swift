@@ -47,10 +47,8 @@ package struct CentreErasures {
     /// Returns true if the key of a block must be deleted. The block is closed from then on, also while a node still
     /// has the key.
     static func isErased(_ block: SealedBlock, by author: AuthorNumber, _ connection: Connection) throws -> Bool {
-        let select = try connection.statement("SELECT 1 FROM erased_key WHERE author = ? AND leaf = ?")
-        select.bind(Int64(author.number), Int64(block.leaf))
-        defer { select.reset() }
-        return try select.next()
+        try connection.holds(
+            "SELECT 1 FROM erased_key WHERE author = ? AND leaf = ?", Int64(author.number), Int64(block.leaf))
     }
 
     /// Stores that an author's node has deleted the keys of a matter's data, if the entry confirms that.

@@ -319,7 +319,7 @@ struct PersonDecisions: CentreDuty {
     }
 
     private func anchor(of card: Serial) throws -> Int64? {
-        return try connection.row("SELECT record FROM confirmed WHERE number = ?", card.packed) { $0.integer(0) }
+        try connection.row("SELECT record FROM confirmed WHERE number = ?", card.packed) { $0.integer(0) }
     }
 
     // MARK: Rows
@@ -327,34 +327,25 @@ struct PersonDecisions: CentreDuty {
     func row(_ pair: SubjectBonds.Bond) throws -> Row? { try rows(about: pair.first).first { $0.pair == pair } }
 
     private func rows(about subject: SubjectNumber) throws -> [Row] {
-        let select = try connection.statement(
+        try connection.rows(
             """
             SELECT first, second, same, at, is_named FROM answer WHERE first = ?1
             UNION ALL SELECT first, second, same, at, is_named FROM answer WHERE second = ?1 ORDER BY 1, 2
-            """)
-        select.bind(Int64(subject.number))
-        return try Self.rows(select)
+            """, Int64(subject.number), read: Self.row)
     }
 
     /// Returns the answers that an act has given.
     private func rows(of at: Int64) throws -> [Row] {
-        let select = try connection.statement(
-            "SELECT first, second, same, at, is_named FROM answer WHERE at = ? ORDER BY 1, 2")
-        select.bind(at)
-        return try Self.rows(select)
+        try connection.rows(
+            "SELECT first, second, same, at, is_named FROM answer WHERE at = ? ORDER BY 1, 2", at, read: Self.row)
     }
 
-    private static func rows(_ select: Statement) throws -> [Row] {
-        var rows: [Row] = []
-        while try select.next() {
-            let pair = SubjectBonds.Bond(
-                SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
-            rows.append(
-                Row(
-                    pair: pair, isSame: select.integer(2) == Self.same, at: select.integer(3),
-                    isNamed: select.integer(4) != 0, isDoubtful: select.integer(2) == Self.doubtful))
-        }
-        return rows
+    private static func row(_ select: Statement) -> Row {
+        let pair = SubjectBonds.Bond(
+            SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
+        return Row(
+            pair: pair, isSame: select.integer(2) == Self.same, at: select.integer(3),
+            isNamed: select.integer(4) != 0, isDoubtful: select.integer(2) == Self.doubtful)
     }
 
     /// Values of `answer.same`. Two different persons have 0.

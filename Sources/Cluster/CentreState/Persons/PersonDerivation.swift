@@ -23,11 +23,9 @@ struct PersonDerivation: CentreDuty {
 
     /// True until the accounts can be derived.
     func isRunning() throws -> Bool {
-        let select = try connection.statement("SELECT 1 FROM due WHERE day = ? AND code IN (?, ?) LIMIT 1")
-        select.bind(
+        try connection.holds(
+            "SELECT 1 FROM due WHERE day = ? AND code IN (?, ?) LIMIT 1",
             Int64(DeferredWork.day.number), DeferredWork.persons.rawValue, DeferredWork.answers.rawValue)
-        defer { select.reset() }
-        return try select.next()
     }
 
     /// Begins before the first entry that this program applies to a store. A new store has nothing to derive.

@@ -118,24 +118,17 @@ struct PersonQuestions: CentreDuty {
 
     private func rows(about number: SubjectNumber) throws -> [Row] {
         // With OR, SQLite would sort the rows in a table of their own, even if there are none.
-        let select = try connection.statement(
+        try connection.rows(
             """
             SELECT first, second, reason, record, day FROM question WHERE first = ?1
             UNION ALL SELECT first, second, reason, record, day FROM question WHERE second = ?1 ORDER BY 1, 2
-            """)
-        select.bind(Int64(number.number))
-        return try Self.rows(select)
+            """, Int64(number.number), read: Self.row)
     }
 
-    private static func rows(_ select: Statement) throws -> [Row] {
-        var rows: [Row] = []
-        while try select.next() {
-            let pair = SubjectBonds.Bond(
-                SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
-            rows.append(
-                Row(pair: pair, reason: select.text(2), record: select.integer(3), day: Day(Int32(select.integer(4)))))
-        }
-        return rows
+    private static func row(_ select: Statement) -> Row {
+        let pair = SubjectBonds.Bond(
+            SubjectNumber(UInt64(select.integer(0))), SubjectNumber(UInt64(select.integer(1))))
+        return Row(pair: pair, reason: select.text(2), record: select.integer(3), day: Day(Int32(select.integer(4))))
     }
 
     private func insert(_ row: Row) throws {
@@ -199,10 +192,10 @@ struct PersonQuestions: CentreDuty {
 
     /// Withdraws the findings of a rule on a record if no question with this rule is left.
     private func withdrawFindings(_ code: String, of anchor: Int64) throws {
-        let select = try connection.statement(
-            "SELECT first, second, reason, record, day FROM question WHERE record = ? ORDER BY 1, 2")
-        select.bind(anchor)
-        guard try !Self.rows(select).contains(where: { $0.code == code }) else { return }
+        let asked = try connection.rows(
+            "SELECT first, second, reason, record, day FROM question WHERE record = ? ORDER BY 1, 2", anchor,
+            read: Self.row)
+        guard !asked.contains(where: { $0.code == code }) else { return }
         for one in try apply.judge.openFindings(of: anchor) where one.finding.code == code {
             try apply.judge.withdraw(one, of: anchor, isTold: true)
         }
@@ -233,12 +226,10 @@ struct PersonQuestions: CentreDuty {
     /// Raises and withdraws findings on a range of records, so that they belong to the present questions. Called after
     /// the persons were derived by new rules.
     func compareFindings(from first: Int64, to last: Int64) throws {
-        let asked = try connection.statement(
+        let rows = try connection.rows(
             """
             SELECT first, second, reason, record, day FROM question WHERE record BETWEEN ? AND ? ORDER BY record, 1, 2
-            """)
-        asked.bind(first, last)
-        let rows = try Self.rows(asked)
+            """, first, last, read: Self.row)
         let findings: [(record: Int64, code: String)] = try connection.rows(
             """
             SELECT DISTINCT record, code FROM finding

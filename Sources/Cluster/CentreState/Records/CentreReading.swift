@@ -116,10 +116,7 @@ struct CentreReading {
 
     /// Returns true if the entry's clock was ahead of the centre's when the centre received the entry.
     func isSuspect(_ at: LogAddress) throws -> Bool {
-        let suspect = try connection.statement("SELECT 1 FROM suspect WHERE at = ?")
-        suspect.bind(at.packed)
-        defer { suspect.reset() }
-        return try suspect.next()
+        try connection.holds("SELECT 1 FROM suspect WHERE at = ?", at.packed)
     }
 
     func entry(_ at: LogAddress) throws -> Entry { try decode(bytes(at), at) }
@@ -138,12 +135,12 @@ struct CentreReading {
     }
 
     func bytes(_ at: LogAddress) throws -> [UInt8]? {
-        return try connection.row("SELECT bytes FROM archive WHERE at = ?", at.packed) { $0.bytes(0) }
+        try connection.row("SELECT bytes FROM archive WHERE at = ?", at.packed) { $0.bytes(0) }
     }
 
     /// Returns the salt of the author's last start before an entry. The nonces of the entry's blocks contain it.
     func salt(of at: LogAddress) throws -> UInt64 {
-        return try connection.row(
+        try connection.row(
             "SELECT salt FROM salt WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1",
             LogAddress(author: at.author, index: 0).packed, at.packed
         ) { UInt64(bitPattern: $0.integer(0)) } ?? 0

@@ -68,12 +68,6 @@ package struct RecordState: Hashable, Sendable {
         for dot in other.replaced { insert(dot) }
     }
 
-    package func merged(with other: RecordState) -> RecordState {
-        var state = self
-        state.merge(other)
-        return state
-    }
-
     private mutating func insert(_ write: Write, at address: LogAddress) {
         if let value = write.value {
             insert(Written(dot: Dot(at: address, place: write.place), field: write.field, value: value))

@@ -192,23 +192,10 @@ extension PartyIdentity {
 }
 
 extension SearchTerm {
-    /// Returns the terms to find a person of this name: by the fold that voters use, and by all ways to read the name.
-    /// The first term is the name as it is spelled here.
-    package static func finding(surname: String, name: String, birth: Day?) -> [SearchTerm] {
-        let key = Names.key(surname: surname, name: name)
-        let others = Names.otherKeys(surname: surname, name: name)
-        // A correctly spelled name is indexed only under the plain key. Any other name is indexed under every key that
-        // it can be read as.
-        let terms = ([key] + others).flatMap { key in
-            [false, true].flatMap { named(key, birth: birth?.text, isOther: $0, slot: 0) }
-        }
-        return birth == nil ? terms : terms.filter { $0.domain.hasPrefix("name+birth") }
-    }
-
     /// - Parameters:
     ///   - birth: text of the birth day.
     ///   - isOther: true for a key that only the newest fold produces. Linking never uses such keys.
-    fileprivate static func named(_ key: String, birth: String?, isOther: Bool, slot: UInt16) -> [SearchTerm] {
+    static func named(_ key: String, birth: String?, isOther: Bool, slot: UInt16) -> [SearchTerm] {
         let domains = isOther ? Self.otherDomains : (name: "name", dated: "name+birth")
         let plain = SearchTerm(domain: domains.name, text: key, slot: slot)
         guard let birth else { return [plain] }
