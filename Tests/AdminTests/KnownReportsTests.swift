@@ -96,6 +96,14 @@ struct KnownReportsTests {
         #expect(nodes.map { restarted.line(of: $0.node, in: "KZ-75")?.heard } == [50_000, 49_000, nil])
     }
 
+    @Test func aDamagedFileOfReportsIsNamed() throws {
+        let directory = NodeDirectory(folder.path("centre-2"))
+        try directory.create()
+        #expect(KnownReports(directory).loss == nil)
+        try directory.write(Array("[{".utf8), to: directory.nodeReports)
+        #expect(KnownReports(directory).loss?.contains(directory.nodeReports) == true)
+    }
+
     @Test func aFollowerKeepsTheNewerReportAlsoAfterARestart() throws {
         _ = reports.take(.nodeReport(NodeReport(freeBytes: 7, certificateEnd: 0)), of: Self.peer, Self.new)
         let follower = NodeDirectory(folder.path("centre-2"))

@@ -9,12 +9,12 @@ struct SiteFolderTests {
         let folder = try TemporaryFolder()
         let site = SiteFolder(URL(fileURLWithPath: folder.path("open"), isDirectory: true))
         let withdrawn = ["kk/1-M/2026-11.html", "ru/1-M/2026-11.excel.csv"]
-        let others = ["kk/index.html", "kk/1-M/2026-10.html", "kk/DTP-1/2026-11.html"]
+        let others = ["kk/index.html", "kk/1-M/2026-10.html", "kk/DTP-1/2026-11.html", "en/1-M/2026-11.html"]
         let files = (withdrawn + others).map { ($0, Array($0.utf8)) }
-        #expect(try site.write(files) == 5)
+        #expect(try site.write(files) == 6)
         #expect(try site.write(files) == 0, "equal files are not written again")
-        #expect(try site.delete("2026-11", of: "1-M") == 2)
-        #expect(try site.delete("2026-11", of: "1-M") == 0)
+        #expect(try site.delete("2026-11", of: "1-M", except: ["en/1-M/2026-11.html"]) == 2)
+        #expect(try site.delete("2026-11", of: "1-M", except: ["en/1-M/2026-11.html"]) == 0)
         func isThere(_ path: String) -> Bool { FileManager.default.fileExists(atPath: folder.path("open/" + path)) }
         #expect(!withdrawn.contains(where: isThere))
         #expect(others.allSatisfy(isThere))

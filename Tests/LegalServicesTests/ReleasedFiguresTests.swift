@@ -1,5 +1,6 @@
 import Contract
 import Law
+import Records
 import Reports
 import Testing
 
@@ -44,10 +45,34 @@ struct ReleasedFiguresTests {
         #expect(gap.reason.ru.contains("тяжесть") && !gap.reason.ru.contains("articles.code"), "\(gap)")
     }
 
-    @Test func onlyABreakdownByCodesIsOnTheSite() throws {
-        #expect(try Self.asked(cut: "по статьям").isOnSite && Self.asked().isOnSite)
-        #expect(try !Self.asked(cut: "settlement").isOnSite && !Self.asked("1AD.01", cut: "body").isOnSite)
-        #expect(try !Self.asked("DI.01.ALL").isOnSite, "the form is not in the official schedule")
+    /// Returns the counts of a filed quarter in which the whole country has this value for each figure.
+    private static func filed(_ key: String, _ value: Int64?) throws -> FiledCounts? {
+        let catalogue = try Catalogue.embedded()
+        let figures = try #require(catalogue.newest.form(key)).indicators.flatMap { indicator in
+            ["KZ", "parts by severity"].map {
+                FiledReport.Figure(indicator: indicator.code, territory: $0, value: value)
+            }
+        }
+        let report = FiledReport(form: key, period: "2026-Q3", note: "", position: 9, figures: figures)
+        let act = Decision.Act(number: "41", date: Day(year: 2026, month: 10, day: 5), basis: "Order 25", officer: "a")
+        var placed = FiledReports()
+        placed.apply(Decision(act: act, matter: .reportPlaced(report)))
+        #expect(FiledCounts(form: key, period: "2026-Q2", in: placed, catalogue) == nil)
+        return FiledCounts(form: key, period: "2026-Q3", in: placed, catalogue)
+    }
+
+    @Test func aLetterRefersOnlyToCountsThatTheSiteGets() throws {
+        let edition = try Catalogue.embedded().newest
+        for key in ["1-M", "1-AD", "10"] {
+            let counts = try #require(try Self.filed(key, 7))
+            let shown = counts.answer(of: nil, in: .en).figures
+            let referred = try #require(edition.form(key)).indicators.map(\.code).filter(counts.has)
+            #expect(!shown.isEmpty && shown.map(\.indicator) == referred, "\(key)")
+            #expect(!shown.contains { $0.unit == "MONEY" }, "the sum can be that of one case")
+            #expect(shown.allSatisfy { $0.unit != "PERSON" || $0.value == .integer(5) }, "\(key)")
+        }
+        #expect(try Self.filed("1-M", 0)?.has("1M.01") == false && Self.filed("1-M", nil)?.has("1M.01") == false)
+        #expect(try Self.filed("DISCIPLINE", 7) == nil, "the form is not in the official schedule")
     }
 
     @Test func eachLineNamesItsTerritoryAndItsParts() throws {

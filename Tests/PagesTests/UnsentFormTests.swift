@@ -193,6 +193,39 @@ struct UnsentFormTests {
         }
     }
 
+    /// Disk that refuses reads or writes.
+    private struct FailingDisk: FormPlace {
+        let disk: Disk
+        var isReadable = true
+        var acts: Int { disk.acts }
+
+        func forms() throws -> [Int64: [UInt8]] {
+            guard isReadable else { throw CancellationError() }
+            return disk.forms()
+        }
+
+        func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws {
+            guard !isReadable else { throw CancellationError() }
+            disk.keep(form, number: number, acts: acts, until: until)
+        }
+    }
+
+    @Test func theDeskSaysThatFormsWereNotWrittenOrNotRead() async throws {
+        let disk = Disk()
+        var desk = try CardDesk()
+        func begin(on place: any FormPlace) async throws -> String {
+            desk.unsent = UnsentForms(place)
+            desk.unsent.keep(CardPage(draft: try CardDraft(desk.visit("cards/CR-1"), kind: "CR-1")))
+            return try await begun(desk)
+        }
+        let (unwritten, unread) = ("дискіге жазылмады", "басталған нысандар оқылмайды")
+        #expect(try await begin(on: FailingDisk(disk: disk)).contains(unwritten))
+        let sound = try await begin(on: disk)
+        #expect(!sound.contains(unwritten) && !sound.contains(unread))
+        #expect(try await begin(on: FailingDisk(disk: disk, isReadable: false)).contains(unread))
+        #expect(disk.forms().count == 2, "the new form has replaced the unread one")
+    }
+
     @Test func aFormOutlivesItsSessionAndTheNode() async throws {
         let disk = Disk()
         var desk = try corrector()

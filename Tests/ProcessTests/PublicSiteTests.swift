@@ -85,6 +85,20 @@ extension ProcessTests {
             try untilTrue("the territory knows the act") { try desk.show(placed)["grounds"].list.count == 1 }
             try desk.done(placed, "outcome=REFERRED", "reasons=SR-03")
             #expect(try desk.letter(placed, "en").contains("(1-M, 2024)"))
+
+            // The address keeps its figure after a late card, and a form that is not named has its counts, too.
+            let cards = try Self.cards(of: "KZ-75", fines: 0, from: "KZ-75-KUI", desk)
+            var late = try #require(
+                JSONSerialization.jsonObject(with: Data(cards.prefix { $0 != 10 })) as? [String: Any])
+            late.merge(["doc_id": "late", "case_no": "257500031199999"]) { $1 }
+            if late["registration_no"] != nil { late["registration_no"] = "257500031199999-1" }
+            _ = try desk.register(Array(try JSONSerialization.data(withJSONObject: late)) + [10], kind: "CR-1")
+            try desk.seat.waitForEmptyBacklog()
+            let rebuilt = try centre.done(["product", "build", "--form", "1-M", "--to", folder])
+            #expect(rebuilt.errors.contains("1-M 2024 is not published in full: V906"), "\(rebuilt)")
+            #expect(try Self.row("The whole country", on: folder + "/en/1-M/2024.html") == "17")
+            #expect(!FileManager.default.fileExists(atPath: folder + "/en/1-M/2024.csv"))
+            #expect(try Self.row("The whole country", on: folder + "/en/1-AD/2025-Q3.html") == "7")
         }
 
         /// Registers the cards as those of an earlier register, which count on their own days.

@@ -99,6 +99,7 @@ extension ProcessTests {
             for untrue in ["BLOCKED", "SHOWN", "CORRECTED"] {
                 let early = try Desk(centre).take(claim, "outcome=\(untrue)", "act_no=60-p")
                 #expect(early.status == 1 && early.errors.contains("P011"), "\(early)")
+                #expect(early.errors.contains(" first, then "), "the advice names the missing act: \(early)")
             }
             let block = ["personal", "block", "--iin", "-", "--ground", "94-V/24/1/4", "--act", "12-p"]
             let list = ["account", "list", "--type", "1"] + Self.reasons

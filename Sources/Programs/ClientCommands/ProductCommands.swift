@@ -21,7 +21,9 @@ struct ProductBuild: Command {
             makes public is always written: with --watch, a withdrawn name leaves the files within a minute. Of the \
             forms that you name, each placed period gets a page, and so does each region and offence. Counts of events \
             are exact, and counts of persons are rounded to multiples of 5. If the figures of a placed period have \
-            changed, the command deletes its files until its revision is placed.
+            changed, the command deletes its files until its revision is placed, and its page has only the filed \
+            counts. Letters refer to the site, so other public forms of the schedule get such pages, too. Without \
+            --form, no figures are written.
 
               esep product build --form 1-M --form DTP-1 --to /srv/web --watch --data centre
             """)
@@ -84,10 +86,11 @@ struct ProductBuild: Command {
         let site = try await site(catalogue, now)
         written += try folder.write(site.files.map { ($0.path, $0.bytes) })
         let files = persons.files + site.files
-        var deleted = try folder.delete(in: site.wholeFolders, except: Set(site.files.map(\.path)))
+        let paths = Set(site.files.map(\.path))
+        var deleted = try folder.delete(in: site.wholeFolders, except: paths)
         for refusal in site.refusals {
-            deleted += try folder.delete(refusal.period, of: refusal.form)
-            Console.complain("\(refusal.form) \(refusal.period) is not published: \(refusal.reason).")
+            deleted += try folder.delete(refusal.period, of: refusal.form, except: paths)
+            Console.complain("\(refusal.form) \(refusal.period) is not published in full: \(refusal.reason).")
         }
         stamp = persons.stamp
         guard !watch || written + deleted > 0 else { return }
@@ -96,8 +99,8 @@ struct ProductBuild: Command {
         guard !site.unnamedForms.isEmpty else { return }
         Console.complain(
             """
-            These forms are placed, so letters can refer to this site for them, but they were not written: \
-            \(site.unnamedForms.joined(separator: ", ")). Name them with --form.
+            Letters refer to this site for these placed forms, so their filed counts were written: \
+            \(site.unnamedForms.joined(separator: ", ")). For their full pages and files, name them with --form.
             """)
     }
 

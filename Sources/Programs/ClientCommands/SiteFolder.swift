@@ -37,10 +37,11 @@ package struct SiteFolder {
 
     /// Deletes the pages and data files of a period that may not be published any more, in all languages.
     ///
+    /// - Parameter kept: paths of the files that have replaced them.
     /// - Returns: the number of deleted files.
-    package func delete(_ period: String, of form: String) throws -> Int {
+    package func delete(_ period: String, of form: String, except kept: Set<String>) throws -> Int {
         let folders = Language.allCases.map { $0.rawValue + "/" + form }
-        return try delete(in: folders) { _, name in name.hasPrefix(period + ".") }
+        return try delete(in: folders) { $1.hasPrefix(period + ".") && !kept.contains($0 + "/" + $1) }
     }
 
     /// Deletes the files of some folders, except those with these paths.

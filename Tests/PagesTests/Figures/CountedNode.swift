@@ -65,7 +65,7 @@ struct CountedNode: Asking {
     }
 
     private func report(_ key: String, _ query: [String: String]) throws(ProblemAnswer) -> ReportRunAnswer {
-        if let problem, problem.form == key { throw problem.answer }
+        if let problem, problem.form == key, query["public"] != "filed" { throw problem.answer }
         guard let form = edition.form(key), let text = query["period"],
             let language = Language(rawValue: query["language"] ?? "")
         else { throw .invalid("There is no such form.", field: "form") }

@@ -7,7 +7,7 @@ import Testing
 
 /// Checks which pages the public site has, and which periods they compare.
 struct OpenSiteTests {
-    @Test func aFormThatIsNotPlacedOrHasChangedStaysUnpublished() async throws {
+    @Test func aFormThatIsNotPlacedHasNoPageAndAChangedOneOnlyItsFiledCounts() async throws {
         var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200])
         node.isPlaced = false
         let early = try await node.withDue().site()
@@ -15,7 +15,11 @@ struct OpenSiteTests {
         node.isPlaced = true
         node.checks = [Self.change]
         let changed = try await node.withDue().site()
-        #expect(!changed.files.contains { $0.path.contains("1-M") } && changed.refusals.map(\.period) == ["2026-11"])
+        #expect(changed.refusals.map(\.period) == ["2026-11"])
+        let own = changed.files.filter { $0.path.contains("1-M") }
+        #expect(Set(own.map(\.path)) == Set(["en", "kk", "ru"].map { $0 + "/1-M/2026-11.html" }))
+        let page = String(decoding: own.first { $0.path.hasPrefix("en") }?.bytes ?? [], as: UTF8.self)
+        #expect(page.contains("A revision can change") && page.contains("The whole country</th><td>23,000"), "\(page)")
     }
 
     /// Node that notes how many reports it was asked for.
@@ -97,7 +101,7 @@ struct OpenSiteTests {
         #expect(try await page("2026-11")?.contains("22,860") == true)
         node.checks = [Self.change]
         node.checkedPeriod = "2025-11"
-        #expect(try await page("2025-11") == nil)
+        #expect(try await page("2025-11")?.contains("A revision can change") == true)
         let other = try #require(try await page("2026-11"))
         #expect(other.contains("23,000") && !other.contains("22,860"))
     }
@@ -133,7 +137,10 @@ struct OpenSiteTests {
             #expect(try text("ru/1-M/\(period).html").contains("\(period).xlsx"))
             #expect(try text("en/1-M/\(period).sdmx.xml").contains("<gen:ObsDimension value=\"\(inSDMX)\"/>"))
         }
-        #expect(site.unnamedForms == ["1-N"])
+        #expect(site.unnamedForms == ["1-N"] && site.files.count { $0.path.contains("/1-N/") } == 3)
+        #expect(try text("kk/index.html").contains("1-N/2026-Q3.html"), "letters refer to this form, too")
+        #expect(try text("en/1-N/2026-Q3.html").contains("23,000"))
+        #expect(try await !node.site([]).files.contains { $0.path.contains("2026") }, "only persons were asked for")
     }
 
     @Test func aNodeThatCannotRoundPersonsIsNotAskedForFigures() async throws {

@@ -34,8 +34,9 @@ struct CardPage {
 
     /// Tells the officer that the card would be lost with the page.
     private var room: HTML {
-        if visit.unsent.hasRoom(for: draft) { return .empty }
-        return "<div class=\"wide\"><p class=\"note\">\(visit(Self.notKept))</p></div>"
+        let hasRoom = visit.unsent.hasRoom(for: draft)
+        if hasRoom, visit.unsent.form(of: draft)?.isOnDisk ?? true { return .empty }
+        return "<div class=\"wide\"><p class=\"note\">\(visit(hasRoom ? UnsentList.unwritten : Self.notKept))</p></div>"
     }
 
     /// Returns the errors with links to their fields. The focus goes there, so that screen readers say them first.

@@ -8,9 +8,9 @@ package protocol FormPlace: Sendable {
     /// Number of these acts.
     var acts: Int { get }
     /// Returns the forms by their numbers.
-    func forms() -> [Int64: [UInt8]]
+    func forms() throws -> [Int64: [UInt8]]
     /// Keeps a form in place of the one with the same number. Nil deletes it.
-    func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64)
+    func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws
 }
 
 /// Forms that officers have begun and not sent: new cards, corrections, cancellations, zero reports and steps of
@@ -37,6 +37,8 @@ package final class UnsentForms: Sendable {
         let path: String
         var keeping: Keeping
         private(set) var size: Int
+        /// False if the disk has refused the last change, which then ends when the node stops.
+        fileprivate(set) var isOnDisk = true
 
         /// Time of the last change.
         var since: UInt64 { keeping.since }
@@ -144,13 +146,17 @@ package final class UnsentForms: Sendable {
 
     private let place: (any FormPlace)?
     private let state: Mutex<State>
+    /// True if the forms from before the start of the node could not be read.
+    let lacksEarlierForms: Bool
 
     /// - Parameter place: nil if the forms last only as long as this object.
     package init(_ place: (any FormPlace)? = nil) {
         self.place = place
         // An act between these two questions is noticed at the first use.
         let acts = place?.acts ?? 0
-        let forms = (place?.forms() ?? [:]).compactMap { Form($0.key, $0.value, acts: acts) }
+        let stored = try? place?.forms()
+        lacksEarlierForms = place != nil && stored == nil
+        let forms = (stored ?? [:]).compactMap { Form($0.key, $0.value, acts: acts) }
         state = Mutex(
             State(
                 shelf: Shelf(items: forms.sorted { ($0.since, $0.number) < ($1.since, $1.number) }),
@@ -171,7 +177,7 @@ package final class UnsentForms: Sendable {
                     form.leave(rest)
                     losers.append(form.login)
                 }
-                store(form)
+                store(&form)
             }
             for form in ended { delete(form) }
             for login in losers { state.losses[login] = visit.now }
@@ -179,11 +185,17 @@ package final class UnsentForms: Sendable {
         }
     }
 
-    private func store(_ form: Form) {
-        place?.keep(form.bytes, number: form.number, acts: form.keeping.acts ?? 0, until: form.until)
+    private func store(_ form: inout Form) {
+        do {
+            try place?.keep(form.bytes, number: form.number, acts: form.keeping.acts ?? 0, until: form.until)
+            form.isOnDisk = true
+        } catch {
+            form.isOnDisk = false
+        }
     }
 
-    private func delete(_ form: Form) { place?.keep(nil, number: form.number, acts: acts, until: form.until) }
+    /// The node logs a failure. The form can then return after a start, until its end.
+    private func delete(_ form: Form) { try? place?.keep(nil, number: form.number, acts: acts, until: form.until) }
 
     /// Keeps a form in place of what was kept for the same document. Returns false if there is no room for it.
     @discardableResult
@@ -193,11 +205,13 @@ package final class UnsentForms: Sendable {
             if state.sent.contains(draft.documentID) { return true }
             guard Self.hasRoom(for: draft, beside: state.shelf.items) else { return false }
             let former = state.shelf.items.first { $0.isOf(draft) }
-            let form = Form(page, number: former?.number ?? state.lastNumber + 1, acts: acts)
+            // A new form must not replace an unread one, and the time is greater than all their numbers.
+            let next = max(state.lastNumber + 1, lacksEarlierForms ? Int64(clamping: draft.visit.now) : 0)
+            var form = Form(page, number: former?.number ?? next, acts: acts)
+            store(&form)
             state.lastNumber = max(state.lastNumber, form.number)
             state.shelf.items.removeAll { $0.number == form.number }
             state.shelf.items.append(form)
-            store(form)
             return true
         }
     }

@@ -136,7 +136,7 @@ struct DeskPanels {
     }
 
     var newest: HTML {
-        guard let records else { return .empty }
+        guard let records else { return "<div class=\"panel part\"><p>\(visit(Self.unread))</p></div>" }
         guard !records.records.isEmpty else { return "<div class=\"panel part\"><p>\(visit(Self.start))</p></div>" }
         let rows = records.records.prefix(Self.newestLines).map { RecordList.row($0, words) }
         let title: HTML = "<h2>\(visit(Self.newestRecords))</h2>"
@@ -166,6 +166,10 @@ extension DeskPanels {
     private static let nothing = Labels(
         en: "send a zero report", kk: "нөлдік есеп", ru: "сдать нулевой отчёт")
     private static let newestRecords = Labels(en: "Latest records", kk: "Соңғы тіркелгендер", ru: "Последние записи")
+    private static let unread = Labels(
+        en: "The latest records cannot be read now. Look again in a minute.",
+        kk: "Соңғы жазбалар қазір оқылмайды. Бір минуттан кейін қайта қараңыз.",
+        ru: "Последние записи сейчас не читаются. Посмотрите через минуту.")
     private static let start = Labels(
         en: "No cards yet. Start with a new card.", kk: "Әзірге карточка жоқ. Жаңа карточкадан бастаңыз.",
         ru: "Карточек ещё нет. Начните с новой карточки.")

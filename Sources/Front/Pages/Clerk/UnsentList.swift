@@ -12,14 +12,16 @@ struct UnsentList {
 
     var panel: HTML {
         let forms = visit.unsent.forms(of: visit)
-        let loss = visit.unsent.loss(of: visit).map { visit(Self.deleted) + " " + visit.moment($0) + "." }
-        guard !forms.isEmpty || loss != nil else { return .empty }
+        let notes = [
+            visit.unsent.loss(of: visit).map { visit(Self.deleted) + " " + visit.moment($0) + "." },
+            visit.unsent.lacksEarlierForms ? visit(Self.unread) : nil,
+            forms.allSatisfy(\.isOnDisk) ? nil : visit(Self.unwritten),
+            forms.count < UnsentForms.formsMost ? nil : "\(visit(Self.full)) \(UnsentForms.formsMost).",
+        ].compactMap { note -> HTML? in note.map { "<p class=\"note\">\($0)</p>" } }
+        guard !forms.isEmpty || !notes.isEmpty else { return .empty }
         let table = words.table(
             visit(Self.title), [Self.form, Self.changed, Self.until, Self.step], forms.map { row($0) })
-        let full: HTML = "<p class=\"note\">\(visit(Self.full)) \(UnsentForms.formsMost).</p>"
-        let note: HTML = "<p class=\"note\">\(loss ?? "")</p>"
-        let isFull = forms.count >= UnsentForms.formsMost
-        return "<div class=\"panel part\">\(table, if: !forms.isEmpty)\(full, if: isFull)\(note, if: loss != nil)</div>"
+        return "<div class=\"panel part\">\(table, if: !forms.isEmpty)\(notes)</div>"
     }
 
     private func row(_ form: UnsentForms.Form) -> HTML {
@@ -31,7 +33,8 @@ struct UnsentList {
         let open: HTML =
             "<button class=\"button small\" name=\"\(Self.discard)\" value=\"\(String(form.number))\">"
         let button: HTML = "\(open)\(visit(Self.delete))\(about)</button>"
-        let times: HTML = "<td>\(visit.moment(form.since))</td><td>\(visit.moment(form.until))</td>"
+        let end = form.isOnDisk ? visit.moment(form.until) : visit(Self.untilStop)
+        let times: HTML = "<td>\(visit.moment(form.since))</td><td>\(end)</td>"
         return "<tr><th scope=\"row\">\(link) \(hint)</th>\(times)<td>\(visit.form(to: "", button))</td></tr>"
     }
 
@@ -70,6 +73,15 @@ struct UnsentList {
         en: "No further form is kept before you send or delete one of these. The limit is",
         kk: "Біреуін жібермейінше не өшірмейінше, жаңа нысан сақталмайды. Шегі:",
         ru: "Новые формы не сохраняются, пока вы не отправите или не удалите одну из этих. Предел:")
+    private static let untilStop = Labels(en: "the node stops", kk: "торап тоқтағанша", ru: "остановки узла")
+    private static let unread = Labels(
+        en: "Forms that were begun before the node's last start cannot be read. Ask its operator to check the disk.",
+        kk: "Торап соңғы рет қосылғанға дейін басталған нысандар оқылмайды. Оператордан дискіні тексеруді сұраңыз.",
+        ru: "Формы, начатые до последнего запуска узла, не читаются. Попросите оператора проверить диск.")
+    static let unwritten = Labels(
+        en: "The disk did not store what you typed, so it is lost if the node stops. Tell the node's operator.",
+        kk: "Енгізгеніңіз дискіге жазылмады, торап тоқтаса, ол жоғалады. Торап операторына хабарлаңыз.",
+        ru: "Введённое не записано на диск и пропадёт при остановке узла. Сообщите оператору узла.")
     private static let deleted = Labels(
         en: "Persons and free texts were removed from begun forms, because somebody's data were blocked or destroyed:",
         kk: "Біреудің деректері бұғатталды не жойылды, сондықтан басталған нысандардан адамдар мен мәтіндер өшірілді:",

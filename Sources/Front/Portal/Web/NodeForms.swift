@@ -7,10 +7,9 @@ struct NodeForms: FormPlace {
 
     var acts: Int { node.personalActs }
 
-    // Without the disk, forms last until the node stops.
-    func forms() -> [Int64: [UInt8]] { (try? node.unsentForms()) ?? [:] }
+    func forms() throws -> [Int64: [UInt8]] { try node.unsentForms() }
 
-    func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) {
-        try? node.keepUnsentForm(form, number: number, acts: acts, until: until)
+    func keep(_ form: [UInt8]?, number: Int64, acts: Int, until: UInt64) throws {
+        try node.keepUnsentForm(form, number: number, acts: acts, until: until)
     }
 }

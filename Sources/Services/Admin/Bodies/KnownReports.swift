@@ -59,11 +59,22 @@ package final class KnownReports: Sendable {
     private let state: Mutex<State>
     private let directory: NodeDirectory
 
+    /// Reason why the reports of the last run are missing; nil if they were read, or if there were none.
+    package let loss: String?
+
     package init(_ directory: NodeDirectory) {
         self.directory = directory
-        // Without the file, territories report again when they next have a line.
-        let bytes = (try? SmallFile.read(directory.nodeReports, limit: Self.fileLimit)) ?? nil
-        let known = bytes.flatMap { Self.read($0) } ?? []
+        var known: [Known] = []
+        do throws(StorageError) {
+            if let bytes = try SmallFile.read(directory.nodeReports, limit: Self.fileLimit) {
+                guard let read = Self.read(bytes) else { throw .damaged(file: directory.nodeReports, what: "no list") }
+                known = read
+            }
+            loss = nil
+        } catch {
+            let reason = if case .damaged = error { "\(directory.nodeReports) is damaged" } else { "\(error)" }
+            loss = "the last reports of the territories are missing until their nodes report again: \(reason)"
+        }
         state = Mutex(State(known: Dictionary(known.map { ($0.key, $0) }) { $1 }))
     }
 

@@ -75,9 +75,6 @@ struct AskedFigures {
         }
     }
 
-    /// True if the public site has the asked figures once their form is placed for the period.
-    var isOnSite: Bool { form.dueDay != nil && (cut == nil || cut?.codeList != nil) }
-
     // MARK: Breakdown
 
     private static let fillers: Set = ["by", "and", "of", "по", "в", "и", "разрезе", "бойынша", "бөлінісінде", "және"]

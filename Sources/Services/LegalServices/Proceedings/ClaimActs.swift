@@ -56,6 +56,37 @@ struct ClaimActs {
         }
     }
 
+    /// Returns what an officer does before a step can state the act; nil if the act is not of a claim.
+    static func remedy(for act: Proceeding.Need.Act) -> Labels? {
+        switch act {
+        case .open, .listed, .expired: nil
+        case .shown:
+            Labels(
+                en: "write the sheet on the page «Answer sheet» first, then take this step",
+                kk: "алдымен «Адамға анықтама» бетінде анықтама жасаңыз, содан кейін осы қадамды жасаңыз",
+                ru: "сначала составьте справку на странице «Справка лицу», затем сделайте этот шаг")
+        case .corrected:
+            Labels(
+                en: "have the person's card corrected first, then give the number of that correction or none",
+                kk: "алдымен адамның карточкасын түзеттіріңіз, содан кейін түзетудің нөмірін жазыңыз не бос қалдырыңыз",
+                ru: "сначала нужно исправить карточку лица, затем укажите номер исправления или оставьте поле пустым")
+        case .blocked:
+            Labels(
+                en: "block the data on the page «Blocks and destructions» first, then give that act's number or none",
+                kk: "алдымен «Бұғаттау және жою» бетінде деректерді бұғаттаңыз, содан кейін сол актінің нөмірін "
+                    + "жазыңыз не бос қалдырыңыз",
+                ru: "сначала заблокируйте данные на странице «Блокирование и уничтожение», затем укажите номер "
+                    + "этого акта или оставьте поле пустым")
+        case .destroyed:
+            Labels(
+                en: "destroy the data on the page «Blocks and destructions» first, then give that act's number or none",
+                kk: "алдымен «Бұғаттау және жою» бетінде деректерді жойыңыз, содан кейін сол актінің нөмірін "
+                    + "жазыңыз не бос қалдырыңыз",
+                ru: "сначала уничтожьте данные на странице «Блокирование и уничтожение», затем укажите номер "
+                    + "этого акта или оставьте поле пустым")
+        }
+    }
+
     private static func stated(_ matter: PersonalRegister.Matter) -> Stated {
         Stated(number: matter.act.number, matter: Int64(matter.number))
     }

@@ -159,9 +159,9 @@ extension ProceedingStore {
 
     /// Returns the address of the figures that a card asks for; nil unless the public site has these very figures.
     private func address(of opening: ReadRecord, at site: Proceeding.Site) -> String? {
-        guard let asked = try? AskedFigures(opening, in: catalogue, language: .en), asked.isOnSite,
-            let filed = placedReports.revisions(form: asked.form.key, period: asked.question.period).last,
-            filed.report.figures.contains(where: { $0.indicator == asked.head.code })
+        guard let asked = try? AskedFigures(opening, in: catalogue, language: .en), asked.cut == nil,
+            let counts = FiledCounts(form: asked.form.key, period: asked.question.period, in: placedReports, catalogue),
+            counts.has(asked.head.code)
         else { return nil }
         return site.address.replacing("{form}", with: asked.form.key).replacing("{period}", with: asked.question.period)
     }

@@ -35,11 +35,20 @@ struct StepNeeds {
             case .act(let act): holds = try allows(act)
             }
             guard holds else {
-                return judgement.problem(
+                var problem = judgement.problem(
                     of: try namingEnd(need), about: card.map { ($0.kind, $0.computedValues) })
+                if let remedy = remedy(for: need, refusedBy: problem.code) { problem.remedy = remedy }
+                return problem
             }
         }
         return nil
+    }
+
+    /// Returns the advice for a need that no correction of a card has to meet; nil for a need about a card.
+    private func remedy(for need: Proceeding.Need, refusedBy code: String) -> Labels? {
+        if case .card = need.test { return nil }
+        if case .act(let act) = need.test, let remedy = ClaimActs.remedy(for: act) { return remedy }
+        return found.edition.rule(code)?.remedy
     }
 
     /// Returns true if a rule would find a decided card, had no correction reopened it. A clerk must not lift a bar.

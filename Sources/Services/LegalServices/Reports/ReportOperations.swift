@@ -41,6 +41,7 @@ package struct ReportOperations {
                 form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
                 whenComplete: call.query["complete"] == "true", language: try call.language(),
                 section: call.query["section"], isPublic: call.query["public"] == "true")
+            if call.query["public"] == "filed" { return .value(try await filedCounts(question)) }
             var recounting: ReportRecounting?
             if let position = call.query["at"] {
                 recounting = try ReportRecounting(
@@ -58,6 +59,17 @@ package struct ReportOperations {
                 act: try ActRequest(request.act), caller: call.caller)
             return .value(report)
         }
+    }
+
+    private func filedCounts(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
+        _ = try await acts.vouched()
+        let (form, period) = (question.form, question.period)
+        guard let counts = FiledCounts(form: form, period: period, in: law.current.placed, law.catalogue) else {
+            throw NodeError(
+                .notFound, "Form \(form) has no filed counts of \(period) for the public.",
+                remedy: "See `esep report list`.", field: "period")
+        }
+        return counts.answer(of: question.territory, in: question.language)
     }
 
     /// Returns one counting for each period. For a single period, the year before follows.

@@ -70,6 +70,7 @@ final class CentreService: SignalledNode {
         self.logger = logger
         let configuration = files.configuration
         nodeReports = KnownReports(files.directory)
+        if let loss = nodeReports.loss { logger.error("\(loss)") }
         desk = BundleStore(folder: files.directory.root.path + "/bundles")
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
@@ -127,6 +128,11 @@ final class CentreService: SignalledNode {
         let signIns = try SignIns(
             centre: files, authority, law: law, acts: CentreActs(node: node, drafters: drafters), peers: peers, logger)
         self.signIns = signIns
+        try finishOpening(wiring)
+    }
+
+    /// Does the steps of a start that need all parts of the node.
+    private func finishOpening(_ wiring: Wiring) throws(NodeError) {
         try NodeError.translating { () throws(StorageError) in
             try keys.plantAll()
             if try keys.eraseMissed() {

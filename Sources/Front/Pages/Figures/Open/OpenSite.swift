@@ -5,8 +5,8 @@ import Reports
 
 /// Public site: files that any web server can serve. No node answers strangers.
 ///
-/// It has the placed periods of the forms that an officer names, because the catalogue does not say which forms are
-/// public.
+/// It has full pages for the placed periods of the forms that an officer names. Letters refer to the site for other
+/// forms and for changed periods, too, so these get a `FiledPage`.
 package struct OpenSite: Sendable {
     package struct File: Sendable {
         /// Path in the site, such as `kk/1-M/2026-11.html`.
@@ -14,7 +14,7 @@ package struct OpenSite: Sendable {
         package var bytes: [UInt8]
     }
 
-    /// Placed period that is not published, and the reason.
+    /// Placed period whose full page and files are withdrawn, and the reason.
     package struct Refusal: Hashable, Sendable {
         package var form: String
         package var period: String
@@ -25,7 +25,7 @@ package struct OpenSite: Sendable {
     package private(set) var refusals: [Refusal] = []
     /// Folders whose files are all in `files`. Any other file there has outdated figures.
     package private(set) var wholeFolders: [String] = []
-    /// Forms of the official schedule that are placed, but were not asked for.
+    /// Forms that were not asked for, and have only their filed counts.
     package private(set) var unnamedForms: [String] = []
     private let terms: OpenTerms
     private let node: any Asking
@@ -47,16 +47,30 @@ package struct OpenSite: Sendable {
         self.now = now
         // The node counts a page once for all languages.
         var pages: [[FormFigures]] = []
-        for (key, periods) in try await placed(forms) {
+        var entries: [OpenIndex.Entry] = []
+        for (key, periods) in try await placed(asksForms: !forms.isEmpty) {
+            let isNamed = forms.contains(key)
             var own: [FormFigures] = []
-            for period in periods { if let figures = try await placedFigures(key, period) { own.append(figures) } }
+            var shown: [(form: Form, period: ReportPeriod)] = []
+            for period in periods {
+                if isNamed, let figures = try await placedFigures(key, period) {
+                    own.append(figures)
+                    shown.append((figures.form, period))
+                } else if let page = try await filedPage(key, period, isWithdrawn: isNamed) {
+                    add(page)
+                    shown.append((page.form, period))
+                }
+            }
             if !own.isEmpty { pages.append(own) }
+            if let form = shown.first?.form {
+                entries.append(
+                    .init(form: form, periods: shown.map(\.period), offences: own.isEmpty ? nil : OffenceYears(own)))
+                if !isNamed { unnamedForms.append(key) }
+            }
+            guard isNamed else { continue }
             wholeFolders += Language.allCases.flatMap { language in
                 OffencePages.folders.map { "\(language.rawValue)/\(key)/\($0)" }
             }
-        }
-        let entries = pages.map {
-            OpenIndex.Entry(form: $0[0].form, periods: $0.map(\.period), offences: OffenceYears($0))
         }
         for language in Language.allCases { addAll(pages, entries, language) }
         files.append(Self.hiddenFile)
@@ -102,9 +116,11 @@ package struct OpenSite: Sendable {
             language: language, path: "", visitor: nobody, formToken: "", node: node, catalogue: catalogue, now: now)
     }
 
-    /// Returns these forms in the order of the catalogue, each with its placed periods, newest first.
-    private mutating func placed(_ keys: [String]) async throws(ProblemAnswer) -> [(String, [ReportPeriod])] {
-        guard !keys.isEmpty else { return [] }
+    /// Returns the forms in the order of the catalogue, each with its placed periods, newest first.
+    ///
+    /// - Parameter asksForms: false for a site that has only the list of persons.
+    private func placed(asksForms: Bool) async throws(ProblemAnswer) -> [(String, [ReportPeriod])] {
+        guard asksForms else { return [] }
         let forms: [ReportFormAnswer] = try await node.list(.listReports)
         // Such a node would also send the true counts of persons.
         guard forms.allSatisfy({ $0.placed != nil }) else {
@@ -113,8 +129,7 @@ package struct OpenSite: Sendable {
                 detail: "The node runs an earlier release, which does not round figures. No form was written.",
                 remedy: "Upgrade the nodes of the centre, and repeat the command.")
         }
-        unnamedForms = forms.filter { !keys.contains($0.form) && $0.dueDay != nil && $0.placed != [] }.map(\.form)
-        return forms.filter { keys.contains($0.form) }.map { form in
+        return forms.map { form in
             let periods = (form.placed ?? []).compactMap { ReportPeriod($0) }
             return (form.form, periods.sorted { ($1.lastDay, $1.firstDay) < ($0.lastDay, $0.firstDay) })
         }
@@ -138,6 +153,27 @@ package struct OpenSite: Sendable {
         guard let error = figures.error else { return figures.forSite }
         refuse(key, period, "\(error.code) \(error.message)")
         return nil
+    }
+
+    /// Returns the page with the counts of the act; nil if the node has none for the public.
+    private func filedPage(
+        _ key: String, _ period: ReportPeriod, isWithdrawn: Bool
+    ) async throws(ProblemAnswer) -> FiledPage? {
+        guard let form = catalogue.edition(on: period.lastDay).form(key) else { return nil }
+        do throws(ProblemAnswer) {
+            let report: ReportRunAnswer = try await node.ask(
+                .runReport, names: ["form": key], query: ["period": period.text, "language": "en", "public": "filed"])
+            return FiledPage(form: form, period: period, report: report, isWithdrawn: isWithdrawn)
+        } catch {
+            guard error.status == 404 else { throw error }
+            return nil
+        }
+    }
+
+    private mutating func add(_ page: FiledPage) {
+        for visit in Language.allCases.map(visit) {
+            add(page.path, Self.document(page.title(visit), page.content(visit), page.path, visit), visit.language)
+        }
     }
 
     private mutating func refuse(_ key: String, _ period: ReportPeriod, _ reason: String) {
