@@ -271,7 +271,8 @@ extension Operation {
                     "public",
                     """
                     true: figures for outsiders. Persons are rounded, an offence counts under its gravest article, and \
-                    a settlement has the lowest number of its band.
+                    a settlement has the lowest number of its band. filed: only the counts of the newest filing that \
+                    the public site always has. Nothing is counted.
                     """),
                 .optional(
                     "at", "Count at this earlier position of the log; filed is that of the newest filing."),
