@@ -323,7 +323,9 @@ struct ReleaseRightTests {
         var cards = try Self.cards()
         let question = try cards.addExample("IX-1", on: Self.today, findings: ["IX-05"])
         let senders = try Self.senders(cards, from: Self.today)
-        #expect(try Self.refusal(cards, question, senders: senders)?.sentence.contains("IX-05") == true)
+        let refusal = try #require(try Self.refusal(cards, question, senders: senders))
+        #expect(refusal.sentence.contains("IX-05"))
+        #expect(refusal.words?.remedy.en == "Tell the requester this reason.", "a question has no steps")
     }
 
     /// Only the body that has the case learns that it has ended.

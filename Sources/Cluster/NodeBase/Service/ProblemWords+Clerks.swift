@@ -93,18 +93,24 @@ extension ProblemWords {
                 ru: "Сначала примите решение по запросу."))
     }
 
-    /// - Parameter reasons: reasons to refuse that no officer has set aside.
-    package static func groundsRemain(_ reasons: [Labels]) -> ProblemWords {
+    /// - Parameters:
+    ///   - reasons: reasons to refuse that no officer has set aside.
+    ///   - canBeSetAside: true if a step can overrule them. No step gives a right that the requester lacks.
+    package static func groundsRemain(_ reasons: [Labels], canBeSetAside: Bool = false) -> ProblemWords {
         func list(_ language: Language) -> String { reasons.map { $0[language] }.joined(separator: "; ") }
+        let decide = Labels(
+            en: "Refuse the request, or write in a step why the reason does not count.",
+            kk: "Сұрау салудан бас тартыңыз немесе негіз неге ескерілмейтінін қадамда жазыңыз.",
+            ru: "Откажите или укажите в шаге, почему основание не учитывается.")
+        let inform = Labels(
+            en: "Tell the requester this reason.", kk: "Бұл негізді сұратушыға хабарлаңыз.",
+            ru: "Сообщите это основание запрашивающему.")
         return ProblemWords(
             Labels(
                 en: "Nothing was released, because there is a reason to refuse: \(list(.en)).",
                 kk: "Бас тартуға негіз бар, сондықтан ештеңе берілмеді: \(list(.kk)).",
                 ru: "Ничего не выдано, потому что есть основание для отказа: \(list(.ru))."),
-            remedy: Labels(
-                en: "Refuse the request, or write in a step why the reason does not count.",
-                kk: "Сұрау салудан бас тартыңыз немесе негіз неге ескерілмейтінін қадамда жазыңыз.",
-                ru: "Откажите или укажите в шаге, почему основание не учитывается."))
+            remedy: canBeSetAside ? decide : inform)
     }
 
     package static func noCertificate(_ asker: String) -> ProblemWords {

@@ -143,7 +143,7 @@ struct ReleaseRight {
                 .refused, "Nothing was released. \(reasons.joined(separator: "; ")).",
                 remedy: broken.first.map { Sentence($0.remedy.en) }
                     ?? "Refuse the request, or say why the ground does not count.",
-                words: .groundsRemain(broken.map(\.message) + grounds.map(name)))
+                words: .groundsRemain(broken.map(\.message) + grounds.map(name), canBeSetAside: broken.isEmpty))
         }
     }
 
