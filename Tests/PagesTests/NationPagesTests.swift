@@ -96,7 +96,8 @@ struct NationPagesTests {
         let session = NationSession(node: node, language: .en, login: "ended")
         for page in ["accounts/{type}", "accounts/{type}/{number}"] {
             let names = ["type": "3", "number": "2026/00000007"]
-            #expect(try await session.send(page, Self.reasons, names: names).html.contains("02.04.2026"))
+            let html = try await session.send(page, Self.reasons, names: names).html
+            #expect(html.contains(page.hasSuffix("{number}") ? "<h1>Ended: cancelled (02.04.2026)</h1>" : "02.04.2026"))
         }
     }
 

@@ -129,12 +129,6 @@ def first_pair(stage, window):
     window.press(COMPARE)
 
 
-def evidence(stage, window):
-    """Chooses a card for the policies, and asks."""
-    window.one("#f-policies option[value='PO-1']").click()
-    window.press("main .bar button")
-
-
 def person(stage):
     """Returns the IIN of a person with a registered card."""
     people = (json.loads(line).get("person") or {} for line in stage.documents.splitlines())
@@ -187,11 +181,13 @@ def all_places(stage):
         Place("release", "registrar", f"proceedings/{refused}/answer"),
         Place("desk-nation", "supervisor", ""),
         Place("desk-analyst", "analyst", ""),
+        Place("desk-requester", "requester", ""),
         Place("desk-dpo", "dpo", ""),
         Place("desk-auditor", "auditor", ""),
         Place("desk-operator", "operator", ""),
         Place("persons", "supervisor", "persons"),
         Place("person", "supervisor", "persons", ask(iin=person(stage))),
+        Place("wanted", "requester", "persons", ask(surname="Мұқанәлиев", name="Ғабит")),
         Place("accounts", "supervisor", "accounts"),
         Place("account", "supervisor", "accounts/3", ask()),
         Place("account-entry", "supervisor", "accounts/3", account_entry),
@@ -228,7 +224,7 @@ def all_places(stage):
         Place("collection", "analyst", f"collections/CRIME/{ended_quarter(month)}"),
         Place("journal", "auditor", "journal", ask()),
         Place("proofs", "auditor", "journal/proofs"),
-        Place("evidence", "auditor", "journal/evidence", evidence),
+        Place("evidence", "auditor", "journal/evidence", ask()),
         Place("cluster", "operator", "cluster"),
         Place("members", "operator", "cluster/members"),
         Place("settings", "operator", "cluster/settings"),
@@ -237,6 +233,8 @@ def all_places(stage):
         Place("help", "operator", "help"),
         Place("rules", "operator", "help/rules"),
         Place("editions", "supervisor", "help/editions"),
+        Place("edition-files", "supervisor", "help/editions?at=2024-01-01"),
+        Place("no-right", "operator", "journal/evidence"),
         Place("rule", "operator", "help/V202"),
         Place("nothing-here", "operator", "nothing-here"),
     ]

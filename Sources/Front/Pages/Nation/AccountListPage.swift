@@ -110,7 +110,13 @@ struct AccountEntryPage: LookPage {
     }
 
     func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        WantedAnswer(try AccountAnswer(json: kept.answer)).map(WantedView(form.visit).banner) ?? .empty
+        let (entry, visit) = (try AccountAnswer(json: kept.answer), form.visit)
+        if let wanted = WantedAnswer(entry) { return WantedView(visit).banner(wanted) }
+        // An ended search still shows its measure, such as "detain".
+        let words = LookWords(visit)
+        guard entry.blocks.isEmpty, words.isEnded(entry.state, of: entry.type) else { return .empty }
+        let state = words.state(entry.state, of: entry.type) + (entry.ended.map { " (\(words.day($0)))" } ?? "")
+        return "<div class=\"head\"><h1>\(visit(Self.ended)): \(state)</h1></div>"
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
@@ -129,6 +135,7 @@ struct AccountEntryPage: LookPage {
     }
 
     private static let entry = Labels(en: "Account entry", kk: "Есепке алу жазбасы", ru: "Запись учёта")
+    private static let ended = Labels(en: "Ended", kk: "Жазба жабылды", ru: "Запись закрыта")
     private static let history = Labels(en: "History", kk: "Тарихы", ru: "История")
 }
 

@@ -33,10 +33,10 @@ struct CertificatePage: LookPage {
         if Identification.number(reading: visit.field("iin"), isOfEntity: false) == nil {
             problems.append(LookProblem("iin", visit(PersonPage.wrongNumber)))
         }
-        let names = ["surname", "name"]
-        let isNamed = names.contains { visit.field($0).contains(where: \.isLetter) }
-        for name in names where visit.field(name).isEmpty || !isNamed {
-            problems.append(LookProblem(name, visit(Self.noName)))
+        let names = [("surname", PersonPage.surname), ("name", PersonPage.name)]
+        let isNamed = names.contains { visit.field($0.0).contains(where: \.isLetter) }
+        for (name, label) in names where visit.field(name).isEmpty || !isNamed {
+            problems.append(LookProblem(name, visit(label) + ". " + visit(Self.noName)))
         }
         if Day(written: visit.field("birth")) == nil {
             problems.append(LookProblem("birth", visit(LookWords.wrongDay)))
