@@ -137,6 +137,12 @@ applied_of() {
 frontier() { status "$1" 2>/dev/null | jq -r '.log.frontier // 0'; }
 frontier_passed() { [ "$(frontier "$1")" -gt "$2" ]; }
 
+# Prints the provisional and the confirmed number of each record that has both.
+numbers_at() { # NODE [OPTION…]
+    "$esep" record list --data "$work/$1" "${@:2}" --json |
+        jq -r 'select(.number != null) | "\(.provisional) \(.number)"' | sort
+}
+
 cards() { # COUNT SEED FILE [TERRITORY [OPTION…]]
     "$esep" generate --kind all --territory "${4:-KZ-75}" --count "$1" --seed "$2" "${@:5}" \
         --from "$(date -u -d '-60 days' +%Y-%m-%d)" --to "$(date -u +%Y-%m-%d)" >"$3"
@@ -208,9 +214,8 @@ nothing_lost() {
     cat "$work"/load-*.receipts | jq -r 'select(.number != null) | .number' | sort -u >"$work/acknowledged"
     l=$(leader)
     for territory in "${territories[@]}"; do
-        "$esep" record list --territory "$territory" --data "$work/$l" --json
-    done |
-        jq -r 'select(.number != null) | "\(.provisional) \(.number)"' | sort >"$work/confirmed"
+        numbers_at "$l" --territory "$territory"
+    done | sort >"$work/confirmed"
     lost=$(comm -23 "$work/acknowledged" <(cut -d' ' -f1 "$work/confirmed" | sort -u) | wc -l)
     twice=$(cut -d' ' -f1 "$work/confirmed" | uniq -d | wc -l)
     report "$(wc -l <"$work/acknowledged") numbers were acknowledged; lost: $lost, confirmed twice: $twice"
