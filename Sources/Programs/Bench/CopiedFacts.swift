@@ -84,10 +84,8 @@ struct CopiedFacts {
     /// Works on the store under the name `given`, in one transaction.
     private func withStore(_ work: (Connection) throws -> Void) throws {
         let path = folder + "/copies.sqlite"
-        defer { for tail in ["", "-wal", "-shm"] { unlink(path + tail) } }
-        let owner = FileOwner(cluster: [UInt8](repeating: 0, count: 16), node: "benchmark")
-        let file = try DatabaseFile(
-            path: path, schema: Schema(kind: "benchmark", steps: []), owner: owner, promise: .durable)
+        defer { ScratchStore.remove(path) }
+        let file = try ScratchStore.open(path)
         try file.turn { connection in
             try connection.execute("ATTACH \(SQLText.string(store)) AS given")
             try work(connection)

@@ -19,7 +19,7 @@ struct DeriveBench {
             _ = try await Load.stream(file, count: sizes.catchup, to: client)
             try centre.start()
             return try await seconds(of: centre) {
-                try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+                try await NationBench.awaitEmptyBacklog(client)
             }
         }
         territory.end()

@@ -77,7 +77,7 @@ struct DestroyBench {
     private static func register(_ file: String, count: Int, at node: StageNode) async throws -> String {
         try await node.withClient { client in
             let stream = try await Load.stream(file, count: count, to: client)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
             return stream.lastNumber
         }
     }

@@ -79,7 +79,7 @@ struct FormsBench {
             "KZ-75", count: count, seed: 41, days: [today.adding(days: -364).text, today.text])
         try await territory.withClient { client in
             _ = try await Load.stream(file, count: count, to: client)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
         }
         try await centre.withClient { client in
             // A new level derives the facts again, and would drop the copies.

@@ -73,7 +73,7 @@ struct LargeBench {
                 let file = try stage.documents("KZ-75", count: count, seed: 1_000 + run, circle: run % 390)
                 _ = try await Load.stream(file, count: count, to: client)
                 try FileManager.default.removeItem(atPath: file)
-                try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+                try await NationBench.awaitEmptyBacklog(client)
             }
         }
         for node in [territory, centre] { node.end() }
@@ -126,7 +126,7 @@ struct LargeBench {
             let (begun, processor) = (ContinuousClock.now, try centre.processorSeconds())
             let isIn = OfflineBench.Flag()
             async let other: Void = meanwhile(isIn)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
             let cards = Double(max(1, left))
             let cost = Cost(
                 time: (ContinuousClock.now - begun) / .seconds(1) / cards,
@@ -163,12 +163,10 @@ struct LargeBench {
     /// rows in a synced commit.
     private func secondsOfPlainInsert(_ file: String) throws -> Double {
         let path = stage.path("plain.sqlite")
-        defer { for tail in ["", "-wal", "-shm"] { unlink(path + tail) } }
+        defer { ScratchStore.remove(path) }
         let cards = try Load.lines(file, limit: backlog)
         let table = "CREATE TABLE card(sender TEXT NOT NULL, id TEXT NOT NULL, bytes BLOB NOT NULL, UNIQUE(sender, id))"
-        let store = try DatabaseFile(
-            path: path, schema: Schema(kind: "benchmark", steps: [table]),
-            owner: FileOwner(cluster: [UInt8](repeating: 0, count: 16), node: "benchmark"), promise: .durable)
+        let store = try ScratchStore.open(path, tables: [table])
         let names = cards.indices.map { (sender: "KZ-75-ADM-\($0 % 20)", id: "kz-75-all-\($0)") }
         let begun = clock()
         for first in stride(from: 0, to: cards.count, by: 500) {

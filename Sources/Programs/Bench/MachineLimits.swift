@@ -36,11 +36,9 @@ enum MachineLimits {
     /// the same tables and indices, in one synced transaction. The rows are read from the system's cache.
     static func secondsToInsert(rowsOf store: String, in directory: String) throws(Failure) -> Double {
         let path = directory + "/insert.sqlite"
-        defer { for tail in ["", "-wal", "-shm"] { unlink(path + tail) } }
+        defer { ScratchStore.remove(path) }
         return try stored { () throws(StorageError) in
-            let owner = FileOwner(cluster: [UInt8](repeating: 0, count: 16), node: "benchmark")
-            let file = try DatabaseFile(
-                path: path, schema: Schema(kind: "benchmark", steps: []), owner: owner, promise: .durable)
+            let file = try ScratchStore.open(path)
             let begun = ContinuousClock.now
             try file.turn { connection in
                 try connection.execute("ATTACH \(SQLText.string(store)) AS given")

@@ -61,7 +61,7 @@ struct NationBench {
             let before = try await Self.log(client).frontier
             try await Self.untilTrue("the first batch") { try await Self.log(client).frontier > before }
             let begun = ContinuousClock.now
-            try await Self.untilTrue("an empty backlog") { try await Self.log(client).backlog == 0 }
+            try await Self.awaitEmptyBacklog(client)
             // The territory knows the last document's confirmed number, so the document is merged, accounted and
             // acknowledged.
             try await Self.untilTrue("the last receipt") {
@@ -95,6 +95,11 @@ struct NationBench {
             throw Failure("A territory answered as a centre.")
         }
         return (territory.frontier, territory.backlog)
+    }
+
+    /// Waits until the centre has all entries of a territory.
+    static func awaitEmptyBacklog(_ client: Client) async throws {
+        try await untilTrue("an empty backlog") { try await log(client).backlog == 0 }
     }
 
     /// Checks a condition every 20 ms, for at most ten minutes.

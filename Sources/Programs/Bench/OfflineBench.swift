@@ -26,7 +26,7 @@ struct OfflineBench {
         let heldFile = try stage.documents("KZ-71", count: Self.known, seed: 31)
         try await other.withClient { client in
             _ = try await Load.stream(heldFile, count: Self.known, to: client)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
         }
         other.end()
         let persons = try NationBench.numbers(in: [heldFile])
@@ -89,7 +89,7 @@ struct OfflineBench {
     private static func secondsUntilIn(
         _ client: Client, last: String, since begun: ContinuousClock.Instant
     ) async throws -> Double {
-        try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+        try await NationBench.awaitEmptyBacklog(client)
         try await NationBench.untilTrue("the last receipt") {
             let record: RecordAnswer = try await client.ask(.showRecord, of: ["number": last])
             return record.number != nil

@@ -14,7 +14,7 @@ struct RebuildBench {
         let file = try stage.documents("KZ-75", count: sizes.rebuild, seed: 21)
         let last = try await lost.withClient { client in
             let stream = try await Load.stream(file, count: sizes.rebuild, to: client)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
             return stream.lastNumber
         }
         lost.end()

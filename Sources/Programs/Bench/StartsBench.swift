@@ -30,7 +30,7 @@ struct StartsBench {
         let file = try stage.documents("KZ-75", count: Self.cards, seed: 31)
         try await territory.withClient { client in
             _ = try await Load.stream(file, count: Self.cards, to: client)
-            try await NationBench.untilTrue("an empty backlog") { try await NationBench.log(client).backlog == 0 }
+            try await NationBench.awaitEmptyBacklog(client)
         }
         territory.end()
         centre.end()

@@ -270,11 +270,8 @@ struct BackupRestoreCommand: Command {
     }
 
     private func say(_ choice: BackupRestore.Choice) {
-        let head = choice.head
-        var table = Table(.text("backup"), .text(choice.place))
-        table.add("node", head.owner.text)
-        table.add("shows", "\(LocalTime.text(head.madeAt)), position \(DisplayText.grouped(head.position))")
-        table.add("size", DisplayText.bytes(head.bytes))
+        var table = choice.table
+        table.add("size", DisplayText.bytes(choice.head.bytes))
         table.add("keys from", LocalTime.text(choice.keysMadeAt))
         Console.say(table.text)
         if let newest = choice.newest {
@@ -293,6 +290,16 @@ struct BackupRestoreCommand: Command {
             "restored": .bool(next != nil),
             "next": .text(next),
         ])
+    }
+}
+
+extension BackupRestore.Choice {
+    /// First rows of a table about the chosen backup.
+    var table: Table {
+        var table = Table(.text("backup"), .text(place))
+        table.add("node", head.owner.text)
+        table.add("shows", "\(LocalTime.text(head.madeAt)), position \(DisplayText.grouped(head.position))")
+        return table
     }
 }
 

@@ -73,10 +73,7 @@ struct BackupRehearse: Command {
     }
 
     private func say(_ choice: BackupRestore.Choice, _ outcome: BackupRehearsal.Outcome, _ position: UInt64?) {
-        let head = choice.head
-        var table = Table(.text("backup"), .text(choice.place))
-        table.add("node", head.owner.text)
-        table.add("shows", "\(LocalTime.text(head.madeAt)), position \(DisplayText.grouped(head.position))")
+        var table = choice.table
         if let position { table.add("running node", "position \(DisplayText.grouped(position))") }
         if data != nil, position == nil { table.add("running node", "no answer, so its position was not compared") }
         for check in outcome.checks { table.add(check.name, "\(check.verdict.rawValue): \(check.finding)") }
@@ -94,12 +91,7 @@ struct BackupRehearse: Command {
             "made_at": .string(choice.head.madeAt), "position": .count(choice.head.position),
             "node_position": .count(position), "seconds": .count(outcome.seconds),
             "passed": .bool(outcome.fault == nil), "finding": .text(outcome.fault),
-            "checks": .array(
-                outcome.checks.map {
-                    .members([
-                        "check": .string($0.name), "passed": .bool($0.passed), "finding": .string($0.finding),
-                    ])
-                }), "warnings": .texts(choice.lacks + outcome.warnings),
+            "checks": .array(outcome.checks.map(\.json)), "warnings": .texts(choice.lacks + outcome.warnings),
         ])
     }
 }

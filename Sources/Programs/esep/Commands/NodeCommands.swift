@@ -290,13 +290,7 @@ struct NodeVerify: Command {
         }
         let report = try await report()
         if json {
-            Console.say(
-                .array(
-                    report.checks.map {
-                        .members([
-                            "check": .string($0.name), "passed": .bool($0.passed), "finding": .string($0.finding),
-                        ])
-                    }))
+            Console.say(.array(report.checks.map(\.json)))
         } else {
             var table = Table(.text("check"), .text("verdict"), .text("finding"))
             for check in report.checks { table.add(check.name, check.verdict.rawValue, check.finding) }
@@ -411,4 +405,8 @@ func noteOnLevel(_ level: UInt32?) -> String? {
 func checkLevel(_ level: UInt32?) throws {
     guard let level, !(1...Release.highestLevel).contains(level) else { return }
     throw ValidationError("--highest-level is a number from 1 to \(Release.highestLevel), the levels of this program.")
+}
+
+extension VerifyReport.Check {
+    var json: JSONValue { .members(["check": .string(name), "passed": .bool(passed), "finding": .string(finding)]) }
 }
