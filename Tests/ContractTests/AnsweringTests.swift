@@ -1,3 +1,4 @@
+import CentreState
 import Admin
 import Contract
 import Foundation

@@ -1,3 +1,4 @@
+import CentreState
 import Contract
 import Law
 @testable import Admin
@@ -16,6 +17,8 @@ final class FakeNode: LocalAnswers {
     /// True if reads of personal data without a basis are answered. The centre can decide this.
     let answersLooksWithoutBasis: Bool
     let personalActs = 0
+    let expiryWarnings: [ExpiryWarning] = []
+    var condition: NodeCondition { NodeCondition() }
     var hasUnreadRecords: Bool {
         get { state.withLock { $0.hasUnreadRecords } }
         set { state.withLock { $0.hasUnreadRecords = newValue } }
@@ -23,7 +26,7 @@ final class FakeNode: LocalAnswers {
 
     private struct State {
         var numbers: [[UInt8]: String] = [:]
-        var asked: [PersonQuery] = []
+        var asked: [SubjectQuery] = []
         var callers: [Caller] = []
         var corrections: [Correction] = []
         var forwarded: [[UInt8]] = []
@@ -56,7 +59,7 @@ final class FakeNode: LocalAnswers {
         self.answersLooksWithoutBasis = answersLooksWithoutBasis
     }
 
-    var asked: [PersonQuery] { state.withLock { $0.asked } }
+    var asked: [SubjectQuery] { state.withLock { $0.asked } }
     var callers: [Caller] { state.withLock { $0.callers } }
     var corrections: [Correction] { state.withLock { $0.corrections } }
     var decisions: [PersonDecision] { state.withLock { $0.decisions } }
@@ -78,7 +81,7 @@ final class FakeNode: LocalAnswers {
         state.withLock { $0.forms[number] = form }
     }
 
-    func note(_ caller: Caller, _ query: PersonQuery) {
+    func note(_ caller: Caller, _ query: SubjectQuery) {
         state.withLock { state in
             state.asked.append(query)
             state.callers.append(caller)
@@ -220,7 +223,7 @@ extension FakeNode {
 
     private func find(_ call: ServiceCall) throws(NodeError) -> Answer {
         let request: PersonFindRequest = try call.request()
-        let query = try PersonQuery(request)
+        let query = try SubjectQuery(request)
         var caller = call.caller
         (caller.basis, caller.purpose) = (request.basis, request.purpose)
         note(caller, query)

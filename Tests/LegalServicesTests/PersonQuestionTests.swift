@@ -29,7 +29,7 @@ struct PersonQuestionTests {
         request("Ким", birth: "1985"), request(iin: "850707100017", "Ким"),
         request(iin: "850707100017", "Ким", "Олег", "Иванович", birth: "1985-07-07", document: "N1234567"),
     ])
-    func twoFactsOrANumberAreEnough(request: PersonFindRequest) throws { _ = try PersonQuery(request) }
+    func twoFactsOrANumberAreEnough(request: PersonFindRequest) throws { _ = try SubjectQuery(request) }
 
     @Test(arguments: [
         (request("Ким"), "birth"), (request(nil, "Олег"), "birth"), (request("Ким", birth: "85"), "birth"),
@@ -39,14 +39,14 @@ struct PersonQuestionTests {
         (request(iin: "850707100018", "Ким", "Олег"), "iin"), (request(), "iin"),
     ])
     func anIncompleteQuestionNamesTheMissingFact(request: PersonFindRequest, field: String) {
-        let error = #expect(throws: NodeError.self) { _ = try PersonQuery(request) }
+        let error = #expect(throws: NodeError.self) { _ = try SubjectQuery(request) }
         #expect(error?.field == field)
     }
 
     @Test func aWholeNameCanStandInEitherField() throws {
-        let query = PersonQuery.name(surname: "Олег Ким", name: "", birth: nil)
-        #expect(try PersonQuery(Self.request("Олег Ким")) == query)
-        #expect(try PersonQuery(Self.request(nil, "Олег Ким")) == query)
+        let query = SubjectQuery.name(surname: "Олег Ким", name: "", birth: nil)
+        #expect(try SubjectQuery(Self.request("Олег Ким")) == query)
+        #expect(try SubjectQuery(Self.request(nil, "Олег Ким")) == query)
     }
 
     private static func pair(_ first: UInt64, _ second: UInt64) -> CentreSubjects.Conflict {

@@ -46,7 +46,7 @@ struct LookNoticeTests {
         #expect(try await change("take", at: service).isEmpty)
         let search = PersonFindRequest(iin: iin, basis: "letter 7", purpose: purpose)
         let caller = Caller(officer: officer.officer, basis: "letter 7", purpose: purpose)
-        _ = try await service.persons.findPersons(PersonQuery(search), caller: caller)
+        _ = try await service.persons.findPersons(SubjectQuery(search), caller: caller)
     }
 
     /// Only some cards of a case have an account entry.

@@ -219,7 +219,7 @@ private struct World {
         reader.purpose = "check before an appointment or a licence"
         _ = try await service.recordQueries.shown(number, as: "record.show", reader)
         let search = PersonFindRequest(iin: life.iin, basis: officer.basis, purpose: officer.purpose)
-        _ = try await service.persons.findPersons(PersonQuery(search), caller: officer)
+        _ = try await service.persons.findPersons(SubjectQuery(search), caller: officer)
         let request = DisclosureRequest(iin: life.iin, basis: "request 1", purpose: "answer")
         _ = try await service.ask(ServiceCall(.disclosePerson, body: request.bytes, caller: officer))
     }

@@ -10,11 +10,6 @@ package struct CardDocument {
     package let edition: Edition
     package let day: Day
 
-    /// Returns a document with the fields that have a text.
-    package func json(of typed: TypedCard, fields: [Field]) throws(ProblemAnswer) -> JSONValue {
-        try Nesting.document(.object(members(of: typed, fields: fields)))
-    }
-
     /// Returns the values by dotted path.
     package func members(of typed: TypedCard, fields: [Field]) -> [JSONValue.Member] {
         fields.compactMap { field in

@@ -35,7 +35,7 @@ package struct CardView {
     }
 
     /// Returns the rows of a whole record in the parts of its form. Values that the node computed follow at the end.
-    package func sections(of fields: JSONValue, notes: [String: HTML] = [:]) -> HTML {
+    package func sections(of fields: JSONValue) -> HTML {
         guard case .object(let members) = fields else { return .empty }
         let layout = CardLayout(kind, edition: words.edition)
         let parts = layout.parts + [.init(title: CardLayout.documentTitle, fields: layout.document)]
@@ -43,14 +43,14 @@ package struct CardView {
         var sections = HTML.empty
         for part in parts {
             let own = part.fields.compactMap { field in members.first { $0.name == field.path } }
-            sections += section(words.visit(part.title), own, notes)
+            sections += section(words.visit(part.title), own)
         }
-        return sections + section(words.visit(Self.computed), members.filter { !placed.contains($0.name) }, notes)
+        return sections + section(words.visit(Self.computed), members.filter { !placed.contains($0.name) })
     }
 
-    private func section(_ title: String, _ members: [JSONValue.Member], _ notes: [String: HTML]) -> HTML {
+    private func section(_ title: String, _ members: [JSONValue.Member]) -> HTML {
         guard !members.isEmpty else { return .empty }
-        return "<section><h2>\(title.capitalizedFirst)</h2>\(rows(of: .object(members), notes: notes))</section>"
+        return "<section><h2>\(title.capitalizedFirst)</h2>\(rows(of: .object(members)))</section>"
     }
 
     /// Returns a value in words, such as a candidate of a discrepancy.

@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import NodeBase
 
 /// Secret of a session that each of its forms sends back. Pages of other sites cannot know it.
 ///
@@ -12,7 +13,7 @@ struct FormSecret: Hashable, Sendable {
 
     /// Makes the secret of a new session.
     init(login: String, key: FormKey) {
-        let random = Self.random(Self.half)
+        let random = SystemRandom.bytes(Self.half)
         bytes = random + key.code(of: login, random).prefix(Self.half)
     }
 
@@ -33,7 +34,7 @@ struct FormSecret: Hashable, Sendable {
     /// The secret for one page. It looks different in each page, so that the length of packed answers does not betray
     /// it.
     var token: String {
-        let mask = Self.random(bytes.count)
+        let mask = SystemRandom.bytes(bytes.count)
         return Data(mask + zip(mask, bytes).map { $0 ^ $1 }).base64EncodedString()
     }
 
@@ -46,11 +47,6 @@ struct FormSecret: Hashable, Sendable {
     }
 
     static func == (one: FormSecret, other: FormSecret) -> Bool { areEqual(one.bytes, other.bytes) }
-
-    private static func random(_ count: Int) -> [UInt8] {
-        var generator = SystemRandomNumberGenerator()
-        return (0..<count).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
-    }
 
     /// Compares in a time that does not depend on the first difference.
     private static func areEqual(_ one: [UInt8], _ other: [UInt8]) -> Bool {

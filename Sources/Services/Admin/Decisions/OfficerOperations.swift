@@ -207,7 +207,7 @@ package struct OfficerOperations {
     /// Returns the decision that says which person the officer is; nil if the request does not say it.
     private func person(in request: OfficerChangeRequest) throws(NodeError) -> Decision.Matter? {
         guard let text = request.iin else { return nil }
-        let iin = try PersonQuery.number(text, isOfEntity: false, field: "iin")
+        let iin = try SubjectQuery.number(text, isOfEntity: false, field: "iin")
         let mark = try searchKey().token("officer", iin).hex
         let matter = Decision.Matter.officerPerson(login: request.login, mark: mark)
         try decisions.requireKnownToGroup(matter.level)

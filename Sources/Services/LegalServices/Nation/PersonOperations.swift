@@ -34,7 +34,7 @@ package struct PersonOperations {
             let request: PersonFindRequest = try call.request()
             var caller = call.caller
             (caller.basis, caller.purpose) = (request.basis, request.purpose)
-            let found = try await findPersons(try PersonQuery(request), showsSearches: true, caller: caller)
+            let found = try await findPersons(try SubjectQuery(request), showsSearches: true, caller: caller)
             var answer = found.answeringFirst()
             let line = answer.wanted.map { WantedWords(law.catalogue, .en, on: SystemClock.today).line($0) }
             answer.wanted?.text = line?.text
@@ -90,14 +90,13 @@ package struct PersonOperations {
     /// - Parameter showsSearches: true for an officer who checks a person. The answer then has the cards of open
     ///   searches, also under a block. Papers for others have neither.
     func findPersons(
-        _ query: PersonQuery, showsSearches: Bool = false, caller: Caller
+        _ query: SubjectQuery, showsSearches: Bool = false, caller: Caller
     ) async throws(NodeError) -> PersonFindAnswer {
         let (position, term) = try await acts.leaderPosition()
-        let asked = SubjectQuery(query)
         let percent = try derivedPercent()
-        let found = try NodeError.translated(store.subjects.search(asked, limit: FoundPerson.maxShown))
+        let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
         let persons = try NodeError.translated(
-            store.personalData.withoutOwnData(found.subjects, for: showsSearches ? asked : nil))
+            store.personalData.withoutOwnData(found.subjects, for: showsSearches ? query : nil))
         // The journal names everybody who is shown.
         let shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
@@ -105,8 +104,8 @@ package struct PersonOperations {
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
         var subjects: [SubjectAnswer] = []
         for (subject, others) in persons {
-            var answer = try answer(about: subject, others, asked.party, showsSearches: showsSearches, on: day)
-            answer.isOtherSpelling = asked.isOtherSpelling(of: subject)
+            var answer = try answer(about: subject, others, query.party, showsSearches: showsSearches, on: day)
+            answer.isOtherSpelling = query.isOtherSpelling(of: subject)
             answer.foundBy = ComparedFacts(subject.facts)
             answer.isCertain = subject.facts.isCertain
             answer.isSomebodyElse = !subject.canBeSought

@@ -38,8 +38,8 @@ package struct Disclosure {
         (caller.basis, caller.purpose) = (request.basis, request.purpose)
         let language = try Language(query: request.language)
         // A sheet needs the same reasons as a search.
-        _ = try PersonQuery(PersonFindRequest(iin: request.iin, basis: request.basis, purpose: request.purpose))
-        let iin = try PersonQuery.number(request.iin, isOfEntity: false, field: "iin")
+        _ = try SubjectQuery(PersonFindRequest(iin: request.iin, basis: request.basis, purpose: request.purpose))
+        let iin = try SubjectQuery.number(request.iin, isOfEntity: false, field: "iin")
         let (position, term) = try await acts.leaderPosition()
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)

@@ -220,10 +220,6 @@ extension OwnRecords.Entry {
 }
 
 extension RecordQueries {
-    func ownRecords(of subject: SubjectNumber) throws(NodeError) -> OwnRecords {
-        try OwnRecords(of: try NodeError.translated(store.subjects.subject(subject)), self)
-    }
-
     /// Returns true if the person may learn of an act on the record.
     func mayLearn(_ person: OwnRecords, of anchor: Int64) throws(NodeError) -> Bool {
         let stored = try NodeError.translated(store.records.record(at: anchor))

@@ -105,14 +105,9 @@ struct PersonalCorrections {
                 .invalid, "The request does not say what to correct in which record. Nothing was changed.",
                 remedy: "Name one record in `records`, and its new values in `correction`.", field: "correction")
         }
-        let changes: JSONValue
-        do throws(ProblemAnswer) {
-            changes = try Nesting.document(correction.fields)
-        } catch {
-            throw NodeError(.invalid, error.detail, remedy: error.remedy, field: error.field)
-        }
+        let changes = try Nesting.bytes(of: correction.fields)
         let amendment = try await cards.amendment(of: request.records[0], caller)
-        let bytes = try amendment.correction(reason: correction.reason, changes: changes.bytes())
+        let bytes = try amendment.correction(reason: correction.reason, changes: changes)
         let rewriting = PartRewriting(record: amendment.record, slots: nil) { value, _ in value }
         return try cards.draft(amendment, with: bytes, rewriting, caller)
     }

@@ -115,7 +115,7 @@ struct PersonalScope {
         for (text, isOfEntity) in [(iin, false), (bin, true)] {
             guard let text else { continue }
             // A mistyped number finds nothing, which would read as if the centre had no data of the person.
-            let number = try PersonQuery.number(text, isOfEntity: isOfEntity, field: isOfEntity ? "bin" : "iin")
+            let number = try SubjectQuery.number(text, isOfEntity: isOfEntity, field: isOfEntity ? "bin" : "iin")
             var identity = PartyIdentity(slot: 0, isEntity: isOfEntity)
             if isOfEntity { identity.bin = number } else { identity.iin = number }
             numbers.append(identity)

@@ -26,11 +26,11 @@ package struct ConvictionCertificate {
         (caller.basis, caller.purpose) = (request.basis, request.purpose)
         let language = try Language(query: request.language)
         let names = try Self.names(of: request)
-        let iin = try PersonQuery.number(request.iin, isOfEntity: false, field: "iin")
+        let iin = try SubjectQuery.number(request.iin, isOfEntity: false, field: "iin")
         let birth = try Day(request.birth, of: "birth")
-        let byNumber = try PersonQuery(
+        let byNumber = try SubjectQuery(
             PersonFindRequest(iin: iin, basis: request.basis, purpose: request.purpose))
-        let byName = try PersonQuery(
+        let byName = try SubjectQuery(
             PersonFindRequest(
                 iin: iin, surname: request.surname, name: request.name, birth: birth.text, basis: request.basis,
                 purpose: request.purpose))
@@ -74,9 +74,9 @@ package struct ConvictionCertificate {
 
     /// Returns the persons without the IIN who fit the facts of the request. Cards about the person can lack these
     /// facts, so they are always sought, too.
-    private func namesakes(_ query: PersonQuery, _ caller: Caller) async throws(NodeError) -> PersonFindAnswer {
+    private func namesakes(_ query: SubjectQuery, _ caller: Caller) async throws(NodeError) -> PersonFindAnswer {
         var named = try await disclosure.persons.findPersons(query, caller: caller)
-        let found = try NodeError.translated(disclosure.persons.store.subjects.search(SubjectQuery(query)))
+        let found = try NodeError.translated(disclosure.persons.store.subjects.search(query))
         let others = found.subjects.filter { !$0.canBeSought || $0.facts.same.contains(.number) }
         named.subjects.removeAll { subject in others.contains { String($0.number.number) == subject.subject } }
         named.isCut = found.mayLackConviction

@@ -94,7 +94,7 @@ package struct ReleaseGate {
     private enum Question {
         case figures(AskedFigures)
         /// Accounts of these types; of all types if there are none.
-        case accounts(PersonQuery, of: AskedPerson, types: [String])
+        case accounts(SubjectQuery, of: AskedPerson, types: [String])
     }
 
     private func question(
@@ -124,7 +124,7 @@ package struct ReleaseGate {
                 $0.isSet && $0.codeList == Self.accountTypes && $0.number >= 100
             }
             return .accounts(
-                try PersonQuery(request),
+                try SubjectQuery(request),
                 of: AskedPerson(
                     party: party, question: opening.kind.code,
                     caseNumber: opening.kind.field(role: .caseNumber).flatMap { opening.values.text($0.number) },
@@ -156,7 +156,7 @@ package struct ReleaseGate {
     /// Returns open account entries of the person whom the question names, if the person belongs to the case of the
     /// question. An ended entry is left out, because the name of its account could call an acquitted person guilty.
     private func accounts(
-        _ query: PersonQuery, of person: AskedPerson, types: [String], _ language: Language, _ caller: Caller
+        _ query: SubjectQuery, of person: AskedPerson, types: [String], _ language: Language, _ caller: Caller
     ) async throws(NodeError) -> ReleaseAnswer {
         let position = try position()
         let answer = try await persons.findPersons(query, caller: caller)

@@ -52,11 +52,7 @@ package struct StepDocument {
         where !field.isOwn && (kind.demands(field) || field.role == .caseNumber) {
             fields.set(field.path, inherited(field))
         }
-        do throws(ProblemAnswer) {
-            return try Nesting.document(.object(fields.members)).bytes()
-        } catch {
-            throw NodeError(.invalid, error.detail, remedy: error.remedy, field: error.field)
-        }
+        return try Nesting.bytes(of: .object(fields.members))
     }
 
     /// Returns true if the given fields decide that this one must be there.

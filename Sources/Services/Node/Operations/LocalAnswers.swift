@@ -57,9 +57,7 @@ extension LocalAnswers {
 }
 
 extension LocalAnswers {
-    package var expiryWarnings: [ExpiryWarning] { [] }
     package var unusualLookers: Int? { nil }
     package var hasUnreadRecords: Bool { false }
     package func quickStatus() async throws(NodeError) -> NodeStatusAnswer { try await nodeStatus() }
-    package var condition: NodeCondition { NodeCondition() }
 }

@@ -1,4 +1,5 @@
 import Admin
+import CentreState
 import Contract
 import Law
 import NodeBase
@@ -36,7 +37,7 @@ struct NodeOperations {
         let filter = JournalFilter(
             officer: call.query["officer"], action: call.query["action"],
             iin: try person.map { text throws(NodeError) in
-                try PersonQuery.number(text, isOfEntity: false, field: "iin")
+                try SubjectQuery.number(text, isOfEntity: false, field: "iin")
             }, basis: call.query["basis_text"], from: try call.day("from"), to: try call.day("to"),
             limit: try call.limit())
         let lines = try await node.journal(filter, caller: call.caller)

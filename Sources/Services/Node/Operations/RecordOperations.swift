@@ -1,5 +1,6 @@
 package import Contract
 import Law
+import LegalServices
 package import NodeBase
 
 /// Operations about documents, records and discrepancies. A stream of documents does not come here, but to an `Intake`.
@@ -59,13 +60,8 @@ struct RecordOperations {
     private func correct(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let language = try call.language()
         let request: CorrectionRequest = try call.request()
-        let changes: JSONValue
-        do throws(ProblemAnswer) {
-            changes = try Nesting.document(request.fields)
-        } catch {
-            throw NodeError(.invalid, error.detail, remedy: error.remedy, field: error.field)
-        }
-        let correction = Correction(number: call.name("number"), reason: request.reason, changes: changes.bytes())
+        let changes = try Nesting.bytes(of: request.fields)
+        let correction = Correction(number: call.name("number"), reason: request.reason, changes: changes)
         return .counted(try await node.correct(correction, caller: call.caller), language)
     }
 

@@ -14,11 +14,6 @@ package protocol RunningNode: LocalAnswers, Service {
     func stopBegins() async
 }
 
-extension RunningNode {
-    package func settled() async {}
-    package var wantsRestart: Bool { false }
-}
-
 /// Running node that ends by a `StopSignal`.
 protocol SignalledNode: RunningNode {
     var stopping: StopSignal { get }

@@ -1,19 +1,9 @@
+package import CentreState
 package import Contract
-package import Law
+import Law
 package import NodeBase
 
-/// Search term for persons and organisations.
-package enum PersonQuery: Hashable, Sendable {
-    case iin(String)
-    case bin(String)
-    /// Any facts about a person. Names match in any spelling, also previous ones. Missing parts are empty. `year`
-    /// stands for a birth date.
-    case name(
-        surname: String, name: String, birth: Day?, patronymic: String = "", document: String = "", iin: String? = nil,
-        year: Int? = nil)
-}
-
-extension PersonQuery {
+extension SubjectQuery {
     /// Reads a request to find persons. Throws unless it has a basis and a purpose, and names a person or an
     /// organisation.
     package init(_ request: PersonFindRequest) throws(NodeError) {
@@ -42,7 +32,7 @@ extension PersonQuery {
     }
 
     /// Reads facts about a person. A name alone has too many bearers.
-    private static func facts(of request: PersonFindRequest, iin: String?) throws(NodeError) -> PersonQuery {
+    private static func facts(of request: PersonFindRequest, iin: String?) throws(NodeError) -> SubjectQuery {
         var (surname, name) = (request.surname ?? "", request.name ?? "")
         let (patronymic, document) = (request.patronymic ?? "", request.document ?? "")
         let year = request.birth.flatMap(Day.birthYear)
@@ -51,7 +41,7 @@ extension PersonQuery {
         // The field of the first name can have the whole name: `Олег Ким`.
         let isAlone = [surname, patronymic, document].allSatisfy(\.isEmpty) && !hasBirth && iin == nil
         if isAlone, !Names.isPatronymic(name) { (surname, name) = (name, "") }
-        let query = PersonQuery.name(
+        let query = SubjectQuery.name(
             surname: surname, name: name, birth: birth, patronymic: patronymic, document: document, iin: iin, year: year
         )
         guard document.isEmpty else {
@@ -92,5 +82,16 @@ extension PersonQuery {
         throw NodeError(
             .invalid, "\(text) cannot be \(name): \(reason). There was no search.",
             remedy: "Compare the number with the document.", field: field)
+    }
+
+    /// Search terms for the journal. Only the sealed block of the access entry contains them.
+    package var words: String {
+        switch self {
+        case .iin(let number): "iin \(number)"
+        case .bin(let number): "bin \(number)"
+        case .name(let surname, let name, let birth, let patronymic, let document, let iin, let year):
+            (["name", surname, name, birth?.text ?? year.map { String($0) } ?? ""]
+                + [patronymic, document, iin ?? ""].filter { !$0.isEmpty }).joined(separator: " ")
+        }
     }
 }
