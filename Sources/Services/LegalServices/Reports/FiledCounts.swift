@@ -1,5 +1,6 @@
 import Contract
 import Law
+import NodeBase
 import Records
 import Reports
 
@@ -22,11 +23,14 @@ struct FiledCounts {
         guard let form = edition.form(key), form.dueDay != nil,
             let counting = try? FormCounting(form: form, edition: edition, period: period)
         else { return nil }
+        // An edition that restricts a form withdraws its earlier periods, too.
+        let lists = [edition, catalogue.edition(on: SystemClock.today)].compactMap { $0.codeList("indicator") }
         var heads: [String: (head: IndicatorHead, rule: PublicRule)] = [:]
         for head in counting.heads {
-            let audience = edition.codeList("indicator")?.code(head.code)?.attribute("audience") ?? []
+            let codes = lists.compactMap { $0.code(head.code) }
+            let isPublic = !codes.isEmpty && codes.allSatisfy { $0.attribute("audience").contains("PUBLIC") }
             let rule = PublicRule(head, of: form, in: edition)
-            if audience.contains("PUBLIC"), rule == .exact || rule == .rounded { heads[head.code] = (head, rule) }
+            if isPublic, rule == .exact || rule == .rounded { heads[head.code] = (head, rule) }
         }
         guard !heads.isEmpty else { return nil }
         (self.edition, self.form, self.filed, self.heads) = (edition, form, filed, heads)
