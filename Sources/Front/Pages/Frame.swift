@@ -53,7 +53,7 @@ package struct Frame: Sendable {
         // The status 401 only asks for the sign-in.
         let isMarked = [#"role="alert""#, #"aria-invalid="true""#].contains { content.text.contains($0) }
         let hasErrors = isMarked || (status >= 400 && status != 401)
-        let title = hasErrors ? text(Self.error) + ": " + title : title
+        let title = hasErrors ? text(CommonWords.error) + ": " + title : title
         return """
             <!doctype html>
             <html lang="\(language.rawValue)"><head>\(head(title))</head><body>
@@ -154,7 +154,6 @@ package struct Frame: Sendable {
 
 extension Frame {
     private static let product = Labels(en: "Esep", kk: "Есеп", ru: "Есеп")
-    private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let skip = Labels(
         en: "Skip to the page's content", kk: "Беттің мазмұнына өту", ru: "К содержанию страницы")
     private static let languages = Labels(en: "Language", kk: "Тіл", ru: "Язык")

@@ -94,7 +94,8 @@ struct CardPage {
     private func bar(_ form: CardForm) -> HTML {
         let register: HTML = "<button class=\"button first\" id=\"register\" name=\"do\" value=\"register\">"
         let check: HTML = "<button class=\"button\" name=\"do\" value=\"check\">\(visit(Self.check))</button>"
-        let cancel: HTML = "<button class=\"button\" name=\"do\" value=\"discard\">\(visit(Self.cancel))</button>"
+        let cancel: HTML =
+            "<button class=\"button\" name=\"do\" value=\"discard\">\(visit(CommonWords.cancel))</button>"
         let buttons: HTML = "\(register)\(visit(Self.register))</button> \(check) \(cancel)"
         return "<div class=\"bar\">\(buttons)\(Self.state(problems, form.remarks))</div>"
     }
@@ -151,5 +152,4 @@ struct CardPage {
     private static let change = Labels(en: "Change", kk: "Өзгерту", ru: "Изменить")
     private static let register = Labels(en: "Register", kk: "Тіркеу", ru: "Зарегистрировать")
     private static let check = Labels(en: "Check only", kk: "Тек тексеру", ru: "Только проверить")
-    private static let cancel = Labels(en: "Cancel", kk: "Бас тарту", ru: "Отмена")
 }

@@ -45,7 +45,7 @@ package struct CardRemarks {
     /// Returns a remark with its severity, what is wrong, and what to do.
     func remark(_ problem: DocumentProblemAnswer) -> HTML {
         let isError = isError(problem)
-        let severity = words.visit(isError ? Self.error : Self.warning)
+        let severity = words.visit(isError ? CommonWords.error : Self.warning)
         let head: HTML = "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> "
         let text: HTML = "\(plain.sentence(problem.message)) \(plain.linked(remedy(of: problem))) "
         let code: HTML = "<code>\(problem.code)</code>"
@@ -95,7 +95,6 @@ package struct CardRemarks {
     private static let fillInOrTick = Labels(
         en: "fill it in, or tick «not known»", kk: "толтырыңыз немесе «белгісіз» дегенді белгілеңіз",
         ru: "заполните или отметьте «неизвестно»")
-    private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let warning = Labels(en: "Note", kk: "Ескерту", ru: "Внимание")
 }
 

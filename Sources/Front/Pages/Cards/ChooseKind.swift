@@ -63,7 +63,7 @@ struct ChooseKind: Page {
     private func search(_ text: String, _ visit: Visit) -> HTML {
         let label: HTML = "<label for=\"\(Self.field)\">\(visit(Self.words))</label>"
         let input: HTML = "<input class=\"w-n\" id=\"\(Self.field)\" name=\"\(Self.field)\" value=\"\(text)\">"
-        let button: HTML = "<button class=\"button\">\(visit(Self.find))</button>"
+        let button: HTML = "<button class=\"button\">\(visit(CommonWords.find))</button>"
         return visit.form(to: path, "<div class=\"ask-line\"><div>\(label)\(input)</div>\(button)</div>")
     }
 
@@ -84,7 +84,6 @@ struct ChooseKind: Page {
         en: "Which card do you want to fill in?", kk: "Қай карточканы толтырасыз?", ru: "Какую карточку заполнить?")
     private static let words = Labels(
         en: "A word of the card's name", kk: "Карточка атауындағы сөз", ru: "Слово из названия карточки")
-    private static let find = Labels(en: "Find", kk: "Табу", ru: "Найти")
     private static let daily = Labels(en: "Daily cards", kk: "Жиі толтырылатын карточкалар", ru: "Частые карточки")
     private static let result = Labels(en: "Found", kk: "Іздеу нәтижесі", ru: "Результат поиска")
     private static let others = Labels(en: "Other cards", kk: "Басқа карточкалар", ru: "Другие карточки")

@@ -176,13 +176,13 @@ struct CorrectRecord: Page {
 
     private func bar(_ visit: Visit) -> HTML {
         let save: HTML = "<button class=\"button first\" name=\"do\" value=\"correct\">\(visit(Self.save))</button>"
-        let cancel: HTML = "<button class=\"button\" name=\"do\" value=\"discard\">\(visit(Self.cancel))</button>"
+        let cancel: HTML =
+            "<button class=\"button\" name=\"do\" value=\"discard\">\(visit(CommonWords.cancel))</button>"
         return "<div class=\"bar\">\(save) \(cancel)</div>"
     }
 
     static let title = Labels(en: "Correct the record", kk: "Жазбаны түзету", ru: "Исправить запись")
     private static let save = Labels(en: "Save the correction", kk: "Түзетуді сақтау", ru: "Сохранить исправление")
-    private static let cancel = Labels(en: "Cancel", kk: "Бас тарту", ru: "Отмена")
     private static let nothing = Labels(
         en: "No field is changed.", kk: "Бірде-бір өріс өзгертілмеген.", ru: "Ни одно поле не изменено.")
     private static let saveNow = Labels(

@@ -92,7 +92,7 @@ struct ZeroReport: Page {
         let notice = refused.map { Refusal($0, visit).notice(form.remarks) } ?? .empty
         let hidden: HTML = "<input type=\"hidden\" name=\"\(draft.documentIDPath)\" value=\"\(draft.documentID)\">"
         let send: HTML = "<button class=\"button first\">\(visit(Self.send))</button>"
-        let cancel: HTML = "<a href=\"\(visit.link("cards"))\">\(visit(Self.cancel))</a>"
+        let cancel: HTML = "<a href=\"\(visit.link("cards"))\">\(visit(CommonWords.cancel))</a>"
         let bar: HTML = "<div class=\"bar\">\(send) \(cancel)</div>"
         let periods = draft.layout.ofZeroReport
         let rows: HTML =
@@ -108,5 +108,4 @@ struct ZeroReport: Page {
         kk: "Кезең ішінде органыңызда мұндай оқиға болмаса, осыны жіберіңіз. Сонда карточкалар сұратылмайды.",
         ru: "Отправьте, если за период в вашем органе таких случаев не было. Тогда карточки не будут запрашивать.")
     private static let send = Labels(en: "Send the report", kk: "Есепті жіберу", ru: "Отправить отчёт")
-    private static let cancel = Labels(en: "Cancel", kk: "Бас тарту", ru: "Отмена")
 }

@@ -40,7 +40,7 @@ struct ClerkWords {
 
     /// Returns name and code of a sender. A sender that is not registered has only its code.
     func sender(_ code: String) -> String {
-        if code == Self.centreCode { return visit(Self.centre) }
+        if code == Self.centreCode { return visit(CommonWords.centre) }
         let name = visit.senderName(code) ?? territory(code)
         return name == code ? code : name + " (" + code + ")"
     }
@@ -54,7 +54,6 @@ struct ClerkWords {
 
     /// Sender of the cards that officers of the centre write.
     static let centreCode = "centre"
-    private static let centre = Labels(en: "Centre", kk: "Орталық", ru: "Центр")
 
     /// Returns the words for a reason of a correction.
     func reason(_ code: String, of kind: String) -> String {

@@ -56,7 +56,7 @@ struct Desk: Page {
         let hint = visit(Self.findLabel)
         let input: HTML = "<input class=\"w-n\" id=\"find\" name=\"find\" placeholder=\"\(hint)\">"
         let label: HTML = "<label class=\"hidden\" for=\"find\">\(hint)</label>"
-        let button: HTML = "<button class=\"button\">\(visit(Self.find))</button>"
+        let button: HTML = "<button class=\"button\">\(visit(CommonWords.find))</button>"
         let search = visit.form(to: "records", "<div class=\"find\">\(label)\(input)\(button)</div>")
         return "<div class=\"acts\">\(card)\(file)\(search)</div>"
     }
@@ -64,7 +64,6 @@ struct Desk: Page {
     private static let morning = Labels(en: "Good morning", kk: "Қайырлы таң", ru: "Доброе утро")
     private static let day = Labels(en: "Good afternoon", kk: "Қайырлы күн", ru: "Добрый день")
     private static let evening = Labels(en: "Good evening", kk: "Қайырлы кеш", ru: "Добрый вечер")
-    private static let find = Labels(en: "Find", kk: "Табу", ru: "Найти")
     private static let findLabel = Labels(
         en: "Number of the record, case or document", kk: "Жазбаның, істің не құжаттың нөмірі",
         ru: "Номер записи, дела или документа")
@@ -131,7 +130,8 @@ struct DeskPanels {
             let sender: HTML = "<td>\(one.name) <span class=\"hint\">\(one.sender)</span></td>"
             return "<tr>\(name)\(sender)<td>\(visit.period(one.period))</td><td>\(card) · \(nothing)</td></tr>"
         }
-        let table = words.table(visit(Self.owedCards), [Self.card, Self.sender, Self.period, Self.step], rows)
+        let table = words.table(
+            visit(Self.owedCards), [CommonWords.card, CommonWords.sender, Self.period, CommonWords.nextStep], rows)
         return "<div class=\"panel part\">\(table)</div>"
     }
 
@@ -158,10 +158,7 @@ extension DeskPanels {
         ru: "связи нет: регистрация продолжается")
     private static let owedCards = Labels(
         en: "Cards that are still owed", kk: "Әлі тапсырылмаған карточкалар", ru: "Ещё не сданные карточки")
-    private static let card = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
-    private static let sender = Labels(en: "Sender", kk: "Жіберуші", ru: "Отправитель")
     private static let period = Labels(en: "Period", kk: "Кезең", ru: "Период")
-    private static let step = Labels(en: "Next step", kk: "Келесі қадам", ru: "Что сделать")
     private static let fillIn = Labels(en: "Fill in", kk: "Толтыру", ru: "Заполнить")
     private static let nothing = Labels(
         en: "send a zero report", kk: "нөлдік есеп", ru: "сдать нулевой отчёт")

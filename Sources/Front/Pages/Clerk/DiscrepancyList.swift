@@ -29,7 +29,7 @@ struct DiscrepancyList {
     }
 
     private func table(_ rows: [HTML], _ words: ClerkWords) -> HTML {
-        let columns = [Self.record, Self.field, Self.values, Self.act]
+        let columns = [CommonWords.record, Self.field, Self.values, CommonWords.nextStep]
         return words.table(words.visit(Self.title), columns, rows, hidesCaption: true)
     }
 
@@ -41,7 +41,7 @@ struct DiscrepancyList {
         let list: [HTML] = values.map { "<li>\($0)</li>" }
         let address = words.visit.link(Self.path(of: one))
         let about: HTML = "<span class=\"hidden\">: \(name), \(one.provisional)</span>"
-        let link: HTML = "<a href=\"\(address)\">\(words.visit(Self.decide))\(about)</a>"
+        let link: HTML = "<a href=\"\(address)\">\(words.visit(CommonWords.decide))\(about)</a>"
         return "<tr>\(record)<td>\(name)</td><td><ul class=\"plain\">\(list)</ul></td><td>\(link)</td></tr>"
     }
 
@@ -63,10 +63,7 @@ struct DiscrepancyList {
     private static let none = Labels(
         en: "All values agree. There is nothing to decide.", kk: "Барлық мән сәйкес келеді. Шешетін ештеңе жоқ.",
         ru: "Все значения совпадают. Решать нечего.")
-    private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
     private static let field = Labels(en: "Field", kk: "Өріс", ru: "Поле")
     private static let values = Labels(en: "Values", kk: "Мәндері", ru: "Значения")
-    private static let act = Labels(en: "Next step", kk: "Келесі қадам", ru: "Что сделать")
-    private static let decide = Labels(en: "Decide", kk: "Шешу", ru: "Решить")
     private static let more = Labels(en: "Next page", kk: "Келесі бет", ru: "Следующая страница")
 }

@@ -124,7 +124,7 @@ struct DiscrepancyForm {
         let head = words.head(title, over: one.kind + " · " + one.provisional, below: below)
         let notice = refusal.map { Refusal($0, visit).notice() } ?? .empty
         let reason = ReasonField(draft.kind).row(draft)
-        let send: HTML = "<button class=\"button first\">\(visit(Self.decide))</button>"
+        let send: HTML = "<button class=\"button first\">\(visit(CommonWords.decide))</button>"
         let back: HTML = "<a href=\"\(words.address(ofRecord: one.provisional))\">\(visit(Self.toRecord))</a>"
         let bar: HTML = "<div class=\"bar\">\(send) \(back)</div>"
         let seen: HTML = "<input type=\"hidden\" name=\"\(Self.seen)\" value=\"\(present)\">"
@@ -187,7 +187,6 @@ extension DiscrepancyForm {
     private static let suspect = Labels(
         en: "The clock of this node was wrong on that day.", kk: "Сол күні бұл тораптың сағаты қате болған.",
         ru: "В тот день часы этого узла шли неверно.")
-    private static let decide = Labels(en: "Decide", kk: "Шешу", ru: "Решить")
     private static let toRecord = Labels(en: "Show the record", kk: "Жазбаны көрсету", ru: "Показать запись")
     private static let chooseFirst = Labels(
         en: "No value is chosen. Choose the right one.", kk: "Мән таңдалмаған. Дұрысын таңдаңыз.",

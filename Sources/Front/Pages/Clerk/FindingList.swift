@@ -155,12 +155,12 @@ private struct FindingGroup {
         let plain = PlainWords(visit, about: findings.prefix(1).map(\.kind) + (rule?.kinds ?? []))
         let message = plain.sentence(rule.map { visit($0.message) } ?? findings.first?.message ?? "")
         let remedy = plain.sentence(rule.map { visit($0.remedy) } ?? "")
-        let severity = visit(isError ? Self.error : Self.warning)
+        let severity = visit(isError ? CommonWords.error : Self.warning)
         let title: HTML = "<h2>\(message)</h2>"
         let kind: HTML =
             "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> \(remedy) "
         let rows = findings.sorted { $0.days > $1.days }.prefix(most).map(row)
-        let columns = [Self.record, Self.field, Self.other, Self.days]
+        let columns = [CommonWords.record, Self.field, Self.other, Self.days]
         let table = words.table(message, columns, rows, hidesCaption: true)
         let text: HTML = "\(title)\(kind)<code>\(code)</code></p>"
         return "<section class=\"panel part\">\(text)\(table)\(all(message), if: findings.count > most)</section>"
@@ -207,9 +207,7 @@ private struct FindingGroup {
     }
 
     private static let showAll = Labels(en: "Show all", kk: "Барлығын көрсету", ru: "Показать все")
-    private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let warning = Labels(en: "Note", kk: "Ескерту", ru: "Внимание")
-    private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
     private static let field = Labels(en: "Field", kk: "Өріс", ru: "Поле")
     private static let other = Labels(en: "Compare with", kk: "Салыстыру", ru: "Сравнить с")
     private static let otherRecord = Labels(en: "Other record", kk: "Екінші жазба", ru: "Другая запись")

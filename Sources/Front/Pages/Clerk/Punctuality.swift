@@ -41,7 +41,7 @@ struct Punctuality {
         let league = SenderLeague(counts ?? [], missing: missing ?? [])
         guard !league.lines.isEmpty else { return "\("<p>\(visit(Self.none))</p>", if: counts != nil)" }
         let names =
-            [Self.sender] + (counts == nil ? [] : [Self.cards, Self.late, Self.refused, Self.inTime])
+            [CommonWords.sender] + (counts == nil ? [] : [Self.cards, Self.late, Self.refused, Self.inTime])
             + (missing == nil ? [] : [Self.missingName])
         let rows = league.lines.map(row)
         let table = FigureTable(caption: visit.period(period), columns: names.map { visit($0) }, rows: rows).html
@@ -122,7 +122,6 @@ struct Punctuality {
     private static let none = Labels(
         en: "No cards came in this period.", kk: "Бұл кезеңде карточка түспеген.",
         ru: "За этот период карточек не поступило.")
-    private static let sender = Labels(en: "Sender", kk: "Жіберуші", ru: "Отправитель")
     private static let cards = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточек")
     private static let late = Labels(en: "Late", kk: "Кеш түскені", ru: "С опозданием")
     private static let refused = Labels(en: "Refused", kk: "Қабылданбағаны", ru: "Отклонено")

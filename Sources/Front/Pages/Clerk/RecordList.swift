@@ -11,7 +11,9 @@ struct RecordList: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let search = RecordSearch(visit, visit.query)
-        if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
+        if let number = search.recordNumber {
+            return .redirect(ClerkWords(visit).address(ofRecord: number))
+        }
         // The address may come from an old bookmark. It must not stay in the browser's history.
         if search.isForPerson { return .redirect(search.address(withText: false)) }
         return await page(try await records(search), search)
@@ -22,7 +24,9 @@ struct RecordList: Page {
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         if ReasonsForm(visit: visit).isSubmitted { return ReasonsForm(visit: visit).take() }
         let search = RecordSearch(visit, Dictionary(visit.form.map { ($0.name, $0.text) }) { first, _ in first })
-        if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
+        if let number = search.recordNumber {
+            return .redirect(ClerkWords(visit).address(ofRecord: number))
+        }
         let found = try await records(search)
         let isKnown = search.text.isEmpty || (!found.records.isEmpty && !search.isForPerson)
         return isKnown && !search.isDayWrong ? .redirect(search.address()) : await page(found, search)
@@ -67,7 +71,9 @@ struct RecordList: Page {
 
     static func table(_ rows: [HTML], caption: String, _ words: ClerkWords) -> HTML {
         words.table(
-            caption, [number, kind, ListedCards.column, registered, caseNumber, state], rows, hidesCaption: true)
+            caption,
+            [CommonWords.number, CommonWords.card, ListedCards.column, registered, caseNumber, CommonWords.state], rows,
+            hidesCaption: true)
     }
 
     static func row(_ line: RecordListAnswer.Line, _ words: ClerkWords, _ cards: ListedCards? = nil) -> HTML {
@@ -82,11 +88,8 @@ struct RecordList: Page {
     }
 
     private static let title = Labels(en: "Records", kk: "Жазбалар", ru: "Записи")
-    private static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
     private static let registered = Labels(en: "Registered", kk: "Тіркелген уақыты", ru: "Зарегистрирована")
     private static let caseNumber = Labels(en: "Case", kk: "Іс", ru: "Дело")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let older = Labels(en: "Older records", kk: "Бұрынғы жазбалар", ru: "Более ранние записи")
     static let none = Labels(
         en: "There are no records here yet.", kk: "Мұнда әзірге жазба жоқ.", ru: "Здесь пока нет записей.")

@@ -99,7 +99,7 @@ struct RecordSheet {
         let unconfirmed = visit(Self.unconfirmed)
         var lines: [(Labels, String)] = [
             (Self.confirmed, record.number ?? unconfirmed), (Self.provisional, record.provisional),
-            (Self.state, words.state(record.state)), (Self.territory, words.territory(record.territory)),
+            (CommonWords.state, words.state(record.state)), (CommonWords.territory, words.territory(record.territory)),
         ]
         if let day = record.accountedOn { lines.append((Self.accounted, visit.day(day))) }
         if let sender = record.unregisteredSender { lines.append((Self.unregistered, sender)) }
@@ -186,7 +186,7 @@ struct RecordSheet {
     private func disputed(_ one: DiscrepancyAnswer) -> HTML {
         let path = ClerkWords.path(
             "discrepancies/" + PercentCoding.encode(record.provisional, keepSlashes: true), ["field": one.field])
-        let link: HTML = "<a href=\"\(visit.link(path))\">\(visit(Self.decide))</a>"
+        let link: HTML = "<a href=\"\(visit.link(path))\">\(visit(CommonWords.decide))</a>"
         let values = one.values.map { candidate -> HTML in
             let text = words.view(of: record)?.text(candidate.value, at: one.field) ?? candidate.value.line
             return "<br>\(text): \(words.writer(candidate.sender, candidate.official)), \(words.time(candidate.at))"
@@ -215,8 +215,6 @@ extension RecordSheet {
         kk: "әзірге жоқ: карточка орталыққа жеткенде беріледі",
         ru: "пока нет: центр выдаст его, когда получит карточку")
     private static let provisional = Labels(en: "Provisional number", kk: "Уақытша нөмірі", ru: "Временный номер")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
-    private static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
     private static let accounted = Labels(
         en: "Accounted at the centre on", kk: "Орталықта есепке алынған күні", ru: "Учтена в центре")
     private static let unregistered = Labels(
@@ -244,5 +242,4 @@ extension RecordSheet {
     private static let until = Labels(en: "changed", kk: "өзгертілген уақыты:", ru: "изменено")
     static let differ = Labels(
         en: "Two different values were entered.", kk: "Екі түрлі мән енгізілген.", ru: "Введены два разных значения.")
-    private static let decide = Labels(en: "Decide", kk: "Шешу", ru: "Решить")
 }

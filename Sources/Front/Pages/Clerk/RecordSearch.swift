@@ -71,8 +71,8 @@ struct RecordSearch {
         let dayState: HTML = isDayWrong ? " aria-invalid=\"true\" aria-describedby=\"day-r\"" : ""
         let day: HTML =
             "<input class=\"w-day\" id=\"day\" name=\"day\" data-kind=\"day\" value=\"\(value("day"))\"\(dayState)>"
-        let fields: HTML = "\(field("find", Self.find, find))\(field("kind", Self.kind, kinds))\(place)"
-        let button: HTML = "<button class=\"button\">\(visit(Self.show))</button>"
+        let fields: HTML = "\(field("find", Self.find, find))\(field("kind", CommonWords.card, kinds))\(place)"
+        let button: HTML = "<button class=\"button\">\(visit(CommonWords.find))</button>"
         let remark: HTML = "<p class=\"remark bad\" id=\"day-r\">\(visit(Self.wrongDay))</p>"
         let line: HTML = "<div class=\"ask-line\">\(fields)\(field("day", Self.day, day))\(button)</div>"
         return visit.form(to: "records", "\(line)\(remark, if: isDayWrong)")
@@ -93,7 +93,7 @@ struct RecordSearch {
     private var place: HTML {
         guard visit.visitor.territory == nil else { return .empty }
         let regions = visit.catalogue.newest.regions.map { ($0.code, visit($0.labels)) }
-        return field("territory", Self.territory, select("territory", regions))
+        return field("territory", CommonWords.territory, select("territory", regions))
     }
 
     private func select(_ name: String, _ options: [(String, String)]) -> HTML {
@@ -107,11 +107,8 @@ struct RecordSearch {
     private static let find = Labels(
         en: "Number of the record, case or document", kk: "Жазбаның, істің не құжаттың нөмірі",
         ru: "Номер записи, дела или документа")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
-    private static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
     private static let day = Labels(en: "Registered on", kk: "Тіркелген күні", ru: "День регистрации")
     private static let any = Labels(en: "All", kk: "Барлығы", ru: "Все")
-    private static let show = Labels(en: "Find", kk: "Табу", ru: "Найти")
     private static let wrongDay = Labels(
         en: "This day cannot be read. Write it as 17.12.2026.", kk: "Бұл күн оқылмады. Оны 17.12.2026 түрінде жазыңыз.",
         ru: "Этот день не прочитан. Запишите его как 17.12.2026.")

@@ -64,7 +64,7 @@ struct TransferRecords: Page {
             <td>\(names(one.after))</td></tr>
             """
         }
-        let table = LookText.table(visit(title), [record, before, after], rows, visit)
+        let table = LookText.table(visit(title), [CommonWords.record, before, after], rows, visit)
         let outcome = visit(isTrial ? ActRows.tried : done)
         return "<section class=\"panel\" role=\"status\"><h2>\(outcome)</h2>\(table)</section>"
     }
@@ -92,7 +92,6 @@ extension TransferRecords {
     private static let goesOn = Labels(
         en: "are sent as before", kk: "бұрынғыдай жіберіледі", ru: "отправляются, как прежде")
     private static let ends = Labels(en: "are no longer sent", kk: "енді жіберілмейді", ru: "больше не отправляются")
-    private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
     private static let before = Labels(en: "Holders before", kk: "Бұрын сақтаған аумақтар", ru: "Держатели до передачи")
     private static let after = Labels(
         en: "Holders afterwards", kk: "Енді сақтайтын аумақтар", ru: "Держатели после передачи")

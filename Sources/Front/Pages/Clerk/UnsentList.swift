@@ -20,7 +20,7 @@ struct UnsentList {
         ].compactMap { note -> HTML? in note.map { "<p class=\"note\">\($0)</p>" } }
         guard !forms.isEmpty || !notes.isEmpty else { return .empty }
         let table = words.table(
-            visit(Self.title), [Self.form, Self.changed, Self.until, Self.step], forms.map { row($0) })
+            visit(Self.title), [Self.form, Self.changed, Self.until, CommonWords.nextStep], forms.map { row($0) })
         return "<div class=\"panel part\">\(table, if: !forms.isEmpty)\(notes)</div>"
     }
 
@@ -67,7 +67,6 @@ struct UnsentList {
     private static let form = Labels(en: "Form", kk: "Нысан", ru: "Форма")
     private static let changed = Labels(en: "Last change", kk: "Соңғы өзгеріс", ru: "Последнее изменение")
     private static let until = Labels(en: "Kept until", kk: "Сақталу мерзімі", ru: "Хранится до")
-    private static let step = Labels(en: "Next step", kk: "Келесі қадам", ru: "Что сделать")
     private static let delete = Labels(en: "Delete", kk: "Өшіру", ru: "Удалить")
     private static let full = Labels(
         en: "No further form is kept before you send or delete one of these. The limit is",

@@ -102,7 +102,7 @@ struct CollectionOfPeriod: Page {
         let recipients = visit.catalogue.edition(on: last).collections.recipients
         let rows: [HTML] = copies.map { Self.row($0, recipients, visit, hasBoxes: mayChange) }
         let isOpen = copies.contains { $0.state == CollectionsAnswer.State.unclear.rawValue }
-        let columns = [Self.recipient, Self.copies, Self.state, Self.receipt].map { visit($0) }
+        let columns = [Self.recipient, Self.copies, CommonWords.state, Self.receipt].map { visit($0) }
         let table = FigureTable(columns: columns, rows: rows, hasWords: true).html
         let reasons = problem.map { ProblemText.sentences(of: $0) } ?? []
         let sentences: [HTML] = reasons.map { "\(visit.language.sentence($0)) " }
@@ -164,7 +164,6 @@ struct CollectionOfPeriod: Page {
     private static let (marked, named) = ("recipient", "named")
     private static let recipient = Labels(en: "Recipient", kk: "Алушы", ru: "Получатель")
     private static let copies = Labels(en: "Copies", kk: "Дана саны", ru: "Экземпляров")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let receipt = Labels(en: "Receipt", kk: "Алынғаны туралы белгі", ru: "Отметка о получении")
     private static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
     private static let make = Labels(

@@ -19,7 +19,7 @@ struct FigureMethod {
     private func lines(_ source: Indicator.Source) -> [HTML] {
         let kind = source.kind.flatMap { edition.kind($0) }
         let cards = kind.map { title($0) } ?? Self.allCards[language]
-        var lines = [Self.line("\(Self.cards[language]): \(cards)"), measured(source, kind)]
+        var lines = [Self.line("\(CommonWords.cards[language]): \(cards)"), measured(source, kind)]
         lines += (conditions(source.condition, kind) + days(of: source.span, kind)).map(Self.line)
         lines += source.joins.map { item($0, of: kind) }
         return lines
@@ -207,7 +207,6 @@ struct FigureMethod {
 extension FigureMethod {
     private static let plus = Labels(en: "Plus", kk: "Қосылады", ru: "Прибавляется")
     private static let less = Labels(en: "Less", kk: "Шегеріледі", ru: "Вычитается")
-    private static let cards = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточки")
     private static let allCards = Labels(
         en: "all that bodies hand in", kk: "органдар тапсыратын барлық карточка", ru: "все, которые сдают органы")
     private static let counted = Labels(en: "Counted", kk: "Саналады", ru: "Считается")

@@ -51,7 +51,7 @@ struct FilingForm: Page {
         let place = "forms/\(PercentCoding.encode(key))/\(PercentCoding.encode(period))"
         let buttons: HTML = """
             <div class="bar"><button class="button first">\(title)</button>\
-            <a href="\(visit.link(place))">\(visit(cancel))</a></div>
+            <a href="\(visit.link(place))">\(visit(CommonWords.cancel))</a></div>
             """
         let fields: HTML = "<section><h2>\(visit(official))</h2>\(rows)</section>"
         let notes = figures.map { FormView(visit: visit, figures: $0).notes } ?? []
@@ -118,7 +118,6 @@ struct FilingForm: Page {
         en: "Reason for a revision, or codes of territories that are missing (everybody can read this)",
         kk: "Түзету себебі не дерегі жоқ аумақтардың кодтары (мұны кез келген адам оқи алады)",
         ru: "Причина пересмотра или коды недостающих территорий (это может прочитать каждый)")
-    private static let cancel = Labels(en: "Cancel", kk: "Бас тарту", ru: "Отмена")
     private static let notPlaced = Labels(
         en: "The form was not placed.", kk: "Нысан орналастырылмады.", ru: "Форма не размещена.")
 }

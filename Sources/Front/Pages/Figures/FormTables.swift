@@ -122,7 +122,7 @@ struct FormTables {
         let territories = figures.report.figures.map(\.territory).unique.filter { $0 != figures.whole }
             .map { Line(name: FormTexts.territory($0, visit), territory: $0) }
             .sorted { visit.isInOrder($0.name, $1.name) }
-        tables += breakdown(visit(FormTexts.territory), territories, of: heads)
+        tables += breakdown(visit(CommonWords.territory), territories, of: heads)
         let cuts = heads.flatMap(\.cuts).filter { !$0.isSettlement }.map(\.name).unique
         for cut in cuts where !layout.columns.contains(where: { $0.cut == cut }) {
             let parts = figures.report.parts.filter { $0.cut == cut && $0.territory == figures.whole }
@@ -190,7 +190,7 @@ struct FormTables {
         var book = WorkbookWriter()
         let names = [
             FormTexts.period, Self.figureCode, FormTexts.figure, FormTexts.unit, Self.territoryCode,
-            FormTexts.territory, Self.breakdown, Self.partCode, Self.part, Self.value, Self.submitters,
+            CommonWords.territory, Self.breakdown, Self.partCode, Self.part, Self.value, Self.submitters,
         ]
         book.add(names.map { .text(visit($0)) })
         let territories = Set(figures.report.figures.map(\.territory)).map { ($0, FormTexts.territory($0, visit)) }

@@ -27,7 +27,6 @@ enum FormTexts {
     }
 
     static let whole = Labels(en: "The whole country", kk: "Бүкіл ел", ru: "Вся страна")
-    static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
     static let period = Labels(en: "Period", kk: "Кезең", ru: "Период")
     static let figure = Labels(en: "Figure", kk: "Көрсеткіш", ru: "Показатель")
     static let unit = Labels(en: "Unit", kk: "Бірлігі", ru: "Единица")

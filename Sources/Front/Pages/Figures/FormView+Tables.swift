@@ -84,7 +84,7 @@ extension FormView {
         guard !figures.territories.isEmpty else { return .empty }
         let columns = columns
         let heads: [HTML] =
-            [head(visit(FormTexts.territory), order: .name)]
+            [head(visit(CommonWords.territory), order: .name)]
             + columns.map { $0.isBar ? "<td class=\"share\"></td>" : head($0.name, order: $0.order) }
         let incomplete = figures.territoriesLackingData
         let rows: [HTML] = sorted.map { territory, name in

@@ -47,7 +47,7 @@ struct FormView {
         }
         let territories = [("", visit(FormTexts.whole))] + regions
         let heads = figures.heads.map { ($0.code, $0.labels[visit.language].capitalizedFirst) }
-        let places = FigureChoice.select("territory", visit(FormTexts.territory), territories, chosen: territory)
+        let places = FigureChoice.select("territory", visit(CommonWords.territory), territories, chosen: territory)
         let chosen = FigureChoice.select("figure", visit(FormTexts.figure), heads, chosen: figures.chosen.code)
         return """
             <form class="ask-line" method="get" action="\(visit.link(path))">\

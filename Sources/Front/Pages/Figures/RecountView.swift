@@ -153,7 +153,9 @@ struct RecountView {
                 <td>\(FormTexts.territory(card.territory, visit))</td><td>\(cause)</td><td>\(figures)</td></tr>
                 """
         }
-        let columns = [Self.number, Self.kind, FormTexts.territory, Self.cause, FormTexts.figure].map { visit($0) }
+        let columns = [CommonWords.number, CommonWords.card, CommonWords.territory, Self.cause, FormTexts.figure].map {
+            visit($0)
+        }
         let caption = visit(Self.behind) + ": " + words.count(recount.totalCards)
         let table = FigureTable(caption: caption, columns: columns, rows: rows, hasWords: true)
         let rest: HTML = "<p class=\"note\">\(visit(Self.notAll))</p>"
@@ -179,8 +181,6 @@ struct RecountView {
     private static let then = Labels(en: "Then", kk: "Сол кезде", ru: "Тогда")
     private static let today = Labels(en: "Today", kk: "Бүгін", ru: "Сегодня")
     private static let difference = Labels(en: "Difference", kk: "Айырма", ru: "Разница")
-    private static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
     private static let cause = Labels(en: "What happened", kk: "Не болды", ru: "Что произошло")
     private static let todaysForm = Labels(en: "The form today", kk: "Бүгінгі нысан", ru: "Форма на сегодня")
     private static let behind = Labels(

@@ -18,7 +18,7 @@ enum CardDecision {
     /// Returns the form beside a found person.
     static func html(_ subject: String, _ kept: KeptAnswers.Kept, _ form: LookForm) -> HTML {
         let decision = DecisionForm.html("\(subject)-\(mark)", [part, restore], kept, form, isFolded: true) { form in
-            form.row("records", records, width: "w-n", hint: example)
+            form.row("records", CommonWords.cards, width: "w-n", hint: example)
                 + form.row("about", about, hint: unknown, isOptional: true)
         }
         return "<section class=\"panel\"><h2>\(form.visit(title))</h2>\(decision)</section>"
@@ -43,7 +43,6 @@ enum CardDecision {
     private static let title = Labels(
         en: "Cards of a misused identity", kk: "Бөтен деректермен толтырылған карточкалар",
         ru: "Карточки с чужими данными")
-    private static let records = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточки")
     private static let example = Labels(
         en: "confirmed numbers, such as 2026/00000123", kk: "расталған нөмірлер, мысалы 2026/00000123",
         ru: "подтверждённые номера, например 2026/00000123")

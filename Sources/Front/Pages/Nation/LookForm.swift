@@ -89,7 +89,7 @@ struct LookForm {
         let texts = problems.filter { $0.field == name }.map(\.text)
         guard !texts.isEmpty else { return "" }
         let text = texts.joined(separator: " ")
-        return "<p class=\"remark bad\" id=\"\(id)-\(name)-r\"><b>\(visit(Self.error)).</b> \(text)</p>"
+        return "<p class=\"remark bad\" id=\"\(id)-\(name)-r\"><b>\(visit(CommonWords.error)).</b> \(text)</p>"
     }
 
     /// Returns the list of all problems, for the top of the page. The browser moves the focus there.
@@ -170,7 +170,6 @@ extension LookForm {
         ru: "Запрос записывается в журнал с вашим именем до показа ответа. Лицо может узнать о нём.")
     private static let dayHint = Labels(en: "dd.mm.yyyy", kk: "кк.аа.жжжж", ru: "дд.мм.гггг")
     private static let optional = Labels(en: "optional", kk: "міндетті емес", ru: "необязательно")
-    private static let error = Labels(en: "Error", kk: "Қате", ru: "Ошибка")
     private static let notDone = Labels(
         en: "The request was not carried out", kk: "Сұрау орындалмады", ru: "Запрос не выполнен")
     private static let notKnown = Labels(

@@ -13,7 +13,7 @@ struct LookWords {
     }
 
     func territory(_ code: String) -> String {
-        code == "centre" ? visit(Self.centre) : known { $0.region(code)?.labels }.map { visit($0) } ?? code
+        code == "centre" ? visit(CommonWords.centre) : known { $0.region(code)?.labels }.map { visit($0) } ?? code
     }
 
     /// Returns name and login of `officer:a.serikova at KZ-75`, with the territory that forwarded the request.
@@ -161,7 +161,6 @@ struct LookWords {
     static let wrongDay = Labels(
         en: "Write the day as 31.05.1985.", kk: "Күнді 31.05.1985 түрінде жазыңыз.",
         ru: "Напишите день так: 31.05.1985.")
-    private static let centre = Labels(en: "Centre", kk: "Орталық", ru: "Центр")
     private static let cancelled = Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулировано")
     private static let fresh = Labels(
         en: "Territories with data of the last hour", kk: "Соңғы сағатта дерек жіберген аумақтар",

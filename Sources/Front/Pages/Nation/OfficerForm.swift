@@ -37,7 +37,7 @@ enum OfficerForm {
                 \(form.row("name", name, width: "w-n"))\(form.row("post", OfficersPage.post, width: "w-n"))\
                 \(form.row("body", body, width: "w-n"))\
                 \(form.choice("role", OfficersPage.role, [("", "–")] + roles, isOptional: false))\
-                \(form.territory("territory", FormTexts.territory))\
+                \(form.territory("territory", CommonWords.territory))\
                 \(form.row("deputy_for", replaced, isOptional: true))\(accessRows(form))
                 """
         case .reset: return accessRows(form)

@@ -51,7 +51,7 @@ struct OutboxPage: Page {
         let answer: OutboxAnswer = try await visit.node.ask(.listOutbox)
         let mayChange = visit.may(.changeOutbox)
         let rows = answer.messages.map { Self.row($0, visit, hasBox: mayChange) }
-        let heads = [Self.message, Self.day, Self.until, Self.state]
+        let heads = [Self.message, Self.day, Self.until, CommonWords.state]
         let table: HTML = "<div class=\"panel\">\(LookText.table(visit(Self.name), heads, rows, visit))</div>"
         let none: HTML = "<div class=\"panel\"><p>\(visit(Self.none))</p></div>"
         let list = rows.isEmpty ? none : mayChange ? choices(table, form) : table
@@ -118,7 +118,6 @@ extension OutboxPage {
     private static let message = Labels(en: "Message", kk: "Хабарлама", ru: "Сообщение")
     private static let day = Labels(en: "Day", kk: "Күні", ru: "Дата")
     private static let until = Labels(en: "Deliver until", kk: "Жеткізу мерзімі", ru: "Доставить до")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
     private static let withheld = Labels(en: "Withheld", kk: "Кідіртілді", ru: "Задержано")
     private static let states = [

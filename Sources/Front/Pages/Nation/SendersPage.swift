@@ -44,7 +44,7 @@ struct SendersPage: Page {
         let visit = form.visit
         let senders: [SenderAnswer] = try await visit.node.list(.listSenders)
         let rows = senders.map { Self.row($0, visit) }
-        let heads = [Self.sender, Self.certificates, Self.owed, PersonalWords.act]
+        let heads = [CommonWords.sender, Self.certificates, Self.owed, PersonalWords.act]
         let table = LookText.table(visit(Self.name), heads, rows, visit)
         let none: HTML = "<p>\(visit(Self.none))</p>"
         return """
@@ -76,10 +76,10 @@ struct SendersPage: Page {
         let accepted: HTML = " accept=\".pem,.crt,.cer\""
         let file = form.file("certificate", Self.certificate, isOptional: false, more: accepted)
         let content: HTML = """
-            <div class="sheet"><section><h2>\(visit(Self.change))</h2>\(form.row("code", Self.code))\
+            <div class="sheet"><section><h2>\(visit(Self.change))</h2>\(form.row("code", CommonWords.code))\
             \(form.row("name", Self.nameOfBody, width: "w-n", isOptional: true))\
             \(form.row("owes", Self.owed, hint: Self.owedHint, isOptional: true))\
-            \(form.territory("territory", FormTexts.territory))\(file)\(form.day("to", Self.lastDay))\
+            \(form.territory("territory", CommonWords.territory))\(file)\(form.day("to", Self.lastDay))\
             \(ActRows.html(form))</section>\
             <div class="bar"><button class="button first">\(visit(Self.register))</button> \
             <button class="button" name="verb" value="\(Self.revoke)">\(visit(Self.revokeAll))</button></div></div>
@@ -101,7 +101,6 @@ extension SendersPage {
         ru: "Органы, которые сдают карточки, их ежемесячные обязанности и сертификаты для подписи.")
     private static let none = Labels(
         en: "No sender is registered.", kk: "Тіркелген жіберуші жоқ.", ru: "Отправителей нет.")
-    private static let sender = Labels(en: "Sender", kk: "Жіберуші", ru: "Отправитель")
     private static let certificates = Labels(en: "Certificates", kk: "Сертификаттар", ru: "Сертификаты")
     private static let revokedBy = Labels(en: "revoked by act", kk: "қайтарып алынды, акт", ru: "отозван актом")
     private static let owed = Labels(en: "Cards it owes", kk: "Міндетті карточкалары", ru: "Обязательные карточки")
@@ -112,7 +111,6 @@ extension SendersPage {
     private static let change = Labels(
         en: "Register or change a sender", kk: "Жіберушіні тіркеу не өзгерту",
         ru: "Зарегистрировать или изменить отправителя")
-    private static let code = Labels(en: "Code", kk: "Коды", ru: "Код")
     private static let nameOfBody = Labels(en: "Name", kk: "Атауы", ru: "Наименование")
     private static let certificate = Labels(
         en: "Certificate, if it signs", kk: "Қол қойса, сертификаты", ru: "Сертификат, если подписывает")

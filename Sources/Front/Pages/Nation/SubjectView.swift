@@ -121,7 +121,7 @@ struct SubjectView {
                 <td class="num">\(account.number)</td><td>\(button(account))</td></tr>
                 """
         }
-        return table(Self.accountsTitle, [Self.account, Self.state, Self.entry, nil], rows)
+        return table(Self.accountsTitle, [Self.account, Self.state, CommonWords.number, nil], rows)
     }
 
     private func shortName(of account: SubjectAnswer.Account) -> String {
@@ -145,7 +145,7 @@ struct SubjectView {
             """
         }
         guard !rows.isEmpty else { return "" }
-        return table(Self.recordsTitle, [Self.entry, Self.kind, Self.territory], rows)
+        return table(Self.recordsTitle, [CommonWords.number, CommonWords.card, CommonWords.territory], rows)
     }
 
     private func table(_ title: Labels, _ heads: [Labels?], _ rows: [HTML]) -> HTML {
@@ -176,9 +176,6 @@ struct SubjectView {
         ru: "В специальных учётах не состоит")
     private static let account = Labels(en: "Account", kk: "Есепке алу түрі", ru: "Учёт")
     private static let state = Labels(en: "State", kk: "Жай-күйі", ru: "Состояние")
-    private static let entry = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
     private static let open = Labels(en: "Open", kk: "Ашу", ru: "Открыть")
     private static let recordsTitle = Labels(en: "Records", kk: "Жазбалар", ru: "Записи")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
-    private static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
 }

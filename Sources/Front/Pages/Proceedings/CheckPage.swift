@@ -48,7 +48,7 @@ package struct CheckPage {
         let warning = isOfOther ? Self.otherFirm : found.heading?.isValid == false ? Self.notInForce : nil
         let notice: HTML = warning.map { "<div class=\"notice bad\"><p>\(text($0))</p></div>" } ?? .empty
         let facts = [
-            (text(Self.state), state), (text(Self.since), Day(text: since)?.words ?? since),
+            (text(CommonWords.state), state), (text(Self.since), Day(text: since)?.words ?? since),
             (text(Self.entry), found.number),
         ]
         let cards: [HTML] = found.cards.map { card in
@@ -106,7 +106,6 @@ extension CheckPage {
     private static let binOfFirm = Labels(
         en: "BIN of your firm (optional)", kk: "Ұйымыңыздың БСН-і (міндетті емес)",
         ru: "БИН вашей организации (необязательно)")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let since = Labels(en: "Since", kk: "Қай күннен", ru: "С какого дня")
     private static let entry = Labels(en: "Number of the record", kk: "Жазба нөмірі", ru: "Номер записи")
     private static let notInForce = Labels(

@@ -71,10 +71,10 @@ struct Cluster: Page {
                 <td class="num">\(applied)</td></tr>
                 """
         }
-        let table = table([Self.node, Self.role, Self.state, Self.applied], rows, visit)
+        let table = table([CommonWords.node, Self.role, CommonWords.state, Self.applied], rows, visit)
         let verdict = spare < 0 ? Self.stopped : spare == 0 ? Self.noSpare : Self.healthy
         return """
-            <section class="panel"><h2>\(visit(Self.centre))</h2>
+            <section class="panel"><h2>\(visit(CommonWords.centre))</h2>
             <div class="known"><p\(" class=\"warn\"", if: spare <= 0)><b>\(visit(verdict))</b> \
             \(visit(Self.connected)) \(live) / \(voters).</p></div>\
             \(LookWords(visit).derivation(centre.derivedPercent))\(table)
@@ -96,7 +96,7 @@ struct Cluster: Page {
                 """
         }
         let columns =
-            [Self.territory, Self.state, Self.contact] + NodeReportRows.columns + [Self.waiting]
+            [CommonWords.territory, CommonWords.state, Self.contact] + NodeReportRows.columns + [Self.waiting]
         return """
             <section class="panel"><h2>\(visit(Self.territories))</h2>\(table(columns, rows, visit))</section>
             """
@@ -138,7 +138,6 @@ struct Cluster: Page {
         kk: "Қабырғадағы экранға: мәзірсіз, минут сайын жаңарады",
         ru: "Для экрана на стене: без меню, обновляется каждую минуту")
     private static let withMenu = Labels(en: "With the menu", kk: "Мәзірмен", ru: "С меню")
-    private static let centre = Labels(en: "Centre", kk: "Орталық", ru: "Центр")
     private static let healthy = Labels(
         en: "Healthy: the centre works also if a node fails.",
         kk: "Бәрі дұрыс: бір торап істен шықса да, орталық жұмыс істейді.",
@@ -155,12 +154,9 @@ struct Cluster: Page {
         en: "The centre has stopped.", kk: "Орталық тоқтап тұр.", ru: "Центр остановился.")
     private static let connected = Labels(
         en: "Voters connected:", kk: "Байланыстағы дауыс беруші тораптар:", ru: "Голосующих узлов на связи:")
-    private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")
     private static let role = Labels(en: "Role", kk: "Рөлі", ru: "Роль")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let applied = Labels(en: "Log position", kk: "Журналдағы орны", ru: "Позиция журнала")
     private static let territories = Labels(en: "Territories", kk: "Аумақтар", ru: "Территории")
-    private static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
     private static let contact = Labels(en: "Last contact", kk: "Соңғы байланыс", ru: "Последняя связь")
     static let waiting = Labels(en: "Waiting entries", kk: "Күтіп тұрған жазбалар", ru: "Ожидают отправки")
     private static let hasLine = Labels(

@@ -18,7 +18,7 @@ struct ClusterMembers: Page {
             row(member, verdicts[member.name], visit)
         }
         let warnings = check.warnings.map { ClusterWords.warning($0, visit) }
-        let columns = [Self.node, Self.address, Self.state, Self.behind, Self.restart]
+        let columns = [CommonWords.node, Self.address, CommonWords.state, Self.behind, Self.restart]
         let table = LookText.table(visit(Self.title), columns, rows, visit)
         let content: HTML = """
             <div class="head wide"><p class="over"><a href="\(visit.link("cluster"))">\(visit(Cluster.title))</a></p>
@@ -41,9 +41,7 @@ struct ClusterMembers: Page {
             """
     }
 
-    private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")
     private static let address = Labels(en: "Address", kk: "Мекенжайы", ru: "Адрес")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     private static let behind = Labels(en: "Entries behind", kk: "Әлі алмаған жазбалары", ru: "Отставание, записей")
     private static let restart = Labels(en: "Restart now?", kk: "Қайта іске қосу?", ru: "Перезапустить?")
     private static let quorum = Labels(

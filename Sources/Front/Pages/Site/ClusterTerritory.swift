@@ -29,7 +29,7 @@ struct ClusterTerritory: Page {
 
     private func panel(_ one: TerritoryAnswer, _ visit: Visit) -> HTML {
         var rows: [(Labels, String)] = [
-            (Self.node, one.node),
+            (CommonWords.node, one.node),
             (Self.contact, ClusterWords.age(one.lastContactSeconds, visit)),
             (Cluster.waiting, one.backlog.map { visit.number(Int(clamping: $0)) } ?? "–"),
             (Self.received, visit.number(Int(clamping: one.frontier))),
@@ -47,7 +47,7 @@ struct ClusterTerritory: Page {
             } ?? .empty
         return """
             <section class="panel">\(seating)<dl class="given">\
-            <dt>\(visit(Self.state))</dt><dd>\(ClusterWords.state(one, visit))</dd>\(shown)</dl></section>
+            <dt>\(visit(CommonWords.state))</dt><dd>\(ClusterWords.state(one, visit))</dd>\(shown)</dl></section>
             """
     }
 
@@ -58,8 +58,6 @@ struct ClusterTerritory: Page {
         return (parts + [visit(cap.isOpen ? Self.open : Self.closed)]).joined(separator: ", ")
     }
 
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
-    private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")
     private static let contact = Labels(en: "Last contact", kk: "Соңғы байланыс", ru: "Последняя связь")
     private static let received = Labels(
         en: "Entries at the centre", kk: "Орталыққа жеткен жазбалар", ru: "Записей в центре")

@@ -19,13 +19,12 @@ struct HelpOnRules: Page {
             <div class="head wide"><h1>\(visit(Self.title))</h1>
             <p class="note"><a href="\(visit.link("help/editions"))">\(visit(EditionsPage.title))</a></p></div>
             <div class="wide"><div class="panel scroll"><table class="table words"><thead><tr>\
-            <th scope="col">\(visit(Self.code))</th><th scope="col">\(visit(Self.message))</th>\
+            <th scope="col">\(visit(CommonWords.code))</th><th scope="col">\(visit(Self.message))</th>\
             </tr></thead><tbody>\(rows)</tbody></table></div></div>
             """
         return .page(title: visit(Self.title), content)
     }
 
-    private static let code = Labels(en: "Code", kk: "Коды", ru: "Код")
     private static let message = Labels(en: "Message", kk: "Хабарлама", ru: "Сообщение")
 }
 
@@ -47,7 +46,7 @@ struct HelpOnRule: Page {
             (Self.remedy, plain.sentence(visit(rule.remedy))),
             (Self.effect, visit(isError ? Self.refuses : Self.warns)),
             (Self.law, rule.basis == "A" ? visit(Self.assumed) : LawPlaces.text(rule.basis, in: visit.language)),
-            (Self.cards, kinds.isEmpty ? visit(Self.allCards) : kinds.joined(separator: "; ")),
+            (CommonWords.cards, kinds.isEmpty ? visit(Self.allCards) : kinds.joined(separator: "; ")),
         ]
         if let later = rule.later { rows.append((Self.later, CardRemarks.sentence(later[visit.language]))) }
         let shown: [HTML] = rows.map { name, text in
@@ -78,7 +77,6 @@ struct HelpOnRule: Page {
         en: "No article names this rule. The centre may change it.",
         kk: "Бұл қағида заң бабында аталмаған. Орталық оны өзгерте алады.",
         ru: "Отдельной нормы для этого правила нет. Центр может его изменить.")
-    private static let cards = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточки")
     private static let allCards = Labels(en: "all", kk: "барлығы", ru: "все")
     private static let later = Labels(en: "Not applied yet", kk: "Әзірге қолданылмайды", ru: "Пока не применяется")
 }

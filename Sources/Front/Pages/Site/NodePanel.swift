@@ -8,7 +8,7 @@ struct NodePanel {
 
     var html: HTML {
         var rows: [(Labels, String)] = [
-            (Self.state, visit.name(of: .node, node.state)), (Self.version, node.version),
+            (CommonWords.state, visit.name(of: .node, node.state)), (Self.version, node.version),
             (Self.running, ClusterWords.duration(node.uptimeSeconds, visit)),
             (Self.disk, ClusterWords.bytes(node.diskFreeBytes, visit)),
             (Self.memory, ClusterWords.bytes(node.residentBytes, visit)),
@@ -28,7 +28,6 @@ struct NodePanel {
     }
 
     private static let title = Labels(en: "This node", kk: "Осы торап", ru: "Этот узел")
-    private static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     static let version = Labels(en: "Version", kk: "Нұсқасы", ru: "Версия")
     private static let running = Labels(en: "Running for", kk: "Жұмыс уақыты", ru: "Работает")
     static let disk = Labels(en: "Free disk space", kk: "Дискідегі бос орын", ru: "Свободно на диске")

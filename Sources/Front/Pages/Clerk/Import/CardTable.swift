@@ -60,7 +60,7 @@ struct RefusedTable {
                 let text = PlainWords(visit).sentences(of: problem)
                 return [problem.code, heading(of: problem.field), text].filter { !$0.isEmpty }.joined(separator: " ")
             }
-            let place = visit(Self.line) + " " + visit(row.source.words)
+            let place = visit(CommonWords.line) + " " + visit(row.source.words)
             table.append([(problems + [place]).joined(separator: " | ")] + cells)
         }
         let bytes = TextWorkbook.bytes(table, sheet: visit(ImportReport.refused))
@@ -107,7 +107,6 @@ struct RefusedTable {
         return String(decoding: row.document, as: UTF8.self)
     }
 
-    private static let line = Labels(en: "Line", kk: "Жол", ru: "Строка")
     /// The reader of tables leaves out a column with one of these names.
     static let error = Labels(en: "error", kk: "қате", ru: "ошибка")
 }

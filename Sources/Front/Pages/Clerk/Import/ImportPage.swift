@@ -71,7 +71,7 @@ struct ImportPage: Page {
             return "<option value=\"\(kind.code)\"\(" selected", if: kind.code == chosen)>\(name)</option>"
         }
         let first: HTML = "<option value=\"\">\(visit(Self.asNamed))</option>"
-        return row("kind", Self.kind, "<select id=\"kind\" name=\"kind\">\(first)\(options)</select>", visit)
+        return row("kind", CommonWords.card, "<select id=\"kind\" name=\"kind\">\(first)\(options)</select>", visit)
     }
 
     private func row(_ id: String, _ label: Labels, _ answer: HTML, margin: HTML = .empty, _ visit: Visit) -> HTML {
@@ -123,7 +123,6 @@ extension ImportPage {
     private static let formats = Labels(
         en: "workbook (.xlsx, .ods), CSV or JSON", kk: "Excel кітабы (.xlsx, .ods), CSV не JSON",
         ru: "книга (.xlsx, .ods), CSV или JSON")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
     private static let asNamed = Labels(
         en: "As the file names it", kk: "Файлда көрсетілгендей", ru: "Как указано в файле")
     private static let load = Labels(en: "Import", kk: "Енгізу", ru: "Загрузить")

@@ -149,7 +149,7 @@ extension ImportReport {
         let refused = present.refusedInOrder
         guard refused.count > 1 || repair == nil, !refused.isEmpty else { return .empty }
         let lines = refused.prefix(Self.rowsMost).map(row)
-        let table = words.table(visit(Self.refused), [Self.line, Self.why, Self.step], lines)
+        let table = words.table(visit(Self.refused), [CommonWords.line, Self.why, CommonWords.nextStep], lines)
         let more: HTML = "<p class=\"note\">\(visit(Self.rowsFollow))</p>"
         let isCut = refused.count > Self.rowsMost
         return "<div class=\"panel part\">\(table)\(more, if: isCut)</div>"
@@ -162,7 +162,7 @@ extension ImportReport {
         }
         let address = visit.link(ClerkWords.path(visit.path, ["row": String(row.place)])) + "#repair"
         let line = visit(row.source.words)
-        let about: HTML = "<span class=\"hidden\">: \(visit(Self.line)) \(line)</span>"
+        let about: HTML = "<span class=\"hidden\">: \(visit(CommonWords.line)) \(line)</span>"
         let link: HTML = "<a href=\"\(address)\">\(visit(Self.repairRow))\(about)</a>"
         let act: HTML = "<td>\(link, if: !run.isCheck)</td>"
         return "<tr><th scope=\"row\">\(line)</th><td><ul class=\"plain\">\(texts)</ul></td>\(act)</tr>"
@@ -227,9 +227,7 @@ extension ImportReport {
         ru: "Эти листы не прочитаны: они скрыты или в них нет названий полей:")
     private static let reasonsTitle = Labels(
         en: "Most frequent errors", kk: "Ең жиі қателер", ru: "Самые частые ошибки")
-    private static let line = Labels(en: "Line", kk: "Жол", ru: "Строка")
     private static let why = Labels(en: "Errors", kk: "Қателер", ru: "Ошибки")
-    private static let step = Labels(en: "Next step", kk: "Келесі қадам", ru: "Что сделать")
     private static let repairRow = Labels(en: "Correct", kk: "Түзету", ru: "Исправить")
     private static let rowsFollow = Labels(
         en: "Further rows follow when these are settled. The workbook has all of them.",

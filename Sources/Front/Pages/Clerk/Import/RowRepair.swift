@@ -236,7 +236,7 @@ struct RowRepair {
 extension RowRepair {
     /// - Parameter hasSimilarRows: true if other rows have the same error.
     func section(hasSimilarRows: Bool) -> HTML {
-        let title: HTML = "<h2>\(visit(Self.line)) \(visit(row.source.words))\(known)</h2>"
+        let title: HTML = "<h2>\(visit(CommonWords.line)) \(visit(row.source.words))\(known)</h2>"
         guard let draft else { return "<section class=\"panel part\" id=\"repair\">\(title)\(hopeless)</section>" }
         let form = CardForm(
             draft.kind, edition: draft.edition, visit: visit, typed: draft.typed, problems: row.problems)
@@ -312,7 +312,6 @@ extension RowRepair {
         return "\(reasons)<p>\(visit(Self.inFile))</p><pre>\(text)</pre>"
     }
 
-    private static let line = Labels(en: "Line", kk: "Жол", ru: "Строка")
     private static let register = Labels(en: "Register this row", kk: "Осы жолды тіркеу", ru: "Зарегистрировать строку")
     private static let registerAll = Labels(
         en: "Correct all rows with this error", kk: "Осындай қатесі бар барлық жолды түзету",

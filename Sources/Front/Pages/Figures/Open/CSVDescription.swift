@@ -53,7 +53,7 @@ enum CSVDescription {
                 ru: "Код показателя; пусто в строках о недостающих данных")),
         Column(name: "label", isOptional: true, labels: FormTexts.figure),
         Column(name: "unit", isOptional: true, labels: FormTexts.unit),
-        Column(name: "territory", isOptional: true, labels: FormTexts.territory),
+        Column(name: "territory", isOptional: true, labels: CommonWords.territory),
         Column(
             name: "cut", isOptional: true,
             labels: Labels(

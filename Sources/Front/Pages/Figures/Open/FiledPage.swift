@@ -47,7 +47,7 @@ struct FiledPage {
             return "<tr><th scope=\"row\">\(FormTexts.territory(figure.territory, visit))</th><td>\(value)</td></tr>"
         }
         let unit = visit.catalogue.edition(on: period.lastDay).unitLabels(own[0].unit)[visit.language]
-        let heads = FigureTable.heads([visit(FormTexts.territory), unit.capitalizedFirst])
+        let heads = FigureTable.heads([visit(CommonWords.territory), unit.capitalizedFirst])
         let table = FigureTable(caption: name.capitalizedFirst, heads: heads, rows: rows)
         return "<div class=\"panel after\">\(table.html)</div>"
     }

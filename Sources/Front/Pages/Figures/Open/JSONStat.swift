@@ -43,7 +43,7 @@ enum JSONStat {
         var sizes = [indicators.count, territories.count, 1]
         var dimensions = [
             dimension(FormTexts.figure, indicators.map(\.name), table.language, [unit]),
-            dimension(FormTexts.territory, territories, table.language),
+            dimension(CommonWords.territory, territories, table.language),
             dimension(FormTexts.period, [period], table.language),
         ]
         if let parts {

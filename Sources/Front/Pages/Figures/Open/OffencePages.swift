@@ -47,7 +47,7 @@ struct OffencePages {
                 "<a href=\"../regions/\(territory).html\">\(name(of: territory))</a>", hint: mark, article, territory)
         }
         let table = FigureTable(
-            caption: visit(Words.byRegion), heads: heads(FormTexts.territory), rows: rows,
+            caption: visit(Words.byRegion), heads: heads(CommonWords.territory), rows: rows,
             foot: row("\(visit(FormTexts.whole))", article, OffenceYears.nation))
         let nation = OffenceYears.nation
         return frame(
@@ -168,7 +168,7 @@ struct OffencePages {
     private var workbookBytes: [UInt8] {
         var book = WorkbookWriter()
         let columns = columns
-        let names = [FormTexts.territory, Words.offence, Words.article].map { visit($0) } + columns.map(\.name)
+        let names = [CommonWords.territory, Words.offence, Words.article].map { visit($0) } + columns.map(\.name)
         book.add((names + [visit(OpenWorkbook.remark)]).map { .text($0) })
         for territory in [OffenceYears.nation] + sortedTerritories {
             let mark = years.spans.allSatisfy { $0.isComplete(in: territory) } ? "" : visit(FormView.isIncomplete)

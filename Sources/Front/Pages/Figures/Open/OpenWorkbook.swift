@@ -10,13 +10,14 @@ enum OpenWorkbook {
     static let remark = Labels(en: "Remark", kk: "Ескертпе", ru: "Примечание")
     private static let cut = Labels(en: "Breakdown", kk: "Бөлінісі", ru: "Разрез")
     private static let part = Labels(en: "Part", kk: "Бөлігі", ru: "Часть")
-    private static let code = Labels(en: "Code", kk: "Коды", ru: "Код")
     private static let sheets = Labels(en: "Figures", kk: "Сандар", ru: "Цифры")
     private static let notes = Labels(en: "Notes", kk: "Түсіндірме", ru: "Пояснения")
 
     static func bytes(_ figures: FormFigures, _ table: OpenTable, _ visit: Visit) -> [UInt8] {
         var book = WorkbookWriter()
-        let heads = [FormTexts.figure, FormTexts.unit, FormTexts.territory, cut, part, code].map { visit($0) }
+        let heads = [FormTexts.figure, FormTexts.unit, CommonWords.territory, cut, part, CommonWords.code].map {
+            visit($0)
+        }
         book.add((heads + [visit.period(figures.period), visit(remark)]).map { .text($0) })
         let lacking = figures.territoriesLackingData.union(figures.report.missing.isEmpty ? [] : [figures.whole])
         func add(_ figure: ReportRunAnswer.Figure, _ part: [String]) {

@@ -88,7 +88,7 @@ enum SDMXStructure {
         }
         let whole = [
             Coded(concept: "FREQ", labels: frequencyLabels, codes: frequencies),
-            Coded(concept: "REF_AREA", labels: FormTexts.territory, codes: table.areas),
+            Coded(concept: "REF_AREA", labels: CommonWords.territory, codes: table.areas),
             Coded(concept: "INDICATOR", labels: FormTexts.figure, codes: table.indicators.map(\.name)),
             Coded(concept: "UNIT_MEASURE", labels: FormTexts.unit, codes: units),
         ]

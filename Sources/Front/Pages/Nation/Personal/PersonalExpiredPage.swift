@@ -24,7 +24,7 @@ struct PersonalExpiredPage: LookPage {
         let expired = try PersonalExpiredAnswer(json: kept.answer)
         let none = expired.terms > 0 ? Self.none : Self.noTerms
         let rows = expired.records.map { Self.row($0, visit) }
-        let heads = [Self.record, Self.until, PersonalWords.stateName]
+        let heads = [CommonWords.record, Self.until, PersonalWords.stateName]
         let table = LookText.table(visit(Self.name), heads, rows, visit)
         let mayDestroy =
             visit.may(.changePersonal) && expired.records.contains { $0.state == PersonalExpiredAnswer.Record.ready }
@@ -80,7 +80,6 @@ extension PersonalExpiredPage {
         en: "No storage term is in force, so nothing expires",
         kk: "Сақтау мерзімдері белгіленбеген, сондықтан ештеңенің мерзімі өтпейді",
         ru: "Сроки хранения не установлены, поэтому ничего не истекает")
-    private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
     private static let until = Labels(en: "Kept until", kk: "Сақталу мерзімі", ru: "Хранилась до")
     private static let stays = Labels(en: "must stay", kk: "сақталуы керек", ru: "должна остаться")
     private static let states = [

@@ -95,7 +95,7 @@ struct PersonalMatterPage: Page {
                 """
         }
         let copies: HTML = "<p class=\"note\">\(visit(Self.copies))</p>"
-        let table = LookText.table(visit(Self.holdersName), [Self.node, PersonalWords.stateName], rows, visit)
+        let table = LookText.table(visit(Self.holdersName), [CommonWords.node, PersonalWords.stateName], rows, visit)
         return """
             <section class="panel"><h2>\(visit(Self.holdersName))</h2>\(table)\
             \(copies, if: matter.state == "destroyed")</section>
@@ -157,7 +157,6 @@ struct PersonalMatterPage: Page {
         en: "The decision is overdue", kk: "Шешім мерзімі өтіп кетті", ru: "Решение просрочено")
     private static let holdersName = Labels(
         en: "Nodes that held the data", kk: "Деректер болған тораптар", ru: "Узлы, где были данные")
-    private static let node = Labels(en: "Node", kk: "Торап", ru: "Узел")
     private static let copies = Labels(
         en: "Old backups of keys can still open the data: let the operator delete them.",
         kk: "Кілттердің ескі сақтық көшірмелері деректерді әлі аша алады: операторға жойғызыңыз.",

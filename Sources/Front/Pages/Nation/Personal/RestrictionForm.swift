@@ -68,7 +68,7 @@ struct RestrictionForm {
                 <td>\(words.territory(record.territory))</td><td>\(hidden.joined(separator: "; "))</td></tr>
                 """
         }
-        let heads = [Self.take, Self.record, Self.kind, Self.territory, Self.hidden]
+        let heads = [Self.take, CommonWords.record, CommonWords.card, CommonWords.territory, Self.hidden]
         return LookText.table(visit(PersonalWords.records), heads, rows, visit)
     }
 
@@ -128,9 +128,6 @@ struct RestrictionForm {
     }
 
     private static let take = Labels(en: "Choose", kk: "Таңдау", ru: "Выбрать")
-    private static let record = Labels(en: "Record", kk: "Жазба", ru: "Запись")
-    private static let kind = Labels(en: "Card", kk: "Карточка", ru: "Карточка")
-    private static let territory = Labels(en: "Territory", kk: "Аумақ", ru: "Территория")
     private static let hidden = Labels(en: "Hidden by", kk: "Жасырған іс", ru: "Скрыто по делу")
     private static let namesOthers = Labels(
         en: "also describes others", kk: "басқаларды да сипаттайды", ru: "описывает и других")
