@@ -6,7 +6,9 @@ package struct Failure: Error, CustomStringConvertible {
     package var exit: Int32
 
     package init(_ sentence: String, remedy: String = "", exit: Int32 = 1) {
-        self.sentence = sentence
+        // The system's words for an error, such as a full disk, bring their own full stop.
+        let hasTwoStops = sentence.hasSuffix("..") && sentence.dropLast(2).last?.isLetter == true
+        self.sentence = hasTwoStops ? String(sentence.dropLast()) : sentence
         self.remedy = remedy
         self.exit = exit
     }

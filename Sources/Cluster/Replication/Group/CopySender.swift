@@ -153,7 +153,8 @@ package final class CopySender: Sendable {
         Self.clean(directory)
         give(.holdLog(false))
         if offers.withLock({ $0.failed(reason, now: .now) }) {
-            logger.error("\(reason). Followers that need a copy wait. This node continues to work and will try again.")
+            let first = reason.hasSuffix(".") ? reason : reason + "."
+            logger.error("\(first) Followers that need a copy wait. This node continues to work and will try again.")
         }
     }
 
