@@ -11,9 +11,7 @@ struct RecordList: Page {
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         let search = RecordSearch(visit, visit.query)
-        if let number = search.recordNumber {
-            return .redirect(ClerkWords(visit).address(ofRecord: number))
-        }
+        if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         // The address may come from an old bookmark. It must not stay in the browser's history.
         if search.isForPerson { return .redirect(search.address(withText: false)) }
         return await page(try await records(search), search)
@@ -24,9 +22,7 @@ struct RecordList: Page {
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
         if ReasonsForm(visit: visit).isSubmitted { return ReasonsForm(visit: visit).take() }
         let search = RecordSearch(visit, Dictionary(visit.form.map { ($0.name, $0.text) }) { first, _ in first })
-        if let number = search.recordNumber {
-            return .redirect(ClerkWords(visit).address(ofRecord: number))
-        }
+        if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         let found = try await records(search)
         let isKnown = search.text.isEmpty || (!found.records.isEmpty && !search.isForPerson)
         return isKnown && !search.isDayWrong ? .redirect(search.address()) : await page(found, search)

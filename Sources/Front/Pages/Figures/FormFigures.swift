@@ -146,21 +146,7 @@ extension FormFigures.Place {
     }
 }
 
-/// Reader for the moments of the API.
-enum ReportMoment {
-    /// Returns milliseconds since 1970 for a text such as `2026-12-17T11:40:05.250Z`; nil for any other form.
-    static func milliseconds(_ text: String) -> UInt64? {
-        let bytes = Array(text.utf8)
-        guard bytes.count >= 19, bytes[10] == UInt8(ascii: "T"), let day = Day(text: String(text.prefix(10))),
-            let hour = Int(text.dropFirst(11).prefix(2)), let minute = Int(text.dropFirst(14).prefix(2)),
-            let second = Int(text.dropFirst(17).prefix(2)), (0..<24).contains(hour), (0..<60).contains(minute),
-            (0...60).contains(second)
-        else { return nil }
-        return UInt64(max(0, Int64(day.number) * 86_400 + Int64(hour * 3_600 + minute * 60 + second))) * 1_000
-    }
-}
-
 extension Visit {
     /// Returns a moment of the API in UTC+5; an empty text if there is none.
-    func moment(_ text: String) -> String { ReportMoment.milliseconds(text).map { moment($0) } ?? "" }
+    func moment(_ text: String) -> String { FieldWords.moment(text).map { moment($0) } ?? "" }
 }

@@ -152,7 +152,7 @@ extension FormView {
             return " (" + visit(Self.notSubmitted) + ")"
         }
         let through = figures.report.freshness.first { $0.territory == territory }?.through ?? ""
-        guard let day = ReportMoment.milliseconds(through).map({ visit.day(Day(milliseconds: $0)) }) else { return "" }
+        guard let day = FieldWords.moment(through).map({ visit.day(Day(milliseconds: $0)) }) else { return "" }
         return " (" + visit(Labels(en: "until \(day)", kk: "\(day) дейін", ru: "до \(day)")) + ")"
     }
 

@@ -108,10 +108,7 @@ struct LookWords {
     func day(_ text: String) -> String { visit.day(text) }
 
     /// Returns `31.03.2026 16:40` for a moment in the form of ISO 8601.
-    func moment(_ text: String) -> String {
-        guard let milliseconds = (try? Spelling.time(text)) ?? nil, milliseconds >= 0 else { return text }
-        return visit.moment(UInt64(milliseconds))
-    }
+    func moment(_ text: String) -> String { FieldWords.moment(text).map { visit.moment($0) } ?? text }
 
     /// Returns the number of a record, as a link if the visitor may open records.
     func record(_ number: String) -> HTML {
