@@ -84,8 +84,11 @@ struct ReleasedFiguresTests {
             ReleasedFigures(report: report, asked: try Self.asked(cut: "by article")).text == """
                 Registered criminal offences (offence), 01.01.2026–31.12.2026. An offence with several articles counts \
                 once, under the gravest one.
-                The whole country: 12 (theft: 7; fraud: 5)
-                Almaty: 1 (theft: 1)
+                The whole country: 12
+                – theft: 7
+                – fraud: 5
+                Almaty: 1
+                – theft: 1
                 """)
         #expect(ReleasedFigures(report: report, asked: try Self.asked()).text.hasSuffix(": 12\nAlmaty: 1"))
     }
@@ -95,7 +98,7 @@ struct ReleasedFiguresTests {
             figure: Self.figure("KZ", .integer(10)), cut: "settlement", code: "1519422", codeLabel: "Semey")
         let report = Self.report([Self.figure("KZ", .integer(30)), Self.figure("KZ-10", .integer(30))], [band])
         let released = ReleasedFigures(report: report, asked: try Self.asked(cut: "settlement"))
-        #expect(released.text.hasSuffix("country: 30\nAbai Region: 30 (Semey: 10–19)"))
+        #expect(released.text.hasSuffix("country: 30\nAbai Region: 30\n– Semey: 10–19"))
         #expect(released.content.parts.isEmpty)
     }
 

@@ -123,6 +123,14 @@ struct RemedyTests {
         Self.expectPlain(text, .ru, desk.catalogue.newest, path)
     }
 
+    @Test func aRefusedDocumentShowsItsRulesAndSendsNobodyToTheOperator() {
+        let rule = DocumentProblemAnswer(code: "V011", field: "", message: "the record is blocked", remedy: "wait")
+        let problem = ProblemAnswer(
+            code: "document-refused", status: 422, title: "", detail: "1 problem(s).", problems: [rule])
+        let text = ProblemText.notice(problem, in: .en).text
+        #expect(text == "<ul><li>The record is blocked. Wait. <code>V011</code></li></ul>")
+    }
+
     @Test func aPageWithErrorsSaysSoInItsTitle() async throws {
         let desk = try CardDesk()
         let frame = Frame(language: .ru, address: "", place: Labels(en: "", kk: "", ru: ""))

@@ -77,7 +77,7 @@ extension ProcessTests {
             try desk.done(request, "outcome=ANSWERED")
             try untilTrue("the answer is released") { try desk.answer(request).status == 0 }
             let letter = try desk.answer(request).output
-            #expect(letter.contains("Ulytau Region: 1 (theft: 1)") && letter.contains("theft: 10;"), "\(letter)")
+            #expect(letter.contains("Ulytau Region: 1\n– theft: 1") && letter.contains("theft: 10\n"), "\(letter)")
             #expect(!letter.contains("http"), "\(letter)")
             let placed = try desk.open(
                 "RQ-1", ["indicator": "1M.01", "asked_period": "2024 год", "region": "KZ-75"],

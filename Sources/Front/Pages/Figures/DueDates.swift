@@ -24,7 +24,8 @@ struct DueDates: Page {
         let forms: HTML = "<h2>\(visit(FormList.title))</h2>\(none, if: parts.isEmpty)\(tables)"
         let senders = try await Punctuality.section(visit)
         let down: HTML = "<a href=\"#\(Punctuality.anchor)\">\(visit(Punctuality.heading))</a>"
-        let head = LookText.head(visit(Self.title), "\(visit(Self.lateForms)): \(late.count). \(down)")
+        let answer = "\(visit(Self.lateForms)): \(late.count)"
+        let head = ClerkWords(visit).head(answer, over: visit(Self.title), below: "<p>\(down)</p>")
         return .page(
             title: visit(Self.title),
             "\(head)<div class=\"wide stack\"><section class=\"panel due\">\(forms)</section>\(senders)</div>")

@@ -153,7 +153,8 @@ private struct PaperPages {
                 let value: WorkbookWriter.Cell = cell.amount.map { .number($0.json.line) } ?? .text(cell.text)
                 return WrittenSheet.Cell(value, format, width: row.cells.count == 1 ? table.width : 1)
             }
-            add(cells, isBound: place == 0 || table.rows[place - 1].cells.count == 1)
+            let isAtEdge = place == 0 || place == table.rows.count - 1
+            add(cells, isBound: isAtEdge || table.rows[place - 1].cells.count == 1)
         }
     }
 

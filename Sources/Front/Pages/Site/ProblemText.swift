@@ -28,6 +28,8 @@ package struct ProblemText: Sendable {
 
     /// Returns the content of a notice above a form that was refused.
     static func notice(_ problem: ProblemAnswer, in language: Language) -> HTML {
+        // The other sentences of a refused document only count its problems.
+        if problem.code == "document-refused", !problem.problems.isEmpty { return rules(of: problem, in: language) }
         let text = ProblemText(problem)
         return "<p><b>\(text.title[language]).</b> \(text.remedy[language])</p>\(nodeWords(problem, in: language))"
     }
@@ -84,15 +86,20 @@ package struct ProblemText: Sendable {
         return ofOperator.contains(problem.code) ? all : all.filter { !$0.isForPrograms }
     }
 
-    private static func nodeWords(_ problem: ProblemAnswer, in language: Language) -> HTML {
+    /// Returns the rules that a document breaks.
+    private static func rules(of problem: ProblemAnswer, in language: Language) -> HTML {
         let refusals: [HTML] = problem.problems.map { one in
             let plain = edition.map { PlainWords($0, language).sentences(of: one) }
             return "<li>\(plain ?? one.message + ". " + one.remedy) <code>\(one.code)</code></li>"
         }
+        return "\("<ul>\(refusals)</ul>", if: !refusals.isEmpty)"
+    }
+
+    private static func nodeWords(_ problem: ProblemAnswer, in language: Language) -> HTML {
         let details: [HTML] = details(of: problem).map { "\(language.sentence($0)) " }
         let code: HTML = "<code>\(problem.code)</code>"
         let note: HTML = "<p class=\"note\">\(details)\(code, if: ofOperator.contains(problem.code))</p>"
-        return "\(note, if: !details.isEmpty)\("<ul>\(refusals)</ul>", if: !refusals.isEmpty)"
+        return "\(note, if: !details.isEmpty)\(rules(of: problem, in: language))"
     }
 
     /// Names of fields and cards for a problem that comes without a visit.

@@ -59,21 +59,22 @@ struct ReleasedFigures {
         let territory = asked.edition.region(figure.territory)?.labels
         let name = territory ?? (figure.territory == ReportOperations.nation ? Self.nation : nil)
         let names = [name?[language] ?? figure.territory, figure.period.flatMap { ReportPeriod($0) }.map(Self.days)]
-        let parts = parts(in: figure.territory).joined(separator: "; ")
-        return "\(names.compactMap(\.self).joined(separator: ", ")): \(plain(figure.value))"
-            + (parts.isEmpty ? "" : " (\(parts))")
+        let whole = "\(names.compactMap(\.self).joined(separator: ", ")): \(plain(figure.value))"
+        return ([whole] + parts(in: figure.territory).map { "– " + $0 }).joined(separator: "\n")
     }
 
     private func parts(in territory: String) -> [String] {
         guard let cut = asked.cut else { return [] }
         return report.parts.filter { $0.cut == cut.name }.compactMap { part in
+            // On paper the parts are a table, whose first column ends at the first colon.
+            let label = part.codeLabel.replacing(": ", with: ", ")
             guard cut.isSettlement else {
-                return part.territory == territory ? "\(part.codeLabel): \(plain(part.value))" : nil
+                return part.territory == territory ? "\(label): \(plain(part.value))" : nil
             }
             guard Int64(part.code).flatMap(asked.edition.settlement)?.region == territory,
                 case .integer(let lowest) = part.value
             else { return nil }
-            return "\(part.codeLabel): \(SettlementBands.text(of: lowest))"
+            return "\(label): \(SettlementBands.text(of: lowest))"
         }
     }
 

@@ -17,8 +17,10 @@ struct ImportReport {
 
     func reply() -> PageReply {
         let hasErrors = !present.isRunning && !present.refused.isEmpty
-        let below: HTML = "<p\(" role=\"alert\"", if: hasErrors)>\(state)</p>"
-        let head = words.head(run.fileName, over: visit(ImportPage.title), below: below)
+        let refused = visit(Self.refused) + ": " + visit.number(present.refusedCount)
+        let head = words.head(
+            hasErrors ? refused : state, over: visit(ImportPage.title) + " · " + run.fileName,
+            below: hasErrors ? "<p role=\"alert\">\(state)</p>" : .empty)
         let isWaiting: HTML = present.isRunning ? " data-wait" : .empty
         let top: HTML = "<div id=\"progress\"\(isWaiting)>\(sums)\(bar)</div>"
         let rest: HTML =
