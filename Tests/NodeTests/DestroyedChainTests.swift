@@ -101,6 +101,36 @@ struct DestroyedChainTests {
         try await nodes.close()
     }
 
+    /// The fine is the man's only card, so nothing ties his claim to it after the cancellation.
+    @Test func aClaimStatesTheBlockAndTheDestructionOfACancelledCard() async throws {
+        let cancellation = #"""
+            {"form_code":"AD-1","kind":"CAN","doc_id":"c1","doc_date":"2026-03-12","sender_subject":"POL-KZ-39",\#
+            "sender_unit":"1","official":"Lim","supersedes":"ad1-000777","correction_reason":"CLAIM"}
+            """#
+        let other = try example("PD-1").replacing(Self.iin, with: "900101300017")
+            .replacing("1985-07-07", with: "1990-01-01").replacing(#""doc_id":""#, with: #""doc_id":"other-"#)
+        try await nodes.register(cards: [example("AD-1"), example("PD-1"), other])
+        _ = try await nodes.node.submit(Array(cancellation.utf8), kind: nil, caller: Self.officer)
+        let fine = try #require(try await numbers()["AD-1"])
+        try await nodes.centre.until("the centre has the cancellation") {
+            try nodes.service.recordQueries.card(named: fine)?.record.merged.isCancelled == true
+        }
+        try await nodes.untilAccountsAreDerived()
+        let claims = try await nodes.service.records(RecordFilter(limit: 9)).records.filter { $0.kind == "PD-1" }
+            .compactMap(\.number).sorted()
+        try #require(claims.count == 2)
+
+        var block = Self.request("block")
+        block.records = [fine]
+        let matters = nodes.service.personalData.matters
+        let matter = try await matters.begin(.block, block, Self.officer).matter
+        await #expect(throws: NodeError.self, "the namesake's claim") { try await take("BLOCKED", on: claims[1]) }
+        try await take("BLOCKED", on: claims[0])
+        _ = try await matters.go(on: .destroy, Self.request("destroy", matter: matter), Self.officer)
+        try await take("DESTROYED", on: claims[0])
+        try await nodes.close()
+    }
+
     @Test func aCardKeepsItsNumbersUntilItsLastPersonIsDestroyed() async throws {
         let (data, other) = (nodes.service.personalData, "900101300017")
         let second =

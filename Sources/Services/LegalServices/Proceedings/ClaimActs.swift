@@ -51,7 +51,8 @@ struct ClaimActs {
             let blocks = try NodeError.translating { () throws(StorageError) in
                 try store.personalData.blocks(of: person)
             }
-            return blocks.last(where: stated.fits).map(Self.stated)
+            if let block = blocks.last(where: stated.fits) { return Self.stated(block) }
+            return try blockOfCancelledCard(stated).map(Self.stated)
         case .destroyed: return destruction(stated).map(Self.stated)
         }
     }
@@ -136,6 +137,24 @@ struct ClaimActs {
                 action: AccessEntry.disclosure, subjects: person.members, in: .init(from: since), limit: 1
             ) { AccessNote.text(AccessNote.terms, in: $0.opened).hasPrefix(Disclosure.terms) }.isEmpty
         }
+    }
+
+    /// Returns the latest block of a cancelled card that describes the claimant. Officers cancel an unlawful card before
+    /// they block it. A cancelled card joins no claim, so the claim's person does not lead to this block.
+    private func blockOfCancelledCard(_ stated: Stated) throws(NodeError) -> PersonalRegister.Matter? {
+        let claimed = claim.opening.unrestricted
+        guard let claimant = claimed.kind.parties(in: claimed.values).first else { return nil }
+        let blocks = queries.law.current.personal.list.filter { $0.state == .blocked && stated.fits($0) }
+        for block in blocks.reversed() {
+            for line in try NodeError.translated(store.personalData.lines(of: block.parts)) {
+                guard let stored = try NodeError.translated(store.records.record(at: line.anchor)),
+                    let card = queries.read(stored)?.unrestricted, card.merged.isCancelled
+                else { continue }
+                let hidden = card.kind.parties(in: card.values).filter { line.parts.map(\.slot).contains($0.slot) }
+                if hidden.contains(where: { Self.isSame(claimant, $0) }) { return block }
+            }
+        }
+        return nil
     }
 
     /// Returns the destroyed matter that goes on from the block of an earlier step. The person has no number any more
