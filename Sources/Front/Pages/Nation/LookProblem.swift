@@ -20,7 +20,8 @@ struct LookProblem: Hashable, Sendable {
         field = problem.field
         isDefinite = problem.isDefinite
         if let words = problem.words {
-            text = words[visit.language]
+            // The words can quote a ground of the catalogue, which names fields by their paths.
+            text = PlainWords(visit).sentence(words[visit.language])
         } else if let known = Self.known[problem.code] {
             text = visit(known)
         } else {

@@ -58,7 +58,7 @@ struct ProofsPage: Page {
         let address = visit.link("journal/proofs") + "?head=\(head.size)"
         return """
             <tr><th scope="row">\(LookWords(visit).moment(head.at))</th>\
-            <td class="num">\(visit.number(Int(clamping: head.size)))</td><td>\(territories(agreeing: true))</td>\
+            <td>\(visit.number(Int(clamping: head.size)))</td><td>\(territories(agreeing: true))</td>\
             <td>\(territories(agreeing: false))</td><td><a href="\(address)">\(visit(save))</a></td></tr>
             """
     }

@@ -36,7 +36,7 @@ struct ClusterMembers: Page {
             <tr><th scope="row">\(member.name)</th><td>\(member.address)</td>\
             <td>\(visit.name(of: .node, member.role)), \(visit.name(of: .node, member.state))</td>\
             <td>\(member.behind.map { visit.number(Int(clamping: $0)) } ?? "–")</td>\
-            <td><b>\(visit(Labels.word(for: isSafe)))</b> \
+            <td><b>\(visit(Labels.word(for: isSafe)))</b><br>\
             <span class="hint">\(visit.language.sentence(Sentence(verdict?.why ?? "")))</span></td></tr>
             """
     }

@@ -88,7 +88,8 @@ struct EditionsPage: Page {
     private static func filePage(of edition: EditionFilesAnswer, _ visit: Visit) -> HTML {
         let links: [HTML] = edition.files.map { file in
             let path = ClerkWords.path("help/editions", ["at": edition.from, "file": file.name])
-            return "<li><a href=\"\(visit.link(path))\">\(file.name)</a></li>"
+            let name = EditionWords(file: file.name, place: [], visit).place
+            return "<li><a href=\"\(visit.link(path))\">\(file.name)</a> \(name)</li>"
         }
         return """
             \(LookText.head(visit(title) + ": " + visit.day(edition.from), ""))<div class="wide"><div class="panel">\
