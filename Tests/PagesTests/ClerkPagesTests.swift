@@ -155,6 +155,21 @@ struct ClerkPagesTests {
         #expect(asked.query == ["basis": "дело 75-1", "purpose": "проверка"])
     }
 
+    @Test func aRegistrarGivesABasisIfTheCentreDemandsOneOfEverybody() async throws {
+        let desk = try desk(.en)
+        func visit(_ form: [FormField] = []) -> Visit {
+            var visit = desk.visit("records/\(Self.number)", ["number": Self.number], form: form)
+            visit.demandsBasis = true
+            return visit
+        }
+        let form = BrowserForm.fields(of: try CardDesk.content(try await RecordPage().show(visit())))
+        #expect(desk.node.checking.questions.isEmpty, "the node would refuse the look")
+        let filled = form.changing("reading-basis", to: "case 75-1").changing("reading-purpose", to: "check")
+        _ = try await RecordPage().act(visit(filled.pressing("reading")))
+        _ = try await RecordPage().show(visit())
+        #expect(desk.node.checking.questions.first?.query == ["basis": "case 75-1", "purpose": "check"])
+    }
+
     @Test(arguments: Language.allCases) func aDiscrepancyIsDecided(language: Language) async throws {
         let desk = try desk(language)
         let list = try await content(FindingList(), desk.visit("findings", query: ["of": "discrepancies"]))

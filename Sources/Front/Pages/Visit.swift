@@ -29,6 +29,8 @@ package struct Visit: Sendable {
     /// Returns the full name of an officer whom the journal or a card names, such as `officer:a.serikova`; nil if the
     /// node knows none.
     package var officerName: @Sendable (String) -> String? = { _ in nil }
+    /// True if the centre has decided that no role sees personal data without a basis.
+    package var demandsBasis = false
     /// Present time in milliseconds since 1970 UTC.
     package var now: UInt64
 

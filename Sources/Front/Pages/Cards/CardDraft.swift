@@ -127,7 +127,9 @@ struct CardDraft {
 
     /// Takes over case and place from another card, and refers to it if this kind has a field for that.
     mutating func follow(_ number: String) async throws(ProblemAnswer) {
-        let reasons = ["purpose": visit(Self.nextCard)]
+        // A registrar who has just typed the other card has given no reasons. Its number is the basis then.
+        let implied = ["basis": visit.may(.submitDocuments) ? number : "", "purpose": visit(Self.nextCard)]
+        let reasons = ReadingReasons.shared.query(for: .showRecord, visit, purpose: Self.nextCard) ?? implied
         let record: RecordAnswer = try await visit.node.ask(.showRecord, names: ["number": number], query: reasons)
         let source = edition.kind(record.kind) ?? kind
         let values = TypedCard(values: record.fields, of: source, in: visit.language)

@@ -125,7 +125,8 @@ struct LookForm {
 
     static func needs(_ operation: Contract.Operation, _ visit: Visit) -> (basis: Bool, purpose: Bool) {
         let needs = AccessTable.grant(of: operation, for: visit.visitor.role)?.needs ?? []
-        return (needs.contains(.basis), needs.contains(.basis) || needs.contains(.purpose))
+        let basis = needs.contains(.basis) || visit.demandsBasis && operation.row.takesBasisInQuery
+        return (basis, basis || needs.contains(.purpose))
     }
 
     /// Returns a problem for each missing reason.

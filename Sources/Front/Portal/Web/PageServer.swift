@@ -169,6 +169,7 @@ struct PageServer: Sendable {
             now: Self.now)
         visit.senderName = { [node = node] in node.name(ofSender: $0) }
         visit.officerName = { [node = node] in node.name(ofOfficer: $0) }
+        visit.demandsBasis = !node.answersLooksWithoutBasis
         visit.session = session.cookie.secret.name
         (visit.unsent, visit.imports, visit.answers) = (unsent, imports, answers)
         return visit
