@@ -155,6 +155,12 @@ struct ClerkPagesTests {
         #expect(asked.query == ["basis": "дело 75-1", "purpose": "проверка"])
     }
 
+    @Test func aRegistrarCanListTheRecordsOfAClosedBody() async throws {
+        let page = try await content(RecordList(), desk(.en).visit("records"))
+        #expect(page.contains("name=\"territory\"><option value=\"\" selected>Kostanay Region</option>"))
+        #expect(page.contains("<option value=\"KZ-10\">") && !page.contains("<option value=\"KZ-39\">"))
+    }
+
     @Test func aRegistrarGivesABasisIfTheCentreDemandsOneOfEverybody() async throws {
         let desk = try desk(.en)
         func visit(_ form: [FormField] = []) -> Visit {

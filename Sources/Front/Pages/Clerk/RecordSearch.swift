@@ -89,16 +89,19 @@ struct RecordSearch {
         return select("kind", kinds.map { ($0.code, $0.code + " " + visit($0.labels).capitalizedFirst) })
     }
 
-    /// Choice of a territory, for officers who see the nation.
+    /// Choice of a territory. A territory lists its own records first. It can also hold those of another one, after a
+    /// transfer or as the successor of a closed body.
     private var place: HTML {
-        guard visit.visitor.territory == nil else { return .empty }
         let regions = visit.catalogue.newest.regions.map { ($0.code, visit($0.labels)) }
-        return field("territory", CommonWords.territory, select("territory", regions))
+        let own = regions.first { $0.0 == visit.visitor.territory }
+        let choice = select("territory", regions.filter { $0.0 != own?.0 }, otherwise: own?.1)
+        return field("territory", CommonWords.territory, choice)
     }
 
-    private func select(_ name: String, _ options: [(String, String)]) -> HTML {
+    /// - Parameter otherwise: meaning of the empty choice, if it is not "All".
+    private func select(_ name: String, _ options: [(String, String)], otherwise: String? = nil) -> HTML {
         let chosen = value(name)
-        let list = ([("", visit(Self.any))] + options).map { code, text -> HTML in
+        let list = ([("", otherwise ?? visit(Self.any))] + options).map { code, text -> HTML in
             "<option value=\"\(code)\"\(" selected", if: code == chosen)>\(text)</option>"
         }
         return "<select class=\"w-m\" id=\"\(name)\" name=\"\(name)\">\(list)</select>"
