@@ -61,7 +61,8 @@ private struct PaperPages {
             let heading = place < table.columns.count ? table.columns[place].name.count : 0
             // Cyrillic and bold letters are a little wider than a digit.
             let letters = table.letters(inColumn: place) * 11 / 10
-            return max(letters, longest > 16 ? min(48, max(24, longest / 2)) : longest, min(22, heading / 4), 2)
+            return max(
+                letters, longest > 16 ? min(48, max(24, longest / 2)) : longest * 11 / 10, min(22, heading / 4), 2)
                 + (table.width > 20 ? 1 : 3)
         }
     }
