@@ -97,6 +97,8 @@ extension ProcessTests {
             let rebuilt = try centre.done(["product", "build", "--form", "1-M", "--to", folder])
             #expect(rebuilt.errors.contains("1-M 2024 is not published in full: V906"), "\(rebuilt)")
             #expect(try Self.row("The whole country", on: folder + "/en/1-M/2024.html") == "17")
+            let filed = String(decoding: try TestFile.bytes(folder + "/en/1-M/2024.html"), as: UTF8.self)
+            #expect(filed.contains("Territories with figures: 1 of 20."))
             #expect(!FileManager.default.fileExists(atPath: folder + "/en/1-M/2024.csv"))
             #expect(try Self.row("The whole country", on: folder + "/en/1-AD/2025-Q3.html") == "7")
         }

@@ -26,9 +26,22 @@ struct FiledPage {
         }
         return """
             <div class="wide"><div class="head"><h1>\(title(visit))</h1></div><div class="known">\
-            \(withdrawn, if: isWithdrawn)\(act(visit))<p>\(visit(Self.dash))</p><p>\(visit(PublicRule.words))</p></div>\
+            \(withdrawn, if: isWithdrawn)\(coverage(counted, visit))\(act(visit))\
+            <p>\(visit(Self.dash))</p><p>\(visit(PublicRule.words))</p></div>\
             \(tables)</div>
             """
+    }
+
+    /// Warns that the figures of the whole country lack territories.
+    private func coverage(_ counted: Set<String>, _ visit: Visit) -> HTML {
+        let regions = visit.catalogue.edition(on: period.lastDay).regions.filter {
+            $0.from.map { $0 <= period.lastDay } ?? true
+        }
+        let (known, all) = (regions.count { counted.contains($0.code) }, regions.count)
+        let words = Labels(
+            en: "Territories with figures: \(known) of \(all).", kk: "Сандары бар аумақтар: \(known), барлығы \(all).",
+            ru: "Территорий с цифрами: \(known) из \(all).")
+        return known < all ? "<p class=\"warn\">\(visit(words))</p>" : .empty
     }
 
     private func act(_ visit: Visit) -> HTML {
