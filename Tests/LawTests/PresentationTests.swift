@@ -43,7 +43,7 @@ import Testing
         func shown(_ code: String) throws -> [String] {
             edition.presentation.shown(of: try #require(edition.kind(code))).map(\.path)
         }
-        #expect(try shown("CR-1") == ["registration_no"] && shown("RS-1") == ["name", "owner"])
+        #expect(try shown("CR-1") == ["registration_no"] && shown("RS-1") == ["name", "owner", "result"])
     }
 
     /// Older voters ignore the file. So all others must accept the edition, too.
