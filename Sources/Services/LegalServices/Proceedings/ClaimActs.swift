@@ -139,8 +139,8 @@ struct ClaimActs {
         }
     }
 
-    /// Returns the latest block of a cancelled card that describes the claimant. Officers cancel an unlawful card before
-    /// they block it. A cancelled card joins no claim, so the claim's person does not lead to this block.
+    /// Returns the latest block of a cancelled card that describes the claimant. Officers cancel an unlawful card
+    /// before they block it. A cancelled card joins no claim, so the claim's person does not lead to this block.
     private func blockOfCancelledCard(_ stated: Stated) throws(NodeError) -> PersonalRegister.Matter? {
         let claimed = claim.opening.unrestricted
         guard let claimant = claimed.kind.parties(in: claimed.values).first else { return nil }
