@@ -40,6 +40,25 @@ extension ProcessTests.Backups {
         #expect(try seat.done(["node", "status"]).output.contains(/last rehearsal .*, passed/))
     }
 
+    /// Regression: a table that the status reads was damaged, and neither metrics nor a support report were left.
+    @Test func metricsAndTheSupportReportNameADamagedTable() throws {
+        let cluster = try TestCluster()
+        let centre = cluster.centre
+        try cluster.join("KZ-75").stop()
+        centre.stop()
+        try Self.damage("reseat", in: centre.directory + "/store.sqlite")
+        try centre.start()
+        let answer = try RawHTTP.exchange(socket: centre.socket, "GET", "/metrics")
+        let metrics = String(decoding: answer.body, as: UTF8.self)
+        #expect(answer.status == 200 && metrics.contains("\nesep_database_damaged 1\n"), "\(metrics)")
+        #expect(metrics.contains("\nesep_log_messages_total{level=\"error\"} "), "\(metrics)")
+
+        let path = cluster.folder.path("report.txt")
+        _ = try centre.done(["node", "report", "--to", path])
+        let report = String(decoding: try TestFile.bytes(path), as: UTF8.self)
+        #expect(report.contains("\n== Damage\n") && report.contains("\n== Last log messages\n"), "\(report)")
+    }
+
     @Test func aRehearsalOfTheCentreFindsADamagedBackupAndLeavesNoFiles() throws {
         let house = try BackupHouse()
         let centre = house.cluster.centre
@@ -70,10 +89,10 @@ extension ProcessTests.Backups {
         ]
     }
 
-    /// Overwrites the first page of an index in the file of a stopped node.
-    private static func damage(_ index: String, in path: String) throws {
+    /// Overwrites the first page of a table or an index in the file of a stopped node.
+    private static func damage(_ name: String, in path: String) throws {
         let database = try Connection(path: path)
-        let page = try database.row("SELECT rootpage FROM sqlite_schema WHERE name = ?", index) { $0.integer(0) }
+        let page = try database.row("SELECT rootpage FROM sqlite_schema WHERE name = ?", name) { $0.integer(0) }
         try database.close()
         let file = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
         try file.seek(toOffset: UInt64(try #require(page) - 1) * 4096)

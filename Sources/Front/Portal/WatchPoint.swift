@@ -50,8 +50,7 @@ extension Answering {
         if let question { _ = try await judge(question) }
         return await QuestionThreads.of(Contract.Operation.showNode.row).answer {
             do throws(NodeError) {
-                let status = StatusMetrics.families(
-                    certificate.completing(try await node.quickStatus()), try await node.clusterStatus())
+                let status = try await statusMetrics()
                 let expiring = ExpiryWarning.family(of: node.expiryWarnings + certificate.expiryWarnings)
                 let looks = node.unusualLookers.map { [MetricFamily.unusualLookers($0)] } ?? []
                 let text = MetricFamily.text(of: status + [expiring] + looks + Instruments.families)
@@ -59,6 +58,19 @@ extension Answering {
             } catch {
                 return .problem(error.problem)
             }
+        }
+    }
+
+    /// Returns the metrics of the status. If a damaged table ends the status, they report the damage instead: a failed
+    /// request would hide all other metrics, and the node would seem to be down.
+    private func statusMetrics() async throws(NodeError) -> [MetricFamily] {
+        do throws(NodeError) {
+            return StatusMetrics.families(
+                certificate.completing(try await node.quickStatus()), try await node.clusterStatus())
+        } catch {
+            guard error.code == .damaged else { throw error }
+            let help = "1 if this node cannot read its status, because a database is damaged."
+            return [MetricFamily("esep_database_damaged", .gauge, help, [.init([], 1)])]
         }
     }
 }

@@ -51,12 +51,16 @@ struct NodeReport: Command {
     /// Adds the answers of the running node.
     private func addState(to report: inout SupportReport) async throws {
         try await Connection.parse(["--data", data]).withClient { client in
-            var node: NodeStatusAnswer = try await client.ask(.showNode)
-            // These lists name records.
-            node.seating = node.seating?.withoutRecords
-            report.add("Node", node.json)
-            let cluster: ClusterStatusAnswer = try await client.ask(.showStatus)
-            report.add("Cluster", cluster.withoutRecords.json)
+            do {
+                var node: NodeStatusAnswer = try await client.ask(.showNode)
+                // These lists name records.
+                node.seating = node.seating?.withoutRecords
+                report.add("Node", node.json)
+                let cluster: ClusterStatusAnswer = try await client.ask(.showStatus)
+                report.add("Cluster", cluster.withoutRecords.json)
+            } catch let problem as ProblemAnswer where problem.code == "damaged" {
+                report.add("Damage", problem.detail.text)
+            }
             let metrics = String(decoding: try await client.metrics().dropLast(), as: UTF8.self)
             report.add("Metrics", metrics, isMasked: false)
             let messages: [LogMessageAnswer] = try await client.list(.listLogMessages)
