@@ -11,7 +11,7 @@ struct ReferencePageTests {
 
         Each node answers `/v1` on its own socket, and on the network if `--http` is set. A test writes this page from
         the tables in `Sources/Cluster/Contract`. `GET /v1/openapi.json` gives the same tables with the members of every
-        request and answer, examples, and the schema of each card. `ops/clients/submit.py` is a client in 30 lines.
+        request and answer, examples, and the schema of each card. `ops/clients/submit.py` is a small client.
         [Agencies](agencies.md) shows how a program submits, corrects and cancels its cards.
 
         ```
