@@ -95,6 +95,18 @@ struct FormPageTests {
         #expect(try await page(node, .en).contains("November 2026 · incomplete</p>"))
     }
 
+    @Test func missingDataOfTheYearBeforeAreNoZero() async throws {
+        var node = CountedNode(edition: try Self.edition.get(), counts: [200])
+        node.exact = ["1M.01 KZ-10 2025-11": 0, "1M.01 KZ-11 2025-11": 0]
+        node.gaps = [.init(code: "KZ-10", name: "Abai Region", territory: "KZ-10")]
+        node.gapPeriod = "2025-11"
+        let period = try #require(ReportPeriod("2026-11"))
+        let figures = try await FormFigures(
+            form: "1-M", period: period, territory: nil, figure: nil, for: node.visit(.en))
+        #expect(figures.valueBefore("1M.01", "KZ-10") == nil)
+        #expect(figures.valueBefore("1M.01", "KZ-11")?.unscaled == 0)
+    }
+
     @Test func aPeriodThatIsNotOverIsMarkedInTheHeading() async throws {
         let node = CountedNode(edition: try Self.edition.get(), counts: [200])
         let visit = node.visit(.en, names: ["form": "1-M", "period": "2026-12"])

@@ -57,7 +57,8 @@ struct FormFigures: Sendable {
         chosen = heads.first { $0.code == figure } ?? first
         self.report = report.withoutZerosOfMissingData
         if comparesPeriods {
-            query["period"] = period.yearBefore.text + "," + period.text
+            // An answer about several periods says only of the last one whose data are missing.
+            query["period"] = period.yearBefore.text
             earlier = await Self.optional(visit, names, query)
             query["period"] = Trend.first(of: period, years: Trend.years(visit)).text + ".." + period.text
             query["indicator"] = chosen.code
@@ -75,7 +76,7 @@ struct FormFigures: Sendable {
         now = [:]
         before = [:]
         for figure in report.figures { now[Place(figure)] = Amount(figure.value) }
-        for figure in earlier?.figures ?? [] where figure.period == period.yearBefore.text {
+        for figure in earlier?.figures ?? [] where (figure.period ?? earlier?.period) == period.yearBefore.text {
             before[Place(figure)] = Amount(figure.value)
         }
     }

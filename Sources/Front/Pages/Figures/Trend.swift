@@ -43,7 +43,7 @@ struct Trend {
         return empty > 0
     }
 
-    /// Numbers of years that a page offers. Ten years of months are the longest series that a node counts.
+    /// Numbers of years that a page offers.
     static let spans = [2, 3, 5, 10]
 
     /// Returns the number of years that the address asks for.
