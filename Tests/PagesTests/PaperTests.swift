@@ -30,6 +30,11 @@ struct PaperTests {
         }
     }
 
+    @Test func aTableOfCountsLeavesItsWidthToTheNames() throws {
+        let paper = try #require(Paper.all(in: "Answer\n– theft: 1 075\n– fraud: 56\n", language: .en).first)
+        #expect(paper.html.text.contains("<table class=\"facts counts\">"))
+    }
+
     @Test func eachLanguageOfANoticeHasItsOwnHeadAndSignature() {
         let papers = Paper.all(in: letter(.kk) + "\n" + letter(.ru), language: .kk)
         #expect(papers.map(\.language) == [.kk, .ru] && papers.map(\.signer.count) == [3, 3])

@@ -44,5 +44,20 @@ struct RecordPaperTests {
         record.fields = .members(["official": .string("officer:b.seitqali"), "sender_unit": .string("KZ-39")])
         #expect(lines().contains("– Unit of the sender: Kostanay Region (KZ-39)"))
         #expect(lines().contains("– Official who answers for it: Б. Сейтқали (b.seitqali)"))
+        record.fields = .members(["doc_id": .string("page-abcdefghijklmnopqrst"), "official": .string("Lim")])
+        #expect(!lines().contains { $0.contains("page-") })
+    }
+
+    @Test(arguments: [true, false]) func theCommandNamesTheSenderIfItMayListSenders(mayList: Bool) async throws {
+        let plain = try CardDesk()
+        let record = try record(of: try #require(plain.catalogue.newest.kind("CR-1")), plain)
+        let sender = SenderAnswer(
+            code: "POL-KZ-39", name: "Police of Kostanay", certificates: [], owes: [], territory: "KZ-39", before: nil,
+            act: "17-o", date: "2026-11-03", basis: "Order 25")
+        let node = PreparedNode([.showRecord: record.json, .listSenders: .values([sender])])
+        let paper = try await RecordPaper(
+            of: record.provisional, query: [:], namesSenders: mayList, in: .en, node: node, catalogue: plain.catalogue,
+            now: node.now)
+        #expect(paper.text.contains("– Sender: " + (mayList ? "Police of Kostanay (POL-KZ-39)" : "POL-KZ-39") + "\n"))
     }
 }

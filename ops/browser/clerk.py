@@ -285,6 +285,8 @@ def paper(stage):
         assert not (lost := window.lost_on_paper()), f"the printed record of {kind} lacks {lost}"
         window.open(stage.address(path + "/paper"))
         text = " ".join(window.text(".letter").split())
+        # The random id of a typed card is not signed.
+        values = [one for one in values if not one.startswith("page-")]
         lost = [one for one in values if " ".join(one.split()) not in text] or window.lost_on_paper()
         assert not lost, f"the paper of {kind} lacks {lost}"
 

@@ -20,10 +20,11 @@ struct RecordPaperCommand: Command {
         let catalogue = try await EditionFolder.editions(connection)
         let now = UInt64(max(0, Date().timeIntervalSince1970 * 1_000))
         let reasons = basis.given.compactMap { name, reason in reason.map { (name, $0) } }
+        let namesSenders = try connection.mayUse(.listSenders)
         let paper = try await connection.withClient { client in
             try await RecordPaper(
-                of: number, query: Dictionary(uniqueKeysWithValues: reasons), in: words.language,
-                node: AskingClient(client: client), catalogue: catalogue, now: now)
+                of: number, query: Dictionary(uniqueKeysWithValues: reasons), namesSenders: namesSenders,
+                in: words.language, node: AskingClient(client: client), catalogue: catalogue, now: now)
         }
         basis.warnIfMissing()
         Console.say(paper.text)

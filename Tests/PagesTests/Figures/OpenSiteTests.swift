@@ -137,6 +137,7 @@ struct OpenSiteTests {
             #expect(try text("ru/1-M/\(period).html").contains("\(period).xlsx"))
             #expect(try text("en/1-M/\(period).sdmx.xml").contains("<gen:ObsDimension value=\"\(inSDMX)\"/>"))
         }
+        #expect(try text("ru/1-M/2025.xlsx").contains("Страница &amp;P из &amp;N"))
         #expect(site.unnamedForms == ["1-N"] && site.files.count { $0.path.contains("/1-N/") } == 3)
         #expect(try text("kk/index.html").contains("1-N/2026-Q3.html"), "letters refer to this form, too")
         #expect(try text("en/1-N/2026-Q3.html").contains("23,000"))

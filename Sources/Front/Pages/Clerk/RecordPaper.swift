@@ -1,19 +1,28 @@
 package import Contract
 package import Law
 
-/// Registered card or control act as a paper to sign. It has all values of the record.
+/// Registered card or control act as a paper to sign. It has all values that were entered.
 package struct RecordPaper: Sendable {
     /// Text of an `OfficialPaper`.
     package let text: String
 
     /// Asks the node for the record.
     ///
-    /// - Parameter query: basis and purpose of the look, for the journal.
+    /// - Parameters:
+    ///   - query: basis and purpose of the look, for the journal.
+    ///   - namesSenders: false if the caller may not list the senders. The paper then has only their codes.
     package init(
-        of number: String, query: [String: String], in language: Language, node: any Asking, catalogue: Catalogue,
-        now: UInt64
+        of number: String, query: [String: String], namesSenders: Bool, in language: Language, node: any Asking,
+        catalogue: Catalogue, now: UInt64
     ) async throws(ProblemAnswer) {
-        let visit = OpenSite.visit(language, node: node, catalogue: catalogue, now: now)
+        var visit = OpenSite.visit(language, node: node, catalogue: catalogue, now: now)
+        do throws(ProblemAnswer) {
+            let senders: [SenderAnswer] = namesSenders ? try await node.list(.listSenders) : []
+            visit.senderName = { code in senders.first { $0.code == code && !$0.name.isEmpty }?.name }
+        } catch {
+            // Only the node knows the role of a client certificate.
+            guard error.status == 403 else { throw error }
+        }
         try await self.init(of: number, query: query, for: visit)
     }
 
@@ -30,9 +39,16 @@ package struct RecordPaper: Sendable {
             number: number, day: Self.day(of: record, visit), from: "", to: "", in: visit.language
         ).filter { !$0.hasSuffix(OfficialPaper.blank) }
         let facts = sheet.facts.filter { $0.1 != number }.map { "\(visit($0.0)): \($0.1)" }
-        let sections = sheet.parts.map { title, members in [title] + members.map { Self.line($0, of: record, visit) } }
+        let sections = sheet.parts.map { title, members in
+            [title] + members.filter { !Self.isRandomID($0.value) }.map { Self.line($0, of: record, visit) }
+        }
         text = OfficialPaper(title: ClerkWords(visit).kind(record.kind), lines: head + facts, sections: sections)
             .text(in: visit.language)
+    }
+
+    /// True for the id that a page gives its document. No sender knows it, so it is not signed.
+    private static func isRandomID(_ value: JSONValue) -> Bool {
+        if case .string(let text) = value { CardDraft.isDocumentID(text) } else { false }
     }
 
     /// Returns the day of the document; today if the card has none.

@@ -65,7 +65,10 @@ extension Paper {
             }
             return "<tr\(" class=\"whole\"", if: row.isStrong)><th scope=\"row\">\(name)</th>\(cells)</tr>"
         }
-        guard !heads.isEmpty else { return "<table class=\"facts\"><tbody>\(rows)</tbody></table>" }
+        guard !heads.isEmpty else {
+            let hasCounts = table.rows.allSatisfy { $0.cells.last?.text.isCount == true }
+            return "<table class=\"facts\(" counts", if: hasCounts)\"><tbody>\(rows)</tbody></table>"
+        }
         // A sheet on its long side has room for about 130 letters of the usual size.
         let letters = (1..<max(1, table.width)).reduce(20) { $0 + table.letters(inColumn: $1) + 2 }
         let kind: HTML = letters > 200 ? " class=\"dense tiny\"" : letters > 130 ? " class=\"dense\"" : ""
@@ -74,4 +77,9 @@ extension Paper {
             <tbody>\(rows)</tbody></table></div>
             """
     }
+}
+
+extension String {
+    /// True for a short whole number. A table of such values leaves its width to the names.
+    fileprivate var isCount: Bool { count < 10 && allSatisfy { $0.isNumber || $0.isWhitespace } }
 }

@@ -39,7 +39,23 @@ enum OpenWorkbook {
     static func bytes(_ table: WorkbookWriter, notes: [String], _ visit: Visit) -> [UInt8] {
         var page = WorkbookWriter()
         for note in notes.prefix(1) + notes.dropFirst().flatMap(lines) { page.add([.text(note)]) }
-        return WorkbookWriter.bytes(of: [table.sheet(named: visit(sheets)), page.sheet(named: visit(Self.notes))])
+        let tabs = [(table, sheets), (page, Self.notes)].map { table, name in
+            sheet(table, named: name, title: notes.first ?? "", in: visit.language)
+        }
+        return WorkbookWriter.bytes(of: tabs)
+    }
+
+    /// Returns a tab that can be read on paper: long names wrap, and each page has the title and its number.
+    static func sheet(_ table: WorkbookWriter, named name: Labels, title: String, in language: Language) -> WrittenSheet
+    {
+        var sheet = table.sheet(named: name[language])
+        // The writer would cut a foot of over 90 letters without a sign.
+        sheet.footnote = title.count > 90 ? title.prefix(89) + "…" : title
+        sheet.pageNumber = Paper.pageNumber[language]
+        for row in sheet.rows.indices {
+            for place in sheet.rows[row].cells.indices { sheet.rows[row].cells[place].format.wraps = true }
+        }
+        return sheet
     }
 
     /// Splits a text into lines that fit the widest column.
