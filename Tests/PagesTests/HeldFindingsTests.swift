@@ -15,7 +15,7 @@ struct HeldFindingsTests {
         var visit = try CardDesk().visit("findings", query: ["of": "missing"])
         (visit.node, visit.language) = (node, .en)
         let text = try CardDesk.content(try await FindingList().show(visit)).text
-        return (text, node.questions.map(\.query["held"]))
+        return (text, node.questions.filter { $0.operation != .describeRecords }.map(\.query["held"]))
     }
 
     @Test func withoutALineATerritoryListsTheFindingsThatItHolds() async throws {

@@ -167,6 +167,26 @@ struct JobPagesTests {
         #expect(officer.queries(of: .describeRecords) == [Self.reasons.merging(["numbers": Self.claim]) { $1 }])
     }
 
+    @Test(arguments: [OfficerRole.registrar, .supervisor])
+    func findingsNamePersonsByALookAtTheShownRecordsAlone(_ role: OfficerRole) async throws {
+        // Eleven rules have eleven findings each, and the page shows the ten oldest of a rule.
+        let findings = (0..<121).map { place in
+            FindingAnswer(
+                code: "V\(place / 11)", severity: "error", message: "", territory: "KZ-39", body: "POL-KZ-39",
+                kind: "PD-1", number: place == 120 ? Self.claim : "2026/\(place)", field: "", other: "",
+                raised: "2026-03-02", withdrawn: nil, days: UInt64(place))
+        }
+        let officer = try Officer(role, Self.lists.merging([.listFindings: .values(findings)]) { $1 })
+        if role == .supervisor {
+            try await officer.giveReasons(at: officer.visit("records/1", ["number": "1"]), to: RecordPage())
+            #expect(try await !officer.text(FindingList(), officer.visit("findings")).contains("Ахметов"))
+            try await officer.giveReasons(at: officer.visit("findings"), to: FindingList())
+        }
+        #expect(try await officer.text(FindingList(), officer.visit("findings")).contains("<b>Ахметов Ержан</b>"))
+        let counts = officer.queries(of: .describeRecords).map { $0["numbers"]?.split(separator: ",").count }
+        #expect(counts == [Limits.listLines, 110 - Limits.listLines])
+    }
+
     @Test func aListSaysSoIfTheLookFails() async throws {
         let officer = try Officer(.registrar, Self.lists, refusing: [.describeRecords: .invalid("No.")])
         let page = try await officer.text(RecordList(), officer.visit("records"))

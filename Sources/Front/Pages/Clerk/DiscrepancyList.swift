@@ -19,24 +19,25 @@ struct DiscrepancyList {
         let page: DiscrepancyListAnswer = try await visit.node.ask(.listDiscrepancies, query: query)
         let words = ClerkWords(visit)
         let title = visit(Self.title)
-        let rows = page.discrepancies.map { row($0, words) }
+        let cards = await ListedCards(visit, lookingAt: page.discrepancies.map { ListedCards.Line($0) })
+        let rows = page.discrepancies.map { row($0, words, cards) }
         let none: HTML = "<p>\(visit(Self.none))</p>"
         let list = rows.isEmpty ? none : table(rows, words)
         let next = page.next.map { nextPage($0, visit) } ?? .empty
         let meaning: HTML = "<p>\(visit(Self.meaning))</p>"
         let panel: HTML = "<div class=\"panel\">\(meaning, if: !rows.isEmpty)\(list)\(next)</div>"
-        return .page(title: title, "\(head)<div class=\"wide\">\(panel)</div>")
+        return .page(title: title, "\(head)<div class=\"wide\">\(cards.note)\(panel)</div>")
     }
 
     private func table(_ rows: [HTML], _ words: ClerkWords) -> HTML {
-        let columns = [CommonWords.record, Self.field, Self.values, CommonWords.nextStep]
+        let columns = [CommonWords.record, ListedCards.column, Self.field, Self.values, CommonWords.nextStep]
         return words.table(words.visit(Self.title), columns, rows, hidesCaption: true)
     }
 
-    private func row(_ one: DiscrepancyAnswer, _ words: ClerkWords) -> HTML {
+    private func row(_ one: DiscrepancyAnswer, _ words: ClerkWords, _ cards: ListedCards) -> HTML {
         let view = words.view(of: one)
         let values = one.values.map { view?.text($0.value, at: one.field) ?? $0.value.line }
-        let record: HTML = "<th scope=\"row\">\(words.link(toRecord: one.provisional))</th>"
+        let record: HTML = "<th scope=\"row\">\(words.link(toRecord: one.provisional))</th>\(cards.cell(.init(one)))"
         let name = view?.name(of: one.field) ?? one.field
         let list: [HTML] = values.map { "<li>\($0)</li>" }
         let address = words.visit.link(Self.path(of: one))

@@ -26,7 +26,7 @@ struct FindingList: Page {
         let (found, isHeld) = try await findings(
             part == Self.missing ? .listReconciliation : .listFindings, query, visit)
         let links = ListPart(first: skipped, count: found.count, most: Self.lines, words: words)
-        let list = content(Array(found.prefix(Self.lines)), links, isHeld: isHeld, words)
+        let list = await content(Array(found.prefix(Self.lines)), links, isHeld: isHeld, words)
         let head = words.head(title, below: tabs(isHeld ? "" : part, visit))
         let held: HTML = "<div class=\"panel\"><p class=\"remark warn\">\(visit(Self.noLine))</p></div>"
         return .page(title: title, "\(head)<div class=\"wide\">\(held, if: isHeld)\(words.closedRecords)\(list)</div>")
@@ -64,17 +64,17 @@ struct FindingList: Page {
     }
 
     /// Returns a panel for each rule. Errors are first, then the rule with the oldest finding.
-    private func content(_ found: [FindingAnswer], _ part: ListPart, isHeld: Bool, _ words: ClerkWords) -> HTML {
+    private func content(_ found: [FindingAnswer], _ part: ListPart, isHeld: Bool, _ words: ClerkWords) async -> HTML {
         guard !found.isEmpty else {
             return "<div class=\"panel\"><p>\(words.visit(isHeld ? Self.noneHeld : Self.none))</p>\(part.links)</div>"
         }
-        let groups = Dictionary(grouping: found, by: \.code).values.sorted { first, second in
-            let (one, other) = (FindingGroup(first, words), FindingGroup(second, words))
-            return (one.isError ? 0 : 1, other.oldest, one.code) < (other.isError ? 0 : 1, one.oldest, other.code)
+        let most = words.visit.query["code"]?.isEmpty == false ? Self.lines : Self.linesOfRule
+        let rules = Dictionary(grouping: found, by: \.code).values
+        let groups = rules.map { FindingGroup(findings: $0, most: most, words: words) }.sorted { one, other in
+            (one.isError ? 0 : 1, other.oldest, one.code) < (other.isError ? 0 : 1, one.oldest, other.code)
         }
-        let isOfOneRule = words.visit.query["code"]?.isEmpty == false
-        let panels = groups.map { FindingGroup($0, words).panel(most: isOfOneRule ? Self.lines : Self.linesOfRule) }
-        return "\(panels)\(part.links)"
+        let cards = await ListedCards(words.visit, lookingAt: groups.flatMap(\.shown).map { ListedCards.Line($0) })
+        return "\(cards.note)\(groups.map { $0.panel(cards) })\(part.links)"
     }
 
     static let title = Labels(en: "Findings", kk: "Ескертпелер", ru: "Замечания")
@@ -136,21 +136,18 @@ private struct ListPart {
 /// Findings of one rule.
 private struct FindingGroup {
     let findings: [FindingAnswer]
+    /// Number of findings to show. A link leads to the others.
+    let most: Int
     let words: ClerkWords
 
-    init(_ findings: [FindingAnswer], _ words: ClerkWords) {
-        self.findings = findings
-        self.words = words
-    }
-
+    var shown: [FindingAnswer] { Array(findings.sorted { $0.days > $1.days }.prefix(most)) }
     var code: String { findings.first?.code ?? "" }
     var isError: Bool { findings.contains { $0.severity == "error" } }
     var oldest: UInt64 { findings.map(\.days).max() ?? 0 }
 
     private var visit: Visit { words.visit }
 
-    /// - Parameter most: number of findings to show. A link leads to the others.
-    func panel(most: Int) -> HTML {
+    func panel(_ cards: ListedCards) -> HTML {
         let rule = visit.catalogue.find(on: visit.today) { $0.rule(code) }
         let plain = PlainWords(visit, about: findings.prefix(1).map(\.kind) + (rule?.kinds ?? []))
         let message = plain.sentence(rule.map { visit($0.message) } ?? findings.first?.message ?? "")
@@ -159,8 +156,8 @@ private struct FindingGroup {
         let title: HTML = "<h2>\(message)</h2>"
         let kind: HTML =
             "<p class=\"remark \(isError ? "bad" : "warn")\"><b>\(severity).</b> \(remedy) "
-        let rows = findings.sorted { $0.days > $1.days }.prefix(most).map(row)
-        let columns = [CommonWords.record, Self.field, Self.other, Self.days]
+        let rows = shown.map { row($0, cards) }
+        let columns = [CommonWords.record, ListedCards.column, Self.field, Self.other, Self.days]
         let table = words.table(message, columns, rows, hidesCaption: true)
         let text: HTML = "\(title)\(kind)<code>\(code)</code></p>"
         return "<section class=\"panel part\">\(text)\(table)\(all(message), if: findings.count > most)</section>"
@@ -176,10 +173,9 @@ private struct FindingGroup {
             "<p class=\"note\"><a href=\"\(address)\">\(visit(Self.showAll))\(about)</a></p>"
     }
 
-    private func row(_ finding: FindingAnswer) -> HTML {
-        let kind: HTML = "<br><span class=\"hint\">\(words.kind(finding.kind))</span>"
+    private func row(_ finding: FindingAnswer, _ cards: ListedCards) -> HTML {
         let since: HTML = "<br><span class=\"hint\">\(visit(Self.since)) \(words.day(finding.raised))</span>"
-        let record: HTML = "<th scope=\"row\">\(words.link(toRecord: finding.number))\(kind)</th>"
+        let record: HTML = "<th scope=\"row\">\(words.link(toRecord: finding.number))</th>\(cards.cell(.init(finding)))"
         let field = name(of: finding.field, in: finding.kind)
         return """
             <tr>\(record)<td>\(field)</td><td>\(other(finding))</td><td>\(words.count(finding.days))\(since)</td></tr>

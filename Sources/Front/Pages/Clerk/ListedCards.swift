@@ -9,7 +9,8 @@ struct ListedCards {
     struct Line {
         var number: String
         var kind: String
-        var about: JSONValue
+        /// Clear values; nil if the list has none, so that the look must bring all values.
+        var about: JSONValue?
         /// Proceeding whose state has a column of its own.
         var proceeding: String?
     }
@@ -29,7 +30,8 @@ struct ListedCards {
     /// Asks for the sealed values of the lines, if they have any and the officer may see them.
     init(_ visit: Visit, lookingAt lines: [Line]) async {
         self.visit = visit
-        let numbers = lines.filter { fields(of: $0.kind).contains { $0.placement != .clear } }.map(\.number)
+        let asked = lines.filter { $0.about == nil || fields(of: $0.kind).contains { $0.placement != .clear } }
+        let numbers = Set(asked.map(\.number)).sorted()
         guard !numbers.isEmpty, visit.may(.describeRecords) else { return }
         let query = ReadingReasons.shared.query(for: .describeRecords, visit, purpose: Self.purpose)
         if LookForm.needs(.describeRecords, visit).basis {
@@ -37,9 +39,12 @@ struct ListedCards {
         }
         guard let query else { return }
         do throws(ProblemAnswer) {
-            let found: [RecordDescriptionAnswer] = try await visit.node.list(
-                .describeRecords, query: query.merging(["numbers": numbers.joined(separator: ",")]) { $1 })
-            for one in found { described[one.number] = one.about }
+            for first in stride(from: 0, to: numbers.count, by: Limits.listLines) {
+                let part = numbers[first...].prefix(Limits.listLines).joined(separator: ",")
+                let found: [RecordDescriptionAnswer] = try await visit.node.list(
+                    .describeRecords, query: query.merging(["numbers": part]) { $1 })
+                for one in found { described[one.number] = one.about }
+            }
         } catch {
             note += "<div class=\"panel after\"><h2>\(visit(Self.lacksNames))</h2>\(Refusal(error, visit).reason)</div>"
         }
@@ -54,7 +59,7 @@ struct ListedCards {
     ///
     /// - Parameter skipped: role of a field that has a column of its own.
     func words(about line: Line, without skipped: FieldRole? = nil) -> HTML {
-        let values = described[line.number] ?? line.about
+        let values = described[line.number] ?? line.about ?? .null
         let words = FieldWords(edition: ClerkWords(visit).edition(of: line.kind), visit: visit)
         var (names, others): ([String], [HTML]) = ([], [])
         for field in fields(of: line.kind) where skipped == nil || field.role != skipped {
@@ -69,6 +74,11 @@ struct ListedCards {
         }
         let name: HTML = "<b>\(names.joined(separator: " "))</b>"
         return "\(name, if: !names.isEmpty)\(others)"
+    }
+
+    /// Returns the cell of a list that has no column for the kind.
+    func cell(_ line: Line) -> HTML {
+        "<td><div class=\"hint\">\(ClerkWords(visit).kind(line.kind))</div>\(words(about: line))</td>"
     }
 
     /// Shortens each element of a set to its first member, such as an article without its part.
@@ -87,6 +97,10 @@ struct ListedCards {
 }
 
 extension ListedCards.Line {
+    init(_ finding: FindingAnswer) { self.init(number: finding.number, kind: finding.kind) }
+
+    init(_ discrepancy: DiscrepancyAnswer) { self.init(number: discrepancy.provisional, kind: discrepancy.kind) }
+
     init(_ line: RecordListAnswer.Line) {
         self.init(number: line.number ?? line.provisional, kind: line.kind, about: line.about)
     }

@@ -35,9 +35,9 @@ final class ReadingReasons: Sendable {
     private static func matters(of visit: Visit) -> [String] {
         if let matter = visit.matter { return [matter] }
         // A list shows many persons, who have nothing to do with the records before.
-        if [RecordList().path, ProceedingList().path, SampleOfCards.address].contains(visit.path) {
-            return [visit.path]
-        }
+        // The reasons for the list of discrepancies also hold for the decisions to which it leads.
+        let lists = [RecordList().path, ProceedingList().path, FindingList().path, SampleOfCards.address]
+        if lists.contains(visit.path), visit.query["of"] != DiscrepancyList.part { return [visit.path] }
         return [visit.name("number"), records]
     }
 
