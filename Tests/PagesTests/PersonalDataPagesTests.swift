@@ -134,6 +134,18 @@ struct PersonalDataPagesTests {
         #expect(found.html.contains(cut), "not all cards were compared")
     }
 
+    @Test(arguments: [
+        ("matter-12-blocked", "Дело № 12"), ("recall-12-unblocked", "Дело № 12"), ("2026-00000131", "2026/00000131"),
+        ("ending-2026-00000131", "2026/00000131"), ("asked-2026-12-18-7", "Сообщение № 7"), ("look-9", "Сообщение № 9"),
+    ])
+    func theOutboxShowsNumbersInPlaceOfIDs(id: String, shown: String) async throws {
+        let message = OutboxAnswer.Message(
+            id: id, kind: "blocked", day: "2026-12-18", until: "2026-12-21", state: "due")
+        let node = PreparedNode([.listOutbox: OutboxAnswer(messages: [message]).json])
+        let session = NationSession(node: node, language: .ru, role: .dpo, login: "numbers")
+        #expect(try await session.open("outbox").html.contains(">\(shown)</span>"))
+    }
+
     @Test(arguments: Language.allCases)
     func noticesArePrintedOnceAndConfirmedWithTheirProof(language: Language) async throws {
         var message = OutboxAnswer.Message(

@@ -41,8 +41,8 @@ enum CardDecision {
     }
 
     private static let title = Labels(
-        en: "Cards of a misused identity", kk: "Бөтен деректермен толтырылған карточкалар",
-        ru: "Карточки с чужими данными")
+        en: "If somebody has misused this identity", kk: "Егер бұл адамның деректерін басқа біреу пайдаланса",
+        ru: "Если данными этого лица воспользовался другой человек")
     private static let example = Labels(
         en: "confirmed numbers, such as 2026/00000123", kk: "расталған нөмірлер, мысалы 2026/00000123",
         ru: "подтверждённые номера, например 2026/00000123")

@@ -89,9 +89,17 @@ struct OutboxPage: Page {
         let state = visit(states[message.reason ?? message.state] ?? Self.withheld)
         let late = message.isLate ? ", " + visit(Self.late) : ""
         return """
-            <tr><th scope="row">\(name)<br><span class="hint">\(message.id)</span></th>\
+            <tr><th scope="row">\(name)<br><span class="hint">\(number(in: message.id, visit))</span></th>\
             <td>\(visit.day(message.day))</td><td>\(visit.day(message.until))</td><td>\(state)\(late)</td></tr>
             """
+    }
+
+    /// Returns the number of the matter, record or message in an id such as `matter-12-blocked` or `2026-00000131`.
+    private static func number(in id: String, _ visit: Visit) -> String {
+        let numbers = id.split(separator: "-").filter { UInt64($0) != nil }
+        if numbers.count == 2 { return numbers.joined(separator: "/") }
+        let isOfMatter = id.hasPrefix("matter-") || id.hasPrefix("recall-")
+        return numbers.last.map { "\(visit(isOfMatter ? PersonalWords.matter : message)) № \($0)" } ?? id
     }
 
     /// Returns the name of a proceeding, of an act on personal data, or of a look.

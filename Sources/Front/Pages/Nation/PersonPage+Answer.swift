@@ -64,8 +64,8 @@ extension PersonPage {
     }
 
     private static let hasPerhaps = Labels(
-        en: "perhaps the same as another person", kk: "бәлкім, басқа адаммен бір адам",
-        ru: "возможно, одно лицо с другим")
+        en: "perhaps the same as another person", kk: "басқа деректермен де есепте тұруы мүмкін",
+        ru: "возможно, учтён и под другими данными")
     private static let nobody = Labels(
         en: "No person or organisation was found", kk: "Адам да, ұйым да табылмады", ru: "Никто не найден")
     private static let choose = Labels(

@@ -146,7 +146,7 @@ struct PublicList {
 extension PublicList {
     static let title = Labels(
         en: "Persons convicted of offences against the sexual inviolability of minors",
-        kk: "Кәмелетке толмағандарға жыныстық тиіспеушілікке қарсы құқық бұзушылықтар үшін сотталған адамдар",
+        kk: "Кәмелетке толмағандардың жыныстық тиіспеушілігіне қарсы құқық бұзушылықтар үшін сотталған адамдар",
         ru: "Лица, осуждённые за правонарушения против половой неприкосновенности несовершеннолетних")
     static let law = Labels(
         en: "Published under Article 6, subparagraph 12-2), of Law No. 510 of the Republic of Kazakhstan.",

@@ -196,9 +196,9 @@ extension ImportReport {
         en: "Every row of the file is registered.", kk: "Файлдың барлық жолы тіркелді.",
         ru: "Все строки файла зарегистрированы.")
     private static let someRefused = Labels(
-        en: "The good rows are registered. The others wait here until tomorrow for your correction.",
-        kk: "Дұрыс жолдар тіркелді. Қалғандары ертеңге дейін осында түзетуді күтеді.",
-        ru: "Верные строки зарегистрированы. Остальные до завтра ждут здесь исправления.")
+        en: "These rows are not registered. They wait here until tomorrow for your correction.",
+        kk: "Бұл жолдар тіркелмеді. Олар ертеңге дейін осында түзетуді күтеді.",
+        ru: "Эти строки не зарегистрированы. Они до завтра ждут здесь исправления.")
     private static let allSound = Labels(
         en: "All rows are correct. Nothing is registered yet.", kk: "Барлық жол дұрыс. Әзірге ештеңе тіркелген жоқ.",
         ru: "Все строки верны. Пока ничего не зарегистрировано.")

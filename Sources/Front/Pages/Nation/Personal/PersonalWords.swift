@@ -96,8 +96,8 @@ enum PersonalWords {
 
     private static let states: [String: Labels] = [
         "destroyed": Labels(en: "destroyed", kk: "жойылған", ru: "уничтожены"),
-        "blocked": Labels(en: "blocked", kk: "бұғатталған", ru: "заблокированы"),
-        "unblocked": Labels(en: "shown again", kk: "бұғаттан шығарылған", ru: "разблокированы"),
+        "blocked": Labels(en: "blocked", kk: "деректер бұғатталған", ru: "данные заблокированы"),
+        "unblocked": Labels(en: "shown again", kk: "деректер бұғаттан шығарылған", ru: "данные разблокированы"),
         "held": Labels(en: "destruction barred", kk: "жоюға тыйым салынған", ru: "уничтожение запрещено"),
         "released": Labels(en: "bar lifted", kk: "жоюға тыйым алынған", ru: "запрет снят"),
     ]
@@ -161,11 +161,13 @@ enum PersonalWords {
 
     private static let decideUntil = Labels(en: "decide until", kk: "шешім қабылдау мерзімі:", ru: "решить до")
     private static let everywhere = Labels(
-        en: "destroyed on all nodes", kk: "барлық торапта жойылды", ru: "уничтожены на всех узлах")
+        en: "destroyed on all nodes", kk: "деректер барлық торапта жойылды", ru: "данные уничтожены на всех узлах")
     private static let atCentre = Labels(
-        en: "destroyed at the centre, not yet in all territories", kk: "орталықта жойылды, кейбір аумақта әлі жоқ",
-        ru: "уничтожены в центре, ещё не во всех территориях")
-    private static let beingDestroyed = Labels(en: "being destroyed", kk: "жойылып жатыр", ru: "уничтожаются")
+        en: "destroyed at the centre, not yet in all territories",
+        kk: "деректер орталықта жойылды, кейбір аумақта әлі жоқ",
+        ru: "данные уничтожены в центре, ещё не во всех территориях")
+    private static let beingDestroyed = Labels(
+        en: "being destroyed", kk: "деректер жойылып жатыр", ru: "данные уничтожаются")
     private static let newCardsUnknown = Labels(
         en: "New cards of the person are not recognised", kk: "Бұл адамның жаңа карточкалары танылмайды",
         ru: "Новые карточки этого лица не распознаются")
