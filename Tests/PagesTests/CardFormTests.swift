@@ -136,6 +136,14 @@ struct CardFormTests {
         #expect(text.contains("CC-99 (убийство), есть ещё 16.") && !text.contains("esep"))
     }
 
+    @Test func aDayThatDoesNotExistIsNotCalledAWrongType() async throws {
+        let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3))
+        let form = BrowserForm.fields(of: try desk.page("CR-1", typed: try desk.example("CR-1")))
+            .changing("act_from", to: "31.02.2026")
+        let page = try CardDesk.content(try await NewCard().act(desk.newCard("CR-1", form: form.pressing("register"))))
+        #expect(page.text.contains("Мұндай күн жоқ: «31.02.2026».") && !page.text.contains("2026-12-02"))
+    }
+
     @Test func aCardSentTwiceIsTheSameDocument() async throws {
         let desk = try CardDesk(on: .init(year: 2026, month: 3, day: 3))
         let form = BrowserForm.fields(of: try desk.page("CR-1", typed: try desk.example("CR-1")))

@@ -62,8 +62,8 @@ struct CancelRecord: Page {
     private static let reason = Labels(
         en: "Reason for the cancellation", kk: "Күшін жою себебі", ru: "Причина аннулирования")
     private static let meaning = Labels(
-        en: "Reports no longer count the record. It stays readable, with your name and the reason.",
-        kk: "Жазба есептерге енді кірмейді. Оны кейін де оқуға болады: онда атыңыз бен себебі көрсетіледі.",
-        ru: "После этого отчёты не учитывают запись. Прочитать её можно и дальше, с вашим именем и причиной.")
+        en: "Reports will no longer count the record. It stays readable, with your name and the reason.",
+        kk: "Күші жойылған соң жазба есептерге кірмейді. Ол аты-жөніңізбен және себебімен бірге сақталады.",
+        ru: "После аннулирования запись не войдёт в отчёты. Она сохранится с вашим именем и причиной.")
     private static let back = Labels(en: "Back to the record", kk: "Жазбаға оралу", ru: "Назад к записи")
 }

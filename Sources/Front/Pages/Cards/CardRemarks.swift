@@ -12,12 +12,28 @@ package struct CardRemarks {
     package init(_ problems: [DocumentProblemAnswer] = [], kind: CardKind, words: FieldWords) {
         // Without its wrong code, an element looks empty, and so does the list that has it.
         let wrong = problems.filter { $0.code == Self.wrongCode }.map(\.field)
-        self.problems = problems.filter { problem in
+        self.problems = problems.map { Self.reworded($0, kind, words.visit) }.filter { problem in
             problem.code == Self.wrongCode
                 || !wrong.contains { $0 == problem.field || $0.hasPrefix(problem.field + ".") }
         }
         self.kind = kind
         self.words = words
+    }
+
+    /// Returns the problem of an unreadable date in an officer's words. The rule speaks of types, and its example
+    /// reads like the date to write. A message that gives a reason after the quoted value stays.
+    private static func reworded(
+        _ problem: DocumentProblemAnswer, _ kind: CardKind, _ visit: Visit
+    ) -> DocumentProblemAnswer {
+        guard problem.code == wrongType, problem.message.hasSuffix("»"),
+            let quote = problem.message.firstIndex(of: "«"),
+            let type = (kind.field(path: problem.field) ?? kind.member(path: problem.field)?.1)?.type,
+            type == .day || type == .time
+        else { return problem }
+        var problem = problem
+        problem.message = visit(type == .day ? noSuchDay : noSuchTime) + ": " + problem.message[quote...]
+        problem.remedy = visit(type == .day ? writeDay : writeTime)
+        return problem
     }
 
     /// Returns the problems of a field. A problem of a set's member belongs to the set.
@@ -55,6 +71,7 @@ package struct CardRemarks {
 
     /// Rule about a code that its list does not have.
     private static let wrongCode = "V010"
+    private static let wrongType = "D002"
 
     /// Returns the remedy. A rule asks senders to write a word for "not known"; a page has a box for that.
     private func remedy(of problem: DocumentProblemAnswer) -> String {
@@ -91,6 +108,15 @@ package struct CardRemarks {
         return text.capitalizedFirst + (last == "." || last == "?" || last == "!" ? "" : ".")
     }
 
+    private static let noSuchDay = Labels(en: "there is no such date", kk: "мұндай күн жоқ", ru: "такой даты нет")
+    private static let noSuchTime = Labels(
+        en: "the date or the time is wrong", kk: "күні не уақыты қате", ru: "неверная дата или время")
+    private static let writeDay = Labels(
+        en: "write day, month and year, such as 25.03.2026", kk: "күнін, айын және жылын жазыңыз, мысалы 25.03.2026",
+        ru: "напишите день, месяц и год, например 25.03.2026")
+    private static let writeTime = Labels(
+        en: "write date and time, such as 25.03.2026 18:40", kk: "күні мен уақытын жазыңыз, мысалы 25.03.2026 18:40",
+        ru: "напишите дату и время, например 25.03.2026 18:40")
     private static let fillIn = Labels(en: "fill it in", kk: "толтырыңыз", ru: "заполните")
     private static let fillInOrTick = Labels(
         en: "fill it in, or tick «not known»", kk: "толтырыңыз немесе «белгісіз» дегенді белгілеңіз",

@@ -158,7 +158,7 @@ struct CorrectRecord: Page {
             title: CardLayout.documentTitle, fields: layout.document.filter { !$0.isOfAct })
         let parts = layout.parts + [document]
         let sections = parts.enumerated().map { place, part in form.section(place + 1, part) }
-        let over: HTML = "<p class=\"over\">\(visit.name("number"))</p>"
+        let over: HTML = "<p class=\"over\">\(ClerkWords(visit).kind(draft.kind.code)) · \(visit.name("number"))</p>"
         let head: HTML = "<div class=\"head wide\">\(over)<h1>\(visit(Self.title))</h1></div>"
         let notice = refused.map { Refusal($0, visit).notice(form.remarks) } ?? .empty
         let kind: HTML = "<input type=\"hidden\" name=\"\(Self.kindName)\" value=\"\(draft.kind.code)\">"

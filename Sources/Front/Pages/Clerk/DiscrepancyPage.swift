@@ -121,7 +121,7 @@ struct DiscrepancyForm {
         let words = ClerkWords(visit)
         let title = FieldWords(edition: draft.edition, visit: visit).name(field)
         let below: HTML = "<p>\(visit(Self.meaning))</p>"
-        let head = words.head(title, over: one.kind + " · " + one.provisional, below: below)
+        let head = words.head(title, over: words.kind(one.kind) + " · " + one.provisional, below: below)
         let notice = refusal.map { Refusal($0, visit).notice() } ?? .empty
         let reason = ReasonField(draft.kind).row(draft)
         let send: HTML = "<button class=\"button first\">\(visit(CommonWords.decide))</button>"

@@ -109,7 +109,8 @@ struct CollectionOfPeriod: Page {
         let refused: HTML = "<p class=\"remark bad\" role=\"alert\">\(sentences)</p>"
         let controls = Self.controls(visit, isOpen: isOpen)
         let form = visit.form(to: Self.path(key, period), "<div class=\"panel\">\(table)</div>\(controls)")
-        let title = CollectionList.name(of: key, in: period, visit)
+        let late = copies.contains(where: \.isLate) ? visit(Self.late).capitalizedFirst + ": " : ""
+        let title = late + CollectionList.name(of: key, in: period, visit)
         let head: HTML = "<div class=\"head\"><p class=\"over\">\(visit.period(period))</p><h1>\(title)</h1></div>"
         let content: HTML = mayChange ? form : "<div class=\"panel\">\(table)</div>"
         return .page(

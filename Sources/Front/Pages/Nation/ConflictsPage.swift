@@ -111,7 +111,7 @@ struct ConflictsPage: LookPage {
         en: "Only records like this one", kk: "Тек осы жазбаға ұқсастары", ru: "Только записи, похожие на эту")
     private static let who = Labels(en: "Who", kk: "Кім", ru: "Кто")
     private static let why = Labels(en: "Why", kk: "Себебі", ru: "Причина")
-    private static let since = Labels(en: "Since", kk: "Анықталған күні", ru: "Выявлено")
+    private static let since = Labels(en: "Since", kk: "Қай күннен бері", ru: "С какого дня")
     private static let likeness = Labels(
         en: "Similar records of missing or unnamed persons",
         kk: "Хабарсыз кеткен не аты белгісіз адамдардың ұқсас жазбалары",
