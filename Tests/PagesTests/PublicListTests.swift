@@ -53,6 +53,8 @@ struct PublicListTests {
             #expect(page.contains("noindex") && page.contains("Ахметов &lt;Ержан&gt;"))
             #expect(page.contains("href=\"persons.csv\"") && page.contains("href=\"persons.json\""))
         }
+        #expect(files["en/persons.html"]?.contains("CSV for programs") == true)
+        #expect(files["en/persons.xlsx"]?.contains("Persons convicted of offences") == true, "a print has the title")
     }
 
     @Test func anOfficerSeesTheListAndItsFiles() async throws {

@@ -8,6 +8,15 @@ struct PublicList {
     enum File: String, CaseIterable {
         case xlsx, csv, json
 
+        /// Name of the link. Excel with Kazakh settings would show this CSV in one column.
+        var name: Labels {
+            switch self {
+            case .xlsx: FormSheet.workbookName
+            case .csv: FigureFile.csv.name
+            case .json: FigureFile.json.name
+            }
+        }
+
         var type: String {
             switch self {
             case .xlsx: PageReply.workbookType
@@ -72,7 +81,8 @@ struct PublicList {
             let year = person?.birthYear.map { String($0) } ?? ""
             book.add(([entry.number, person?.name ?? Self.withdrawn(entry)[language], year] + facts).map { .text($0) })
         }
-        return book.bytes(sheet: PublicListPage.name[language])
+        let sheet = OpenWorkbook.sheet(book, named: PublicListPage.name, title: Self.title[language], in: language)
+        return WorkbookWriter.bytes(of: [sheet])
     }
 
     private var csv: String {
@@ -94,8 +104,7 @@ struct PublicList {
     /// - Parameter address: address of the files without their endings.
     func html(_ visit: Visit, files address: String) -> HTML {
         let links: [HTML] = File.allCases.map { file in
-            let name = file == .xlsx ? visit(FormSheet.workbookName) : file.rawValue.uppercased()
-            return "<li><a href=\"\(address)\(file.rawValue)\">\(name)</a></li>"
+            "<li><a href=\"\(address)\(file.rawValue)\">\(visit(file.name))</a></li>"
         }
         let none: HTML = "<p class=\"panel\">\(visit(Self.nobody))</p>"
         return """
