@@ -1,3 +1,4 @@
+import Storage
 import TestSupport
 import Testing
 
@@ -38,6 +39,10 @@ extension ProcessTests {
             #expect(try level(centre) == 4 && level(seat) == 4)
             centre.stop()
             #expect(try centre.done(["node", "downgrade", "--to-level", "4"]).output.contains("level 4 can open"))
+            // Release 4 refuses a higher version. The downgrade must undo each later step, or the next start fails.
+            let store = try Connection(path: centre.directory + "/store.sqlite")
+            #expect(try store.texts("PRAGMA user_version") == ["31"])
+            try store.close()
             try centre.start()
             try registers(cluster, seat, seed: 2)
 
