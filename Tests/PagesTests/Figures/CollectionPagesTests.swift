@@ -56,6 +56,8 @@ struct CollectionPagesTests {
         #expect(list.text.contains("/\(language.rawValue)/collections/CRIME/2026-Q3\""))
         let head = Labels(en: "Collection", kk: "Жинақ", ru: "Сборник")[language]
         #expect(list.text.contains("<th scope=\"col\">\(head)</th>"))
+        let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")[language]
+        #expect(list.text.contains(">\(late)</span>") && page.text.contains("<h1>\(late.capitalizedFirst): "))
         let recipients = desk.figures.edition.collections.recipients
         for code in ["AP", "SC", "MOJ", "NAB"] {
             let name = try #require(recipients.first { $0.code == code }).labels[language]

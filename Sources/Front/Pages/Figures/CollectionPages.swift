@@ -18,7 +18,8 @@ struct CollectionList: Page {
             let counts: [HTML] = CollectionsAnswer.State.allCases.map { state in
                 "<td>\(group.value.count { $0.state == state.rawValue })</td>"
             }
-            let day = visit.day(group.key[0])
+            let late: HTML = "<span class=\"remark bad block\">\(visit(CollectionOfPeriod.late))</span>"
+            let day: HTML = "\(visit.day(group.key[0]))\(late, if: group.value.contains(where: \.isLate))"
             return "<tr><th scope=\"row\">\(link)</th><td>\(visit.period(period))</td><td>\(day)</td>\(counts)</tr>"
         }
         let columns = [Self.collection, FormTexts.period, Self.due] + CollectionsAnswer.State.allCases.map(\.labels)
@@ -166,7 +167,7 @@ struct CollectionOfPeriod: Page {
     private static let recipient = Labels(en: "Recipient", kk: "Алушы", ru: "Получатель")
     private static let copies = Labels(en: "Copies", kk: "Дана саны", ru: "Экземпляров")
     private static let receipt = Labels(en: "Receipt", kk: "Алынғаны туралы белгі", ru: "Отметка о получении")
-    private static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
+    fileprivate static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
     private static let make = Labels(
         en: "Make the file (.xlsx)", kk: "Файлды жасау (.xlsx)", ru: "Составить файл (.xlsx)")
     private static let meaning = Labels(
