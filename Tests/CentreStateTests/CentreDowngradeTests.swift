@@ -8,18 +8,18 @@ import Wire
 
 /// The centre's store goes back to an older program while the group works at that program's level.
 @Suite struct CentreDowngradeTests {
-    private func check(_ fixture: CentreFixture) throws {
+    private func goBack(_ fixture: CentreFixture) throws {
         try fixture.reopen {
-            try CentreDowngrade.check(
-                path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, for: .fourth)
+            try CentreDowngrade.run(
+                path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, to: .fourth)
         }
     }
 
     @Test func onlyAGroupAtTheOlderLevelCanGoBack() throws {
         let fixture = try CentreFixture(at: .fourth)
-        try check(fixture)
+        try goBack(fixture)
         try fixture.raise()
-        #expect(throws: StorageError.heldBack(at: 4, group: 5)) { try check(fixture) }
+        #expect(throws: StorageError.heldBack(at: 4, group: 5)) { try goBack(fixture) }
     }
 
     /// Commits to the store are not synced, because the log can repeat them. After a power loss, the store can lack the
@@ -32,9 +32,9 @@ import Wire
         let proposal = Proposal(leaderMilliseconds: 1, payload: .own([EntryCodec.encode(raise)]))
         try raft.write([.proposal(proposal.encoded()), .nothing])
         let (path, owner) = (scratch.file("store.sqlite"), RaftLogFixture.owner)
-        try CentreDowngrade.check(path: path, log: scratch.file("empty"), owner: owner, for: .fourth)
+        try CentreDowngrade.run(path: path, log: scratch.file("empty"), owner: owner, to: .fourth)
         #expect(throws: StorageError.heldBack(at: 4, group: 5)) {
-            try CentreDowngrade.check(path: path, log: raft.path, owner: owner, for: .fourth)
+            try CentreDowngrade.run(path: path, log: raft.path, owner: owner, to: .fourth)
         }
     }
 }

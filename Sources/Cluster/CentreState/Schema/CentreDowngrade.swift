@@ -3,20 +3,25 @@ import Records
 package import Storage
 package import Wire
 
-/// Return of a centre's store to a program of an earlier level. Levels 4 and 5 have the same schema.
+/// Return of a centre's store to a program of an earlier level.
 package enum CentreDowngrade {
-    /// Throws if the group works above the level.
+    /// Leaves the store as a program of the level expects it. Throws without a change if the group works above it.
     ///
     /// - Parameter log: folder of the Raft log.
-    package static func check(path: String, log: String, owner: FileOwner, for level: Level) throws(StorageError) {
+    package static func run(path: String, log: String, owner: FileOwner, to level: Level) throws(StorageError) {
         let file = try DatabaseFile(
             path: path, schema: CentreSchema.schema, owner: owner, promise: .durable, pageSize: CentreSchema.pageBytes
         ) { connection in
             _ = try CentreStore.level(connection, highest: level)
             try checkLog(log, owner, connection, level)
         }
+        if level < .fifth { try file.turn { try $0.execute(undoingFifthLevel) } }
         try file.closeWhole()
     }
+
+    /// Undoes the steps of `CentreSchema` that release 4 does not know: it refuses a version above 31. Their tables are
+    /// empty below level 5, and this program repeats the steps at its next start.
+    private static let undoingFifthLevel = "DROP TABLE document_name; PRAGMA user_version=31"
 
     /// Throws if the Raft log raises the level. After a power loss the store can lack entries that the log holds. An
     /// older program would skip those that it cannot read.

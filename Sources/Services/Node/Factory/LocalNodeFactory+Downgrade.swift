@@ -24,8 +24,7 @@ extension LocalNodeFactory {
         if files.configuration.role == .centre {
             try CentreDirectoryTrust(directory: directory, configuration: files.configuration).check()
             do throws(StorageError) {
-                try CentreDowngrade.check(path: directory.store, log: directory.raftLog, owner: files.owner, for: level)
-                if level < .fifth { try Self.undoFifthLevel(inStore: directory.store) }
+                try CentreDowngrade.run(path: directory.store, log: directory.raftLog, owner: files.owner, to: level)
             } catch .heldBack(_, let group) {
                 throw NodeError(
                     .refused,
@@ -44,14 +43,6 @@ extension LocalNodeFactory {
         }
         files.lock.closeInOrder()
         return NodeIdentity(files.configuration, directory)
-    }
-
-    /// Undoes the schema step that release 4 does not know: its program refuses a version above 31. The table is empty
-    /// below level 5, and this program repeats the step at its next start.
-    private static func undoFifthLevel(inStore path: String) throws(StorageError) {
-        let store = try Connection(path: path)
-        try store.execute("PRAGMA synchronous=FULL; BEGIN; DROP TABLE document_name; PRAGMA user_version=31; COMMIT")
-        try store.close()
     }
 
     private static func files(_ options: OpenOptions) throws(NodeError) -> OpenedFiles {
