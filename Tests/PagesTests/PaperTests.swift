@@ -35,6 +35,13 @@ struct PaperTests {
         #expect(paper.html.text.contains("<table class=\"facts counts\">"))
     }
 
+    @Test func aLongNameInAPublicWorkbookGetsRoomForItsLines() {
+        var book = WorkbookWriter()
+        for text in ["Offence", "theft", String(repeating: "long name ", count: 20)] { book.add([.text(text)]) }
+        let rows = OpenWorkbook.sheet(book, named: OpenWorkbook.name, title: "Offences", in: .en).rows
+        #expect(rows[1].height == nil && rows[2].cells[0].format.wraps && rows[2].height ?? 0 >= 48)
+    }
+
     @Test func eachLanguageOfANoticeHasItsOwnHeadAndSignature() {
         let papers = Paper.all(in: letter(.kk) + "\n" + letter(.ru), language: .kk)
         #expect(papers.map(\.language) == [.kk, .ru] && papers.map(\.signer.count) == [3, 3])

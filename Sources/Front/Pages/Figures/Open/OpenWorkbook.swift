@@ -53,7 +53,14 @@ enum OpenWorkbook {
         sheet.footnote = title.count > 90 ? title.prefix(89) + "…" : title
         sheet.pageNumber = Paper.pageNumber[language]
         for row in sheet.rows.indices {
-            for place in sheet.rows[row].cells.indices { sheet.rows[row].cells[place].format.wraps = true }
+            for (place, cell) in sheet.rows[row].cells.enumerated() {
+                let (text, width) = (cell.value.text, sheet.columns[place].width)
+                guard text.count > width - 2 else { continue }
+                // LibreOffice would print the lines of a row without a height over its neighbours.
+                let height = PaperPages.height(of: text, width: width, size: cell.format.size)
+                sheet.rows[row].height = max(height, sheet.rows[row].height ?? 0)
+                sheet.rows[row].cells[place].format.wraps = true
+            }
         }
         return sheet
     }
