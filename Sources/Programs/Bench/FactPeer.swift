@@ -6,8 +6,6 @@ import Terminal
 /// Another store that counts forms by SQL, from the same facts.
 struct FactPeer {
     let name: String
-    /// Times that it counts each form at most.
-    private let mostRounds: Int
     /// Returns the statements that fill a table from a file with tabs, and that prepare searches by these columns.
     private let loading: (_ table: String, _ file: String, _ keys: [String]) -> [String]
     /// Runs the statements in a file. Returns a line for each row, with `|` between the values.
@@ -19,7 +17,7 @@ struct FactPeer {
         guard PeerProgram.find("duckdb") != nil else { return nil }
         let database = stage.path("facts.duckdb")
         return FactPeer(
-            name: "DuckDB", mostRounds: .max,
+            name: "DuckDB",
             loading: { table, file, _ in ["COPY \(table) FROM '\(file)' (DELIMITER '\t', AUTO_DETECT false, QUOTE '');"]
             },
             run: {
@@ -33,9 +31,8 @@ struct FactPeer {
         guard ["initdb", "postgres", "psql"].allSatisfy({ PeerProgram.find($0) != nil }) else { return nil }
         // Memory as for reports. Compiling short queries takes longer than it saves.
         let server = try await PostgresPeer(on: stage, settings: ["shared_buffers=1GB", "work_mem=256MB", "jit=off"])
-        // Five million cards take it minutes for one round, and the arriving cards would run out.
         return FactPeer(
-            name: "PostgreSQL", mostRounds: 1,
+            name: "PostgreSQL",
             loading: { table, file, keys in
                 ["\\copy \(table) FROM '\(file)' (NULL '')"]
                     + (["day"] + keys).map { "CREATE INDEX ON \(table)(\($0));" }
@@ -55,7 +52,6 @@ struct FactPeer {
     func count(
         _ form: FormCounting, by queries: [String], rounds: Int
     ) throws -> (milliseconds: [Double], figures: [Reports.Figure]) {
-        let rounds = min(rounds, mostRounds)
         let clock = "SELECT 'clock', extract(epoch FROM now());"
         let all = try rows(of: [clock] + (0..<rounds).flatMap { _ in queries + [clock] })
         let moments = all.filter { $0[0] == "clock" }.compactMap { Double($0[1]) }

@@ -15,7 +15,7 @@ struct FormsBench {
     private static let rounds = 3
     /// Most cards that are really registered. The other facts are copies of theirs.
     private static let realCards = 25_000
-    private static let arriving = (cards: 40_000, pause: Duration.milliseconds(50))
+    private static let arriving = (cards: 20_000, pause: Duration.milliseconds(50))
     private static let usualForm = "1-M"
     private static let monthsOfTrend = 120
 
