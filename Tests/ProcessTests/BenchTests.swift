@@ -59,6 +59,17 @@ extension ProcessTests {
             #expect(figures.first?["limit"].text == "an empty centre" && figures.first?["ratios"].list.count == 3)
         }
 
+        @Test(
+            .enabled(if: LongRun.isWanted, LongRun.reason),
+            arguments: [
+                "registration", "single", "catchup", "person", "accounts", "offline", "rebuild", "derive", "merge",
+                "many", "destroy", "starts",
+            ])
+        func eachOtherCaseRunsToItsEnd(name: String) throws {
+            let run = try Program.run(["bench", name, "--count", "200"], seconds: 600)
+            #expect([0, 2].contains(run.status), "\(run)")
+        }
+
         @Test func aLaterRunContinuesAfterTheLastWholeYear() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")

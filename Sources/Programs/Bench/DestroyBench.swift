@@ -1,6 +1,7 @@
 import Client
 import Contract
 import Foundation
+import Generator
 import Law
 import LegalServices
 import NodeBase
@@ -62,12 +63,15 @@ struct DestroyBench {
 
     // MARK: Documents
 
-    /// Returns the first card kind that describes one person and nobody else.
+    /// Returns the first card kind that the generator can write, and that describes one person and nobody else.
     private static func kind() throws -> String {
+        let written = try Stories.embedded().kinds
         let found = try Catalogue.embedded().newest.kinds.filter { kind in
             kind.fields.count { $0.role == .iin } == 1 && !kind.fields.contains { $0.role == .bin }
         }
-        guard let first = found.map(\.code).min() else { throw Failure("No card kind describes one person.") }
+        guard let first = found.map(\.code).filter(written.contains).min() else {
+            throw Failure("No card kind describes one person.")
+        }
         return first
     }
 
