@@ -35,6 +35,7 @@ extension ProcessTests {
             let answer = try desk.answer(number)
             #expect(answer.output.contains(own) && answer.output.contains("Art. 16-3"), "\(answer)")
             #expect(answer.output.contains("wanted"), "\(answer)")
+            #expect(answer.output.contains("Person in the question: IIN 850707100017\nAccount 3, "), "\(answer)")
             #expect(answer.output.contains("hiding from inquiry or investigation"), "\(answer)")
             let proof = try Self.journal(cluster, "exchange.answered").first?["purpose"].text
             #expect(proof?.contains("[sha256:") == true, "the journal proves the text of the answer")
@@ -196,6 +197,7 @@ extension ProcessTests {
             try untilTrue("the question is answered") { try desk.answer(late).status == 0 }
             let blocked = try desk.answer(late).output
             #expect(blocked.contains("blocked by act 12-p and") && !blocked.contains("suspect"), "\(blocked)")
+            #expect(!blocked.contains(number) && !blocked.contains("Әбдірахманов"), "\(blocked)")
             _ = try desk.open("WN-1")
             try untilTrue("the block does not hide a search") { try desk.answer(suspect).output.contains("WANTED") }
 

@@ -14,6 +14,19 @@ struct AskedPerson: Hashable {
     var caseBody: String?
     /// False if the asker can ask about persons of no case of their own.
     var needsCase = true
+    /// True if an act hides the description in the question.
+    var isBlocked = false
+
+    /// Returns the line with which an answer begins, so that its paper cannot be filed under somebody else. It repeats
+    /// the question, and so releases nothing. Empty under a block.
+    func heading(in language: Language) -> [String] {
+        guard !isBlocked else { return [] }
+        let name = party.name.map {
+            [$0.surname, $0.name, $0.patronymic].filter { !$0.isEmpty }.joined(separator: " ")
+        }
+        let facts = [name, party.birthDay?.words, party.iin.map { Self.iin[language] + " " + $0 }]
+        return [Self.about[language] + ": " + facts.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")]
+    }
 
     /// Returns true if the facts that a search has compared leave no doubt that the question is about this person.
     ///
@@ -42,6 +55,9 @@ struct AskedPerson: Hashable {
     }
 
     private static func key(ofBody name: String) -> String { Names.fold(name) + name.filter(\.isNumber) }
+
+    private static let about = Labels(en: "Person in the question", kk: "Сұрауда аталған адам", ru: "Лицо по запросу")
+    private static let iin = Labels(en: "IIN", kk: "ЖСН", ru: "ИИН")
 }
 
 extension ReadRecord {

@@ -128,7 +128,8 @@ package struct ReleaseGate {
                 of: AskedPerson(
                     party: party, question: opening.kind.code,
                     caseNumber: opening.kind.field(role: .caseNumber).flatMap { opening.values.text($0.number) },
-                    caseBody: opening.caseBody, needsCase: opening.needsCase(on: today)),
+                    caseBody: opening.caseBody, needsCase: opening.needsCase(on: today),
+                    isBlocked: !opening.kind.parties(in: found.opening.values).contains(party)),
                 types: lists.flatMap { opening.values[$0.number].compactMap { $0.value.plainText } })
         }
     }
@@ -145,7 +146,7 @@ package struct ReleaseGate {
         case .accounts(let query, let person, let types):
             var answer = try await accounts(query, of: person, types: types, language, caller)
             let unread = try UnreadNotice.lines(persons.store, in: language)
-            answer.text = (unread + [answer.text]).joined(separator: "\n")
+            answer.text = (person.heading(in: language) + unread + [answer.text]).joined(separator: "\n")
             if !unread.isEmpty, case .object(let members) = answer.content {
                 answer.content = .object(members + [.init("incomplete", .bool(true))])
             }
@@ -224,7 +225,8 @@ package struct ReleaseGate {
         let remarks = WantedWords(law.catalogue, language, on: today)
             .remarks(account.remarks, account.grounds).map { ". " + $0 }
         let beside = (last + remarks).joined()
-        let line = "\(account.type) \(type?.labels[language] ?? ""): \(state)\(beside), \(account.number)"
+        let name = "\(Self.account[language]) \(account.type), \(type?.labels[language] ?? "")"
+        let line = "\(name): \(state)\(beside), \(account.number)"
         let about = try persons.about(account, in: language)
         return about.isEmpty ? line : "\(line). \(about)"
     }
@@ -267,6 +269,7 @@ package struct ReleaseGate {
     }
 
     private static let accountTypes = "account_type"
+    private static let account = Labels(en: "Account", kk: "Есепке алу", ru: "Учёт")
     private static func blocked(by blocks: [RestrictionAnswer]) -> Labels {
         // The blocks of later cards have the act of the first one.
         let acts = Set(blocks.map(\.act)).sorted().joined(separator: ", ")
