@@ -133,8 +133,8 @@ struct DestroyBench {
                 status = try centre.status(of: matter)
             }
             seconds.append((ContinuousClock.now - begun) / .seconds(1))
-            guard status.records.count >= Self.recordsOfOne else {
-                throw Failure("The centre destroyed \(status.records.count) records of a person, not all.")
+            guard status.destroyedRecords >= Self.recordsOfOne else {
+                throw Failure("The centre destroyed \(status.destroyedRecords) records of a person, not all.")
             }
         }
         return Figure(
