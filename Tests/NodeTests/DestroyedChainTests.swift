@@ -42,10 +42,12 @@ struct DestroyedChainTests {
         return Dictionary(records.map { ($0.kind, $0.number ?? "") }) { first, _ in first }
     }
 
-    private func take(_ outcome: String, on claim: String) async throws {
+    /// Returns true if the step is registered.
+    private func take(_ outcome: String, on claim: String) async throws -> Bool {
         let step = StepRequest(fields: .members(["outcome": .string(outcome)]))
-        _ = try await nodes.service.takeStep(
+        let taken = try await nodes.service.takeStep(
             ServiceCall(.takeStep, names: ["number": claim], body: step.bytes, caller: Self.officer))
+        return if case .registered = taken { true } else { false }
     }
 
     /// Blocks and destroys the person's data. Returns when no node has keys or fingerprints.
@@ -74,8 +76,8 @@ struct DestroyedChainTests {
 
         _ = try await data.matters.begin(.hold, Self.request("hold"), Self.officer)
         _ = try await data.matters.go(on: .release, Self.request("release", matter: 1), Self.officer)
-        let matter = try await destroy { try await take("BLOCKED", on: claim) }
-        try await take("DESTROYED", on: claim)
+        let matter = try await destroy { () async throws in #expect(try await take("BLOCKED", on: claim)) }
+        #expect(try await take("DESTROYED", on: claim))
         #expect(try data.answers.status(of: matter).destroyedRecords == 3)
         let search = PersonFindRequest(iin: Self.iin, basis: "post 1", purpose: "check")
         let found = try await nodes.service.ask(ServiceCall(.findPersons, body: search.bytes, caller: Self.officer))
@@ -124,10 +126,10 @@ struct DestroyedChainTests {
         block.records = [fine]
         let matters = nodes.service.personalData.matters
         let matter = try await matters.begin(.block, block, Self.officer).matter
-        await #expect(throws: NodeError.self, "the namesake's claim") { try await take("BLOCKED", on: claims[1]) }
-        try await take("BLOCKED", on: claims[0])
+        #expect(try await !take("BLOCKED", on: claims[1]), "the namesake's claim")
+        #expect(try await take("BLOCKED", on: claims[0]))
         _ = try await matters.go(on: .destroy, Self.request("destroy", matter: matter), Self.officer)
-        try await take("DESTROYED", on: claims[0])
+        #expect(try await take("DESTROYED", on: claims[0]))
         try await nodes.close()
     }
 
