@@ -8,6 +8,8 @@ import Vault
 /// Derives the special accounts from records.
 struct AccountWork: CentreDuty {
     let apply: CentreApply
+    /// Nil while an entry can change records.
+    var opened: OpenedFollowUps?
 
     /// Replaces the account events of a record, and derives every scope again that has or had such an event.
     ///
@@ -147,7 +149,8 @@ struct AccountWork: CentreDuty {
             },
             followUps: { followUp in
                 try FollowUpReading(
-                    reading: apply.reading, preparer: apply.preparer, persons: persons, values: apply.values
+                    reading: apply.reading, preparer: apply.preparer, persons: persons, values: apply.values,
+                    opened: opened
                 ).cards(for: followUp) { subjects[$0] }
             })
     }
@@ -175,7 +178,9 @@ struct AccountWork: CentreDuty {
     ) throws {
         let earlier = try records(
             causedBy: record, anchor: anchor, previous: previous, subjects: subjects, areKeysNew: areKeysNew)
-        for other in earlier.sorted() where other != anchor { try deriveAgain(other) }
+        if earlier.isEmpty { return }
+        let work = AccountWork(apply: apply, opened: OpenedFollowUps())
+        for other in earlier.sorted() where other != anchor { try work.deriveAgain(other) }
     }
 
     /// Returns the records that `deriveCaused` derives.

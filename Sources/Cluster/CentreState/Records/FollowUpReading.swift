@@ -11,6 +11,7 @@ struct FollowUpReading {
     let persons: PersonNumbers
     /// Returns the records that a search term leads to.
     let values: (Token) throws -> [UInt64]
+    var opened: OpenedFollowUps?
 
     /// Returns the accounted cards that may cause the claim. Some no longer name its record, because the index keeps
     /// former values.
@@ -55,6 +56,10 @@ struct FollowUpReading {
 
     /// Returns what a card says, unless it is cancelled, after all that it said before.
     private func versions(_ anchor: Int64) throws -> [FollowUpCard] {
+        try opened?.versions(of: anchor, reading: storedVersions) ?? storedVersions(anchor)
+    }
+
+    private func storedVersions(_ anchor: Int64) throws -> [FollowUpCard] {
         guard let stored = try reading.record(anchor),
             let record = preparer.merge(stored), record.isCounted, record.isOpened
         else { return [] }
@@ -68,6 +73,20 @@ struct FollowUpReading {
             return earlier
         }
         return former + (record.isCancelled ? [] : [card])
+    }
+}
+
+/// Cards that were opened while no record changes. Each card of a person can cause claims of all the others, so without
+/// this memory, one card of a hundred would open ten thousand.
+final class OpenedFollowUps {
+    private static let mostCards = 4_096
+    private var known: [Int64: [FollowUpCard]] = [:]
+
+    func versions(of anchor: Int64, reading read: (Int64) throws -> [FollowUpCard]) throws -> [FollowUpCard] {
+        if let versions = known[anchor] { return versions }
+        let versions = try read(anchor)
+        if known.count < Self.mostCards { known[anchor] = versions }
+        return versions
     }
 }
 
