@@ -75,6 +75,8 @@ class Window:
         service = webdriver.ChromeService(os.environ.get("CHROMEDRIVER", "/usr/bin/chromedriver"), env=environment)
         self.driver = webdriver.Chrome(options, service)
         self.driver.set_page_load_timeout(60)
+        # On a busy machine, axe-core needs more than the usual 30 seconds for the largest table.
+        self.driver.set_script_timeout(300)
         # Texts of the links and buttons that were clicked in the present job; None outside a job.
         self.clicks: list[str] | None = None
         self.resize(1280)
