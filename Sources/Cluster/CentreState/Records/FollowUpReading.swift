@@ -76,8 +76,8 @@ struct FollowUpReading {
     }
 }
 
-/// Cards that were opened while no record changes. Each card of a person can cause claims of all the others, so without
-/// this memory, one card of a hundred would open ten thousand.
+/// Cards that were opened while no record changes. Each card of a person can cause claims of all the others. Without
+/// this memory, a new card about a person with 100 cards would open each of them 100 times.
 final class OpenedFollowUps {
     private static let mostCards = 4_096
     private var known: [Int64: [FollowUpCard]] = [:]
