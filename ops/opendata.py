@@ -94,7 +94,9 @@ def in_workbook(page: pathlib.Path) -> list[float | None]:
         f"csv:{FILTER}:44,34,76,1,,0,false,false,false", "--outdir", str(folder), f"{page}.xlsx"]
     subprocess.run(command, check=True, timeout=300, stdout=subprocess.DEVNULL)
     with open(folder / f"{page.name}.csv", encoding="utf-8", newline="") as file:
-        return [float(row[6]) if row[6] else None for row in list(csv.reader(file))[1:]]
+        # The lines of the letterhead fill only the first column.
+        table = [row for row in csv.reader(file) if any(row[1:])]
+    return [float(row[6]) if row[6] else None for row in table[1:]]
 
 
 def main():

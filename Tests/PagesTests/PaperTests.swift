@@ -35,11 +35,12 @@ struct PaperTests {
         #expect(paper.html.text.contains("<table class=\"facts counts\">"))
     }
 
-    @Test func aLongNameInAPublicWorkbookGetsRoomForItsLines() {
-        var book = WorkbookWriter()
-        for text in ["Offence", "theft", String(repeating: "long name ", count: 20)] { book.add([.text(text)]) }
-        let rows = OpenWorkbook.sheet(book, named: OpenWorkbook.name, title: "Offences", in: .en).rows
-        #expect(rows[1].height == nil && rows[2].cells[0].format.wraps && rows[2].height ?? 0 >= 48)
+    @Test func aLongSheetHasNoMorePageBreaksThanExcelAllows() {
+        var (sheet, row) = (WrittenSheet(name: "long"), WrittenSheet.Row([.init(.text("a"))]))
+        row.beginsPage = true
+        (sheet.columns, sheet.rows) = ([.init(width: 9)], Array(repeating: row, count: 1_100))
+        let file = String(decoding: WorkbookWriter.bytes(of: [sheet]), as: UTF8.self)
+        #expect(file.contains("<brk id=\"1000\"") && !file.contains("<brk id=\"1001\""))
     }
 
     @Test func eachLanguageOfANoticeHasItsOwnHeadAndSignature() {

@@ -172,7 +172,8 @@ struct WorkbookParts {
         // A foot has at most 255 characters. `&` begins a command in it, and a digit would continue the font's size.
         let note = String(sheet.footnote.prefix(90)).replacing("&", with: "&&")
         let number = sheet.pageNumber.replacing("{page}", with: "&P").replacing("{pages}", with: "&N")
-        let breaks = sheet.rows.indices.filter { $0 > 0 && sheet.rows[$0].beginsPage }.map {
+        // Excel allows about a thousand such breaks in a sheet. It finds the ends of further pages itself.
+        let breaks = sheet.rows.indices.filter { $0 > 0 && sheet.rows[$0].beginsPage }.prefix(1_000).map {
             "<brk id=\"\($0)\" max=\"16383\" man=\"1\"/>"
         }
         return """

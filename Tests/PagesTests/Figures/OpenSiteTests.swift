@@ -124,6 +124,16 @@ struct OpenSiteTests {
         #expect(!pages[1].contains("against a year before"))
     }
 
+    @Test func eachPublicWorkbookHasTheLetterheadInItsLanguage() async throws {
+        var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200])
+        node.due = node.withDue("1-M", "2025").due
+        let books = try await node.site().files.filter { $0.path.hasSuffix(".xlsx") }
+        for (folder, country) in [("kk/", "Қазақстан Республикасы"), ("ru/", "Республика Казахстан")] {
+            let texts = books.filter { $0.path.hasPrefix(folder) }.map { String(decoding: $0.bytes, as: UTF8.self) }
+            #expect(texts.count > 1 && texts.allSatisfy { $0.contains(">\(country)<") }, "\(books.map(\.path))")
+        }
+    }
+
     @Test func eachPlacedPeriodHasAPageAndALink() async throws {
         var node = CountedNode(edition: try OpenFiguresTests.edition.get(), counts: [200])
         let periods = ["2020-06": "2020-06", "2025": "2025", "2026-H1": "2026-S1", "2026-9M": "2026-01-01/P9M"]

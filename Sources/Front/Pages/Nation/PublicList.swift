@@ -1,6 +1,5 @@
 import Contract
 import Law
-import Sheets
 
 /// Public list of persons convicted of offences against minors (Law 510, Art. 6(12-2)), as a page and as files.
 struct PublicList {
@@ -72,17 +71,15 @@ struct PublicList {
     }
 
     private var workbook: [UInt8] {
-        var book = WorkbookWriter()
-        book.add(names.map { .text($0) })
         let columns = columns
-        for entry in entries {
+        let rows = entries.map { entry -> [PaperTable.Cell] in
             let person = entry.person
             let facts = columns.map { column in person?.facts.first { $0.path == column.path }?.value ?? "" }
             let year = person?.birthYear.map { String($0) } ?? ""
-            book.add(([entry.number, person?.name ?? Self.withdrawn(entry)[language], year] + facts).map { .text($0) })
+            return OpenWorkbook.cells([entry.number, person?.name ?? Self.withdrawn(entry)[language], year] + facts)
         }
-        let sheet = OpenWorkbook.sheet(book, named: PublicListPage.name, title: Self.title[language], in: language)
-        return WorkbookWriter.bytes(of: [sheet])
+        let head = Paper(language: language, title: Self.title[language], subtitles: [Self.law[language]])
+        return OpenWorkbook.bytes(head, tab: PublicListPage.name, heads: names, rows: rows)
     }
 
     private var csv: String {

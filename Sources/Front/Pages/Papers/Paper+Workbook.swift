@@ -21,7 +21,7 @@ extension Paper {
 
 /// Layout of one tab. Spreadsheets neither measure joined cells nor keep rows together, so the heights of the rows and
 /// the ends of the pages are computed here.
-struct PaperPages {
+private struct PaperPages {
     private typealias Format = WrittenSheet.Format
 
     private var sheet: WrittenSheet
@@ -68,7 +68,7 @@ struct PaperPages {
     }
 
     /// Returns the height of a text in a cell, in points.
-    static func height(of text: String, width: Int, size: Int) -> Int {
+    private static func height(of text: String, width: Int, size: Int) -> Int {
         let room = max(1, (width - 1) * 10 / size)
         var (lines, used) = (1, 0)
         for word in text.split(separator: " ") {

@@ -1,7 +1,6 @@
 import Contract
 import Law
 import Reports
-import Sheets
 
 /// Public pages that answer "How many of this offence in my region this year?": one for each region, and one for each
 /// article.
@@ -166,21 +165,22 @@ struct OffencePages {
     }
 
     private var workbookBytes: [UInt8] {
-        var book = WorkbookWriter()
+        var rows: [[PaperTable.Cell]] = []
         let columns = columns
         let names = [CommonWords.territory, Words.offence, Words.article].map { visit($0) } + columns.map(\.name)
-        book.add((names + [visit(OpenWorkbook.remark)]).map { .text($0) })
         for territory in [OffenceYears.nation] + sortedTerritories {
             let mark = years.spans.allSatisfy { $0.isComplete(in: territory) } ? "" : visit(FormView.isIncomplete)
             for article in [nil] + years.articles(in: territory).map(Optional.some) {
                 let texts = [
                     name(of: territory), article.map(name(ofArticle:)) ?? visit(Words.all), article.map(number) ?? "",
                 ]
-                let numbers = columns.map { OpenWorkbook.cell($0.value(article, territory)) }
-                book.add(texts.map { .text($0) } + numbers + [.text(mark)])
+                let numbers = columns.map { OpenWorkbook.cell($0.value(article, territory), visit) }
+                rows.append(OpenWorkbook.cells(texts) + numbers + OpenWorkbook.cells([mark]))
             }
         }
-        return OpenWorkbook.bytes(book, notes: [figureName, method], visit)
+        return OpenWorkbook.bytes(
+            Paper(language: visit.language, title: figureName), heads: names + [visit(OpenWorkbook.remark)], rows: rows,
+            notes: [method])
     }
 
     // MARK: Names

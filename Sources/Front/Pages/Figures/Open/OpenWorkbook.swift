@@ -14,11 +14,10 @@ enum OpenWorkbook {
     private static let notes = Labels(en: "Notes", kk: "Түсіндірме", ru: "Пояснения")
 
     static func bytes(_ figures: FormFigures, _ table: OpenTable, _ visit: Visit) -> [UInt8] {
-        var book = WorkbookWriter()
+        var rows: [[PaperTable.Cell]] = []
         let heads = [FormTexts.figure, FormTexts.unit, CommonWords.territory, cut, part, CommonWords.code].map {
             visit($0)
         }
-        book.add((heads + [visit.period(figures.period), visit(remark)]).map { .text($0) })
         let lacking = figures.territoriesLackingData.union(figures.report.missing.isEmpty ? [] : [figures.whole])
         func add(_ figure: ReportRunAnswer.Figure, _ part: [String]) {
             let names = [
@@ -26,55 +25,39 @@ enum OpenWorkbook {
                 FormTexts.territory(figure.territory, visit),
             ]
             let remark = lacking.contains(figure.territory) ? visit(FormView.isIncomplete) : ""
-            book.add((names + part).map { .text($0) } + [cell(Amount(figure.value)), .text(remark)])
+            rows.append(cells(names + part) + [cell(Amount(figure.value), visit)] + cells([remark]))
         }
         for figure in figures.report.figures { add(figure, ["", "", ""]) }
         for part in figures.report.parts {
             add(part.figure, [figures.cut(of: part).map { visit($0.labels) } ?? "", part.codeLabel, part.code])
         }
-        return bytes(book, notes: [table.title, table.method, table.terms.contact, table.terms.licence], visit)
+        return bytes(
+            Paper(language: visit.language, title: table.title),
+            heads: heads + [visit.period(figures.period), visit(remark)], rows: rows,
+            notes: [table.method, table.terms.contact, table.terms.licence])
     }
 
-    /// Returns the file of a table, with a second sheet for what its readers must know. The first note is the title.
-    static func bytes(_ table: WorkbookWriter, notes: [String], _ visit: Visit) -> [UInt8] {
-        var page = WorkbookWriter()
-        for note in notes.prefix(1) + notes.dropFirst().flatMap(lines) { page.add([.text(note)]) }
-        let tabs = [(table, sheets), (page, Self.notes)].map { table, name in
-            sheet(table, named: name, title: notes.first ?? "", in: visit.language)
+    /// Returns the file of a table below the head of a paper. Notes have a second tab, so that the table can be sorted.
+    static func bytes(
+        _ head: Paper, tab: Labels = sheets, heads: [String], rows: [[PaperTable.Cell]], notes: [String] = []
+    ) -> [UInt8] {
+        var paper = head
+        paper.isWide = true
+        let table = PaperTable(columns: heads.map { .init(name: $0) }, rows: rows.map { .init(cells: $0) })
+        paper.blocks = [.table(table)]
+        if !notes.isEmpty {
+            let name = Self.notes[paper.language]
+            paper.annexes = [Paper.Annex(tab: name, blocks: [.heading(name)] + notes.map(Paper.Block.text))]
         }
+        var tabs = paper.sheets(tab: tab[paper.language])
+        tabs[0].frozenRows = tabs[0].repeatedRows.upperBound
         return WorkbookWriter.bytes(of: tabs)
     }
 
-    /// Returns a tab that can be read on paper: long names wrap, and each page has the title and its number.
-    static func sheet(_ table: WorkbookWriter, named name: Labels, title: String, in language: Language) -> WrittenSheet
-    {
-        var sheet = table.sheet(named: name[language])
-        // The writer would cut a foot of over 90 letters without a sign.
-        sheet.footnote = title.count > 90 ? title.prefix(89) + "…" : title
-        sheet.pageNumber = Paper.pageNumber[language]
-        for row in sheet.rows.indices {
-            for (place, cell) in sheet.rows[row].cells.enumerated() {
-                let (text, width) = (cell.value.text, sheet.columns[place].width)
-                guard text.count > width - 2 else { continue }
-                // LibreOffice would print the lines of a row without a height over its neighbours.
-                let height = PaperPages.height(of: text, width: width, size: cell.format.size)
-                sheet.rows[row].height = max(height, sheet.rows[row].height ?? 0)
-                sheet.rows[row].cells[place].format.wraps = true
-            }
-        }
-        return sheet
-    }
+    static func cells(_ texts: [String]) -> [PaperTable.Cell] { texts.map { .init(text: $0) } }
 
-    /// Splits a text into lines that fit the widest column.
-    private static func lines(_ text: String) -> [String] {
-        text.split(separator: " ").reduce(into: []) { lines, word in
-            if let last = lines.last, last.count + word.count < 56 {
-                lines[lines.count - 1] += " " + word
-            } else {
-                lines.append(String(word))
-            }
-        }
+    /// Returns the cell of a figure. An unknown one is empty, as in the other public files.
+    static func cell(_ amount: Amount?, _ visit: Visit) -> PaperTable.Cell {
+        amount == nil ? .init(text: "", isFigure: true) : visit.cell(amount)
     }
-
-    static func cell(_ amount: Amount?) -> WorkbookWriter.Cell { amount.map { .number($0.json.line) } ?? .text("") }
 }
