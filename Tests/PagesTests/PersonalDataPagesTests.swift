@@ -146,6 +146,24 @@ struct PersonalDataPagesTests {
         #expect(try await session.open("outbox").html.contains(">\(shown)</span>"))
     }
 
+    @Test func theOutboxNamesTheAddresseesOfPrintedLettersOnRequest() async throws {
+        func message(_ id: String, _ state: String) -> OutboxAnswer.Message {
+            .init(id: id, kind: "blocked", day: "2026-12-18", until: "2026-12-21", state: state)
+        }
+        var printed = message("look-1", "taken")
+        let list = OutboxAnswer(messages: [printed, message("look-2", "due"), message("look-3", "withheld")])
+        printed.papers = [.init(to: "Ахметов", text: "Хабарлама\nДеректер бұғатталды.")]
+        let node = PreparedNode([.listOutbox: list.json, .changeOutbox: OutboxAnswer(messages: [printed]).json])
+        let session = NationSession(node: node, language: .ru, role: .dpo, login: "addressees")
+        let page = try await session.open("outbox").html
+        let asked = list.messages.map { page.contains("type=\"hidden\" name=\"message\" value=\"\($0.id)\"") }
+        #expect(asked == [true, false, false])
+        let named = try await session.send("outbox", ["verb": "identify", "message": printed.id]).html
+        #expect(named.contains("Кому: Ахметов") && !named.contains("бұғатталды") && !page.contains("Ахметов"))
+        let again = OutboxRequest(verb: "take", messages: [printed.id], basis: "94-V/8-1", purpose: "notices")
+        #expect(node.questions.filter { $0.operation == .changeOutbox }.map(\.body) == [again.json])
+    }
+
     @Test(arguments: Language.allCases)
     func noticesArePrintedOnceAndConfirmedWithTheirProof(language: Language) async throws {
         var message = OutboxAnswer.Message(

@@ -8,14 +8,17 @@ struct OutboxPage: Page {
     let menu: MenuEntry? = MenuEntry(Self.name, place: 108)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        let taken = await letters(visit)
-        return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: taken))
+        let kept = await visit.answers.answer(visit.query["answer"] ?? "", for: visit)
+        let taken = kept.flatMap { try? OutboxAnswer(json: $0.answer) }?.messages
+        let isPrint = visit.query["answer"] != nil && kept?.field("verb") != Self.identify
+        let above = isPrint ? letters(taken, visit) : .empty
+        return .page(title: visit(Self.name), try await page(LookForm(visit: visit), above: above, taken: taken ?? []))
     }
 
     /// Takes, confirms or releases messages. The node gives new messages only once, so the letters are kept for ten
-    /// minutes.
+    /// minutes. The list of the node names no addressee, so the page takes messages again to name theirs.
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        let verb = visit.field("verb")
+        let verb = visit.field("verb") == Self.identify ? Self.take : visit.field("verb")
         let isTaking = verb == Self.take
         let request = OutboxRequest(
             verb: verb, messages: visit.fields("message"), basis: isTaking ? "94-V/8-1" : visit.field("basis"),
@@ -35,22 +38,22 @@ struct OutboxPage: Page {
     }
 
     /// Returns the letters that were just taken.
-    private func letters(_ visit: Visit) async -> HTML {
-        guard let key = visit.query["answer"] else { return .empty }
-        guard let kept = await visit.answers.answer(key, for: visit),
-            let answer = try? OutboxAnswer(json: kept.answer)
-        else { return "<p class=\"refusal\" role=\"status\">\(visit(Self.gone))</p>" }
-        let sheets = answer.messages.flatMap(\.papers).flatMap { Paper.all(in: $0.text, language: .kk) }.flatMap(
-            \.numberedPages)
+    private func letters(_ taken: [OutboxAnswer.Message]?, _ visit: Visit) -> HTML {
+        guard let taken else { return "<p class=\"refusal\" role=\"status\">\(visit(Self.gone))</p>" }
+        let sheets = taken.flatMap(\.papers).flatMap { Paper.all(in: $0.text, language: .kk) }.flatMap(\.numberedPages)
         guard !sheets.isEmpty else { return "<p class=\"remark\" role=\"status\">\(visit(Self.nothingDue))</p>" }
         return "\(sheets)"
     }
 
-    private func page(_ form: LookForm, above: HTML) async throws(ProblemAnswer) -> HTML {
+    private func page(
+        _ form: LookForm, above: HTML, taken: [OutboxAnswer.Message] = []
+    ) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
         let answer: OutboxAnswer = try await visit.node.ask(.listOutbox)
         let mayChange = visit.may(.changeOutbox)
-        let rows = answer.messages.map { Self.row($0, visit, hasBox: mayChange) }
+        let rows = answer.messages.map { message in
+            Self.row(message, papers: taken.first { $0.id == message.id }?.papers ?? [], visit, hasBox: mayChange)
+        }
         let heads = [Self.message, Self.day, Self.until, CommonWords.state]
         let table: HTML = "<div class=\"panel\">\(LookText.table(visit(Self.name), heads, rows, visit))</div>"
         let none: HTML = "<div class=\"panel\"><p>\(visit(Self.none))</p></div>"
@@ -58,10 +61,19 @@ struct OutboxPage: Page {
         let new: HTML = """
             \(LookForm.hidden("verb", Self.take))<button class="button first">\(visit(Self.write))</button>
             """
+        let acts: HTML = visit.form(to: path, new) + addressees(of: answer, visit)
         return """
             \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide answered">\(above)\
-            \(visit.form(to: path, new), if: mayChange)\(list)</div>
+            \(acts, if: mayChange)\(list)</div>
             """
+    }
+
+    /// Returns the button that names the addressees of the printed messages; nothing if none is printed.
+    private func addressees(of list: OutboxAnswer, _ visit: Visit) -> HTML {
+        let printed = list.messages.filter { $0.state == "taken" }.prefix(Limits.outboxMessages)
+        guard !printed.isEmpty else { return .empty }
+        let fields = printed.map { LookForm.hidden("message", $0.id) } + [LookForm.hidden("verb", Self.identify)]
+        return visit.form(to: path, "\(fields)<button class=\"button\">\(visit(Self.showAddressees))</button>")
     }
 
     /// Returns the form for marked messages.
@@ -79,17 +91,20 @@ struct OutboxPage: Page {
         return visit.form(to: path, marked)
     }
 
-    private static func row(_ message: OutboxAnswer.Message, _ visit: Visit, hasBox: Bool) -> HTML {
+    private static func row(
+        _ message: OutboxAnswer.Message, papers: [OutboxAnswer.Paper], _ visit: Visit, hasBox: Bool
+    ) -> HTML {
         let title = visit(title(ofKind: message.kind, visit)).capitalizedFirst
-        let isMarked = visit.fields("message").contains(message.id)
+        let isMarked = visit.field("verb") != identify && visit.fields("message").contains(message.id)
         let box: HTML = """
             <input type="checkbox" name="message" value="\(message.id)"\(" checked", if: isMarked)>
             """
         let name: HTML = hasBox ? "<label>\(box) \(title)</label>" : "\(title)"
         let state = visit(states[message.reason ?? message.state] ?? Self.withheld)
+        let to: [HTML] = papers.map { "<div>\(visit(OfficialPaper.to)): \(ClerkWords(visit).sender($0.to))</div>" }
         let late = message.isLate ? ", " + visit(Self.late) : ""
         return """
-            <tr><th scope="row">\(name)<br><span class="hint">\(number(in: message.id, visit))</span></th>\
+            <tr><th scope="row">\(name)<br><span class="hint">\(number(in: message.id, visit))</span>\(to)</th>\
             <td>\(visit.day(message.day))</td><td>\(visit.day(message.until))</td><td>\(state)\(late)</td></tr>
             """
     }
@@ -110,7 +125,7 @@ struct OutboxPage: Page {
 }
 
 extension OutboxPage {
-    private static let (take, confirm, release) = ("take", "confirm", "release")
+    private static let (take, confirm, release, identify) = ("take", "confirm", "release", "identify")
     private static let name = Labels(en: "Outbox", kk: "Шығыс хабарламалар", ru: "Исходящие")
     private static let meaning = Labels(
         en: "Notices and letters to persons and bodies. Print them, deliver them, and confirm the delivery.",
@@ -151,6 +166,9 @@ extension OutboxPage {
     ]
     private static let write = Labels(
         en: "Print the new letters", kk: "Жаңа хаттарды басып шығару", ru: "Распечатать новые письма")
+    private static let showAddressees = Labels(
+        en: "Show addressees of printed letters", kk: "Басылған хаттардың алушыларын көрсету",
+        ru: "Показать адресатов распечатанных писем")
     private static let marked = Labels(
         en: "Marked messages", kk: "Белгіленген хабарламалар", ru: "Отмеченные сообщения")
     private static let proof = Labels(
