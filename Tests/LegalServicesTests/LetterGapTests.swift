@@ -16,7 +16,8 @@ struct LetterGapTests {
         let found = try #require(try cards.proceeding(named: name))
         func letter(for caller: Caller) throws -> String {
             try ProceedingRendering(language: .en, today: day).letter(
-                found, step: found.record(of: found.state.last), opening: found.opening, from: nil, for: caller)
+                found, step: found.record(of: found.state.last), opening: found.opening, from: nil, names: PaperNames(),
+                for: caller)
         }
         var caller = Caller(officer: "officer:a")
         #expect(try letter(for: caller).contains("Reason: Цой Виктор"))

@@ -74,7 +74,7 @@ struct JournalTests {
         let words = try words(.kk)
         #expect(words.territory("centre") == "Орталық")
         #expect(words.officer("officer:a.serikova at KZ-39") == "a.serikova, " + words.territory("KZ-39"))
-        #expect(words.officer("system:root") == "жүйелік тіркелгі (system:root)")
+        #expect(words.officer("system:root") == "жүйелік тіркелгі (root)")
         #expect(words.territory("KZ-39") != "KZ-39")
     }
 }

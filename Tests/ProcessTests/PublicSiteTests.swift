@@ -84,7 +84,7 @@ extension ProcessTests {
                 without: ["cut", "settlement"])
             try untilTrue("the territory knows the act") { try desk.show(placed)["grounds"].list.count == 1 }
             try desk.done(placed, "outcome=REFERRED", "reasons=SR-03")
-            #expect(try desk.letter(placed, "en").contains("(1-M, 2024)"))
+            #expect(try desk.letter(placed, "en").contains("(form 1-M, 01.01.2024–31.12.2024)"))
 
             // The address keeps its figure after a late card, and a form that is not named has its counts, too.
             let cards = try Self.cards(of: "KZ-75", fines: 0, from: "KZ-75-KUI", desk)

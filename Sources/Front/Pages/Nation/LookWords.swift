@@ -22,8 +22,9 @@ struct LookWords {
         let parts = text.split(separator: " ").map(String.init)
         let isForwarded = parts.count == 3 && parts[1] == "at"
         let login = isForwarded ? parts[0] : text
-        let known = visit.officerName(name) ?? (login.hasPrefix("system:") ? visit(Self.systemAccount) : nil)
-        let officer = known.map { $0 + " (" + login + ")" } ?? login
+        let account = String(login.trimmingPrefix("system:"))
+        let known = account == login ? visit.officerName(name) : visit(Self.systemAccount)
+        let officer = known.map { $0 + " (" + account + ")" } ?? login
         return isForwarded ? officer + ", " + territory(parts[2]) : officer
     }
 

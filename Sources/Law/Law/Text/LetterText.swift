@@ -12,6 +12,8 @@ package struct LetterText: Sendable {
     package var until: Day?
     /// Figures or data that the release gate has released; nil outside of an answer.
     package var answer: String?
+    /// Returns the words for a code that the edition does not know, such as a sender or a login; nil for other texts.
+    package var wording: @Sendable (String, Field, Language) -> String? = { _, _, _ in nil }
 
     package init(
         proceeding: Proceeding, edition: Edition, step: (kind: CardKind, values: Values),
@@ -64,13 +66,15 @@ package struct LetterText: Sendable {
     }
 
     /// Returns the text with values in place of the names in braces.
-    private static func filled(_ text: String, _ value: (String) -> String) -> String {
+    package static func filled(_ text: String, _ value: (String) -> String) -> String {
         var letter = ""
         var rest = text[...]
         while let start = rest.firstIndex(of: "{"), let end = rest[start...].firstIndex(of: "}") {
             letter += rest[..<start]
             letter += value(String(rest[rest.index(after: start)..<end]))
             rest = rest[rest.index(after: end)...]
+            // A typed text or an initial can bring its own end of the sentence.
+            if rest.first == ".", let last = letter.last, ".!?…".contains(last) { rest = rest.dropFirst() }
         }
         // An empty value leaves two spaces, a point or a comma.
         return tidied(letter + rest)
@@ -107,7 +111,8 @@ package struct LetterText: Sendable {
         guard let field = kind.field(path: isOfOpening ? String(name.dropFirst(Self.ofOpening.count)) : name) else {
             return ""
         }
-        return edition.words(for: values, of: field, in: language)
+        let words = edition.words(for: values, of: field, in: language)
+        return wording(words, field, language) ?? words
     }
 
     // MARK: Names in braces

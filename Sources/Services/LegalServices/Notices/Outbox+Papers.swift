@@ -121,15 +121,14 @@ extension Outbox {
         _ text: Labels, titled title: Labels = Outbox.notice, to addressees: [String], in draft: inout Draft,
         values: (Language) -> [String: String]
     ) {
-        let day = draft.day
+        let (day, law) = (draft.day, queries.law.current)
         draft.papers = addressees.map { addressee in
             let papers = Draft.languages.map { language in
                 let named = values(language)
-                let content = named.reduce(text[language].replacing("{date}", with: day.words)) { text, value in
-                    text.replacing("{\(value.key)}", with: value.value)
-                }
+                let content = LetterText.filled(text[language]) { $0 == "date" ? day.words : named[$0] ?? "" }
+                let name = PaperNames(law).sender(addressee, in: law.catalogue.edition(on: day), language)
                 let head = OfficialPaper.head(
-                    number: named["act"] ?? named["number"] ?? "", day: day, from: "", to: addressee, in: language)
+                    number: named["act"] ?? named["number"] ?? "", day: day, from: "", to: name, in: language)
                 return OfficialPaper(title: title[language], lines: head + [content]).text(in: language)
             }
             return OutboxAnswer.Paper(to: addressee, text: papers.joined(separator: "\n"))
@@ -155,10 +154,11 @@ extension Outbox {
                 of: found.state.opening, after: Array(steps.prefix(place.map { $0 + 1 } ?? 0)), in: found.edition)
         else { return nil }
         let opening = found.opening
-        let letter = LetterText(
+        let coded = LetterText(
             proceeding: proceeding, edition: found.edition, step: (record.kind, record.values),
             opening: (opening.kind, opening.values), number: found.numberOfLetter(about: state.last), until: state.until
         )
+        let letter = PaperNames(queries.law.current).worded(coded)
         let officer = queries.law.current.officers.officer(of: record)
         let texts = Draft.languages.compactMap {
             letter.paper(

@@ -73,7 +73,9 @@ struct QuestionLists {
             for (sender, questions) in bySender.sorted(by: { $0.key < $1.key }) {
                 let numbers = questions.map { ConfirmedNumber($0.number).text }.joined(separator: ", ")
                 let addressee = try addressee(of: sender, overseers)
-                lines[addressee, default: []].append("\(sender): \(numbers)")
+                let name = cards.senderRegister.sender(sender)?.name ?? ""
+                let asker = name.isEmpty || name == sender ? sender : "\(name), \(sender)"
+                lines[addressee, default: []].append("\(asker): \(numbers)")
             }
         }
         return lines.sorted { $0.key < $1.key }.map { Part(addressee: $0.key, text: $0.value.joined(separator: "\n")) }

@@ -122,7 +122,8 @@ struct AnswerSheet {
     }
 
     private func lines(_ record: Record) -> [String] {
-        var source = "\(word(Words.since)) \(record.day.words). \(word(Words.source)): \(record.sender)."
+        var source = "\(word(Words.since)) \(record.day.words). \(word(Words.source)): \(record.sender)"
+        if !source.hasSuffix(".") { source += "." }
         if !record.ground.isEmpty { source += " \(word(Words.ground)): \(record.ground)." }
         let facts = record.fields.map { "– \($0.name): \($0.value)" }
         let others = record.others > 0 ? ["– \(word(Words.others)): \(record.others)"] : []

@@ -75,9 +75,7 @@ struct OwnRecord {
         }
         let sender = record.documents[0].entry.sender
         // A card that an officer typed has the code of the office as sender and as unit.
-        let isOfOffice = sender == AuthorName.centre.place || edition.region(sender) != nil
-        let office = [OfficialPaper.anyOffice, edition.region(sender)?.labels].compactMap { $0?[language] }
-        let body = isOfOffice ? office.joined(separator: ", ") : sender
+        let body = PaperNames.office(sender, in: edition, language) ?? sender
         let unit = text("sender_unit").flatMap { $0 == sender ? nil : $0 }
         return AnswerSheet.Record(
             number: record.confirmed.map { ConfirmedNumber($0).text } ?? record.provisional(of: record.documents[0]),

@@ -70,7 +70,9 @@ package struct ProceedingQueries {
         let step = found.record(of: found.state.last)
         return LetterAnswer(
             text: try ProceedingRendering(language: language, today: today)
-                .letter(found, step: step, opening: opening, from: law.current.officers.officer(of: step), for: caller))
+                .letter(
+                    found, step: step, opening: opening, from: law.current.officers.officer(of: step),
+                    names: PaperNames(law.current), for: caller))
     }
 
     /// Tells everybody what is public about the proceeding with this number. The refusal does not tell whether the

@@ -69,7 +69,9 @@ package struct ProceedingRendering {
 
     private func ground(_ ground: Proceeding.Ground, _ found: FoundProceeding) -> ProceedingAnswer.Ground {
         var name = found.edition.codeList(ground.list)?.code(ground.code)?.labels[language] ?? ground.code
-        if case .published = ground.test, let address = found.published { name += ": " + address }
+        if case .published = ground.test, let address = found.published {
+            name += ": " + PaperNames.address(address, in: found.edition, language)
+        }
         return ProceedingAnswer.Ground(code: ground.code, name: name)
     }
 
@@ -89,7 +91,7 @@ package struct ProceedingRendering {
     ///   - answer: text that the release gate has released; nil for a letter without it.
     package func letter(
         _ found: FoundProceeding, step record: ReadRecord, opening: ReadRecord, from officer: Officer?,
-        for caller: Caller, answer: String? = nil
+        names: PaperNames, for caller: Caller, answer: String? = nil
     ) throws(NodeError) -> String {
         let seesPersons = caller.reach != .decided
         func card(_ record: ReadRecord) -> (CardKind, Values) {
@@ -99,7 +101,7 @@ package struct ProceedingRendering {
             proceeding: found.state.proceeding, edition: found.edition, step: card(record),
             opening: card(opening), number: found.numberOfLetter(about: found.state.last),
             until: found.state.until, answer: answer)
-        let paper = letter.paper(
+        let paper = names.worded(letter).paper(
             in: language, on: found.state.last.accepted, from: officer?.body ?? "",
             signedBy: officer?.nameWithPost ?? "", namesAddressee: seesPersons)
         guard let paper else {

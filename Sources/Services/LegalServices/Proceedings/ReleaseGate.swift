@@ -64,7 +64,8 @@ package struct ReleaseGate {
         let rendering = ProceedingRendering(language: language, today: today)
         let letter = try? rendering.letter(
             found, step: found.record(of: found.state.last), opening: found.opening,
-            from: law.current.officers.officer(named: caller.officer), for: caller, answer: answer.text)
+            from: law.current.officers.officer(named: caller.officer), names: PaperNames(law.current), for: caller,
+            answer: answer.text)
         answer.text = letter ?? answer.text
         // Anybody who may read the journal can compare a paper with what has left.
         caller.purpose += " [sha256:\(Digest.of(Array(answer.text.utf8)).hex)]"

@@ -86,7 +86,7 @@ struct ReleasedFigures {
         }
     }
 
-    private static func days(_ period: ReportPeriod) -> String { period.firstDay.words + "–" + period.lastDay.words }
+    static func days(_ period: ReportPeriod) -> String { period.firstDay.words + "–" + period.lastDay.words }
 
     private static let nation = Labels(en: "The whole country", kk: "Бүкіл ел", ru: "Вся страна")
     private static let preliminary = Labels(

@@ -137,7 +137,7 @@ extension TerritoryService {
             text: try ProceedingRendering(language: language, today: Day(milliseconds: now()))
                 .letter(
                     found, step: shown[1], opening: shown[0], from: law.current.officers.officer(of: shown[1]),
-                    for: caller))
+                    names: PaperNames(law.current), for: caller))
     }
 }
 
