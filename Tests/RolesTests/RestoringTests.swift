@@ -81,6 +81,33 @@ import Wire
         #expect(reports == [aside > 0])
     }
 
+    @Test func entriesPastTheEndOfTheCentresLogGoAsideWithoutARequest() {
+        var state = Territory.genesis(of: TerritoryBench.seat)
+        let author = AuthorNumber(2)
+        state.formers = [
+            FormerProgress(author: author, seat: 1, held: 3, digest: state.digest, local: 5, goal: 3, told: 5)
+        ]
+        state.awaitsDownlink = true
+        var bench = TerritoryBench(state: state)
+        let turn = bench.connect(Session(1))
+        let end = LogAddress(author: author, index: 3)
+        #expect(turn.taken.contains { if case .setAside(end, 5) = $0 { true } else { false } })
+        #expect(!turn.effectsAfterCommit.contains { if case .send(_, .formerAsked) = $0 { true } else { false } })
+    }
+
+    @Test func entriesAreMovedOnlyAfterTheRestartThatOpensTheReturnedLogs() {
+        var state = Territory.genesis(of: TerritoryBench.seat)
+        (state.aside, state.mustRebuildIndex) = (3, true)
+        var bench = TerritoryBench(state: state)
+        func moves(_ turn: TerritoryTurn) -> Bool {
+            turn.immediateEffects.contains { if case .moveAside = $0 { true } else { false } }
+        }
+        bench.moment.steadyMilliseconds += 60_000
+        let (before, after) = (bench.run(.tick), bench.run(.started(nonceSalt: 5, software: "1")))
+        #expect(!moves(before))
+        #expect(moves(after))
+    }
+
     @Test func formerEntriesWithAWrongDigestEndTheSessionAndChangeNothing() {
         var story = RestoreStory(seed: 5)
         story.cutsAtRandom = false
