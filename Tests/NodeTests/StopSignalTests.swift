@@ -42,8 +42,14 @@ struct StopSignalTests {
     @Test func aCentreWhoseSyncFailsWhileItStopsDoesNotCloseInOrder() async throws {
         let centre = try await BadPeerTests.Centre()
         let service = try #require(centre.node as? CentreService)
-        service.stopping.stop()
-        service.node.failBeside(.failedSync(file: "raft"))
+        // The node cannot finish while its turns' thread is busy, so the failure always comes before the files close.
+        await withCheckedContinuation { (failed: CheckedContinuation<Void, Never>) in
+            service.node.executor.run {
+                service.stopping.stop()
+                service.node.failBeside(.failedSync(file: "raft"))
+                failed.resume()
+            }
+        }
         await #expect(throws: StopSignal.Fatal.self) { try await centre.close() }
         #expect(try TestFile.bytes(centre.folder.path("centre-1/lock")).isEmpty)
     }
