@@ -92,17 +92,31 @@
         - name: Start
           ansible.builtin.import_tasks: tasks/serve.yml
 
-    - name: Add the nodes and give them a vote
-      ansible.builtin.command: >-
-        esep centre member {{ item }} {{ (groups.centre if item == 'add' else voter_names) | join(' ') }}
-        --json --data {{ node_data }}
-      loop: [add, promote]
+    - name: Read the members
+      ansible.builtin.command: esep cluster status --json --data {{ node_data }}
       when: inventory_hostname == first_voter
+      register: group
+      until: group.rc == 0
+      retries: 10
+      delay: 3
+      changed_when: false
+
+    # Release 4 refuses a list with a node that has its role already.
+    - name: Add the nodes and give them a vote
+      vars:
+        done: >-
+          {{ (group.stdout | from_json).members | selectattr('role', 'in', item.roles) | map(attribute='name') | list }}
+        missing: "{{ item.nodes | reject('in', done) | list }}"
+      ansible.builtin.command: esep centre member {{ item.act }} {{ missing | join(' ') }} --data {{ node_data }}
+      loop:
+        - {act: add, nodes: "{{ groups.centre }}", roles: [learner, voter]}
+        - {act: promote, nodes: "{{ voter_names }}", roles: [voter]}
+      when: [inventory_hostname == first_voter, missing | length > 0]
       register: change
       until: change.rc == 0
       retries: 10
       delay: 3
-      changed_when: change.rc == 0 and (change.stdout | from_json).changed
+      changed_when: true
 
     - name: Wait for the authority of the web pages
       ansible.builtin.wait_for:
