@@ -15,6 +15,15 @@ import Vault
         return limits
     }()
 
+    @Test func theFilterOfASmallRunPassesItsKeysAndFewOthers() {
+        let keys = (0..<40_000).map { IndexKey(RecordID(sender: "a", document: String($0))) }
+        var filter = IndexFilter(rows: 20_000)
+        for key in keys.prefix(20_000) { filter.insert(key) }
+        let (own, others) = (keys.prefix(20_000).filter(filter.mayHold), keys.suffix(20_000).filter(filter.mayHold))
+        #expect(own.count == 20_000)
+        #expect(others.count < 50)
+    }
+
     @Test func lookupsAreExactThroughMemoryRunsAndMerges() throws {
         let scratch = try Scratch()
         let index = try open(scratch, Self.small)

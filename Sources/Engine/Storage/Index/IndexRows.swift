@@ -82,10 +82,12 @@ package struct IndexLimits: Sendable {
     static let waitingLots = 3
     /// Slices between two checkpoints.
     static let slicesPerCheckpoint = 16
-    /// Bits of the filter for each row. About one in sixty absent keys then costs a read.
-    static let filterBitsPerRow = 10
 
     package init() {}
+
+    /// Returns the size of a run's filter. An absent key costs a read in one of 100 runs with 10 bits a row, and in one
+    /// of 1,000 with 16. Most runs are small, while the few largest take most of the memory, so only they get 10 bits.
+    static func filterBits(rows: Int) -> Int { rows * (rows < 6_000_000 ? 16 : 10) }
 
     /// Number of rows in one stored block.
     func rowsPerBlock(_ table: IndexTable) -> Int {
@@ -188,7 +190,7 @@ struct IndexFilter: Sendable {
     private let blocks: UInt64
 
     init(rows: Int) {
-        blocks = UInt64(max(1, (rows * IndexLimits.filterBitsPerRow + 511) / 512))
+        blocks = UInt64(max(1, (IndexLimits.filterBits(rows: rows) + 511) / 512))
         words = [UInt64](repeating: 0, count: Int(blocks) * 8)
     }
 
@@ -210,11 +212,12 @@ struct IndexFilter: Sendable {
 
     func mayHold(_ key: IndexKey) -> Bool {
         let start = Int(key.high.multipliedFullWidth(by: blocks).high) * 8
-        var bits = key.low
+        var (bits, all) = (key.low, UInt64(1))
+        // Without an early return, the processor fetches the blocks of several keys at once.
         for _ in 0..<7 {
-            if words[start + Int(bits >> 6 & 7)] & 1 << (bits & 63) == 0 { return false }
+            all &= words[start + Int(bits >> 6 & 7)] >> (bits & 63)
             bits >>= 9
         }
-        return true
+        return all != 0
     }
 }
