@@ -1,5 +1,6 @@
 import Law
 import Records
+import Reports
 import Testing
 
 @testable import LegalServices
@@ -48,7 +49,7 @@ struct PaperNamesTests {
     }
 
     @Test func anAddressOfFiguresNamesFormAndDays() {
-        func address(_ text: String) -> String { PaperNames.address(text, in: edition, .ru) }
+        func address(_ text: String) -> String { FigureAddress.worded(text, in: edition, .ru) }
         #expect(address("a.kz (1-P-SEARCH, 2025-9M)") == "a.kz (форма № 1-Р, 01.01.2025–30.09.2025)")
         #expect(!address("a.kz (PROS-SUPERV, 2025)").contains("PROS"))
         for typed in ["Сборник (Астана, 2025)", "()", ")", ""] { #expect(address(typed) == typed) }

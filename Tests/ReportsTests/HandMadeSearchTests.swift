@@ -169,6 +169,11 @@ struct HandMadeSearchTests {
         #expect(report.defects() == [])
     }
 
+    @Test func aBreakdownByAFlagSaysYesAndNo() throws {
+        let parts = try Self.report("1-ET").figures.compactMap(\.cut).filter { $0.name == "minor" && !$0.code.isEmpty }
+        #expect(Set(parts.map { "\($0.code) \($0.labels.ru)" }) == ["0 нет", "1 да"])
+    }
+
     @Test func formETCountsAPersonOfTwoCardsOnce() throws {
         let report = try Self.report("1-ET")
         #expect(Self.figure(report, "ET.01.TERR") == "1")

@@ -193,18 +193,10 @@ struct Tally {
                 case .text(let text): text
                 case .integer(let number): String(number)
                 }
-            var found: (position: Int, labels: Labels)?
-            if let place = places[text] {
-                found = (place, codes[place].labels)
-            } else if cut.isSettlement, let id = Int64(text), let settlement = edition.settlement(id) {
-                found = (0, settlement.labels)
-            } else if cut.isKind, let kind = edition.kind(text) {
-                found = (0, kind.labels)
-            }
-            let unlisted = text.isEmpty ? FinishedReport.notStated : Labels(en: text, kk: text, ru: text)
+            let place = places[text] ?? (cut.listedLabels(of: text, in: edition) == nil ? nil : 0)
             return (
-                position: found?.position ?? (text.isEmpty ? Int.max : Int.max - 1), number: number,
-                value: Figure.CutValue(name: cut.name, code: text, labels: found?.labels ?? unlisted)
+                position: place ?? (text.isEmpty ? Int.max : Int.max - 1), number: number,
+                value: Figure.CutValue(name: cut.name, code: text, labels: cut.labels(of: text, in: edition))
             )
         }
         return placed.indices

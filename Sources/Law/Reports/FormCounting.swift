@@ -117,22 +117,24 @@ package struct IndicatorHead: Hashable, Sendable {
         /// The code list of the values, if they are codes.
         package var codeList: String?
         /// True if the values are settlements of the gazetteer.
-        package var isSettlement: Bool
+        package var isSettlement = false
         /// True if the values are card kinds.
-        package var isKind: Bool
+        package var isKind = false
+        /// True if the values are 1 for yes and 0 for no.
+        var isFlag = false
         /// True if a record can count for several values. Then the parts do not add up to the total.
-        package var overlaps: Bool
+        package var overlaps = false
 
-        init(
-            name: String, labels: Labels, codeList: String? = nil, isSettlement: Bool = false, isKind: Bool = false,
-            overlaps: Bool = false
-        ) {
-            self.name = name
-            self.labels = labels
-            self.codeList = codeList
-            self.isSettlement = isSettlement
-            self.isKind = isKind
-            self.overlaps = overlaps
+        /// Returns the name of a value, or its code if it has none. An empty code means that records lack the value.
+        package func labels(of code: String, in edition: Edition) -> Labels {
+            if code.isEmpty { return FinishedReport.notStated }
+            if isFlag { return .word(for: code != "0") }
+            return listedLabels(of: code, in: edition) ?? Labels(en: code, kk: code, ru: code)
+        }
+
+        func listedLabels(of code: String, in edition: Edition) -> Labels? {
+            if isSettlement { return Int64(code).flatMap { edition.settlement($0) }?.labels }
+            return isKind ? edition.kind(code)?.labels : codeList.flatMap(edition.codeList)?.code(code)?.labels
         }
     }
 

@@ -238,7 +238,7 @@ struct FormPlanner {
             let field = path.member.map { number in set?.members.first { $0.number == number } } ?? set
             let head = IndicatorHead.Cut(
                 name: name, labels: field?.labels ?? Labels(en: name, kk: name, ru: name), codeList: field?.codeList,
-                isSettlement: field?.type == .settlement, overlaps: isSet)
+                isSettlement: field?.type == .settlement, isFlag: field?.type == .flag, overlaps: isSet)
             return (head, isSet ? .elements(of: column) : .column(column))
         }
     }

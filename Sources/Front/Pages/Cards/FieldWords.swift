@@ -1,5 +1,6 @@
 package import Contract
 package import Law
+import Reports
 
 /// Writes values of a card's fields as people read them, with the words of the catalogue.
 package struct FieldWords: Sendable {
@@ -65,6 +66,8 @@ package struct FieldWords: Sendable {
         case .day: return visit.day(text)
         case .time: return Self.moment(text).map { Day.typed(milliseconds: $0, in: region) } ?? text
         case .decimal: return amount(text)
+        case .text where edition.proceedings.contains(where: { $0.site?.field == field.path }):
+            return FigureAddress.worded(text, in: edition, visit.language)
         default: return text
         }
     }

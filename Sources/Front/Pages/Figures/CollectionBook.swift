@@ -153,7 +153,7 @@ private struct FiledForm {
             }
             for part in figures.report.parts
             where part.cut == name && part.indicator == head.code && part.territory == whole {
-                let label = cell(labels(of: part.code, in: cut).prefixed(by: cut.labels))
+                let label = cell(cut.labels(of: part.code, in: figures.edition).prefixed(by: cut.labels))
                 lines.append([label, empty, Self.cell(Amount(part.value)), empty, empty])
             }
         }
@@ -162,12 +162,6 @@ private struct FiledForm {
 
     private var hasYearBefore: Bool {
         figures.heads.contains { head in figures.valueBefore(head.code, figures.whole)?.unscaled ?? 0 != 0 }
-    }
-
-    private func labels(of code: String, in cut: IndicatorHead.Cut) -> Labels {
-        if code.isEmpty { return FinishedReport.notStated }
-        if let known = cut.codeList.flatMap({ figures.edition.codeList($0) })?.code(code) { return known.labels }
-        return Labels(en: code, kk: code, ru: code)
     }
 
     private func cell(_ labels: Labels) -> PaperTable.Cell { .init(text: visit(labels).capitalizedFirst) }

@@ -85,11 +85,10 @@ struct FormTables {
     private var layoutParts: [Line] {
         layout.columns.flatMap { group -> [Line] in
             guard let cut = heads.flatMap(\.cuts).first(where: { $0.name == group.cut }) else { return [] }
-            let list = cut.codeList.flatMap { figures.edition.codeList($0) }
             let isIncomplete = figures.report.parts.contains { $0.cut == group.cut && $0.code.isEmpty }
             return (group.codes + (isIncomplete ? [""] : [])).map { code in
-                let labels = code.isEmpty ? FinishedReport.notStated : list?.code(code)?.labels
-                return Line(name: labels.map { visit($0) } ?? code, territory: figures.whole, cut: cut.name, code: code)
+                let name = visit(cut.labels(of: code, in: figures.edition))
+                return Line(name: name, territory: figures.whole, cut: cut.name, code: code)
             }
         }
     }

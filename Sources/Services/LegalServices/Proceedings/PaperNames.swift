@@ -27,26 +27,14 @@ package struct PaperNames: Sendable {
         return JournalName(text).login ?? (text.hasPrefix("system:") ? OfficialPaper.blank : text)
     }
 
-    /// Returns the address of published figures with words for its ending, such as `(1-M, 2025-9M)`. The card keeps the
-    /// codes, because its letter has three languages.
-    static func address(_ text: String, in edition: Edition, _ language: Language) -> String {
-        guard text.hasSuffix(")"), let start = text.lastIndex(of: "(") else { return text }
-        let codes = text[start...].dropFirst().dropLast().split(separator: ", ").map(String.init)
-        guard codes.count == 2, let form = edition.form(codes[0]), let period = ReportPeriod(codes[1]) else {
-            return text
-        }
-        let code = form.code(in: language)
-        let name = code.isEmpty ? form.labels : Labels(en: "form \(code)", kk: "№ \(code) нысан", ru: "форма № \(code)")
-        return "\(text[...start])\(name[language]), \(ReleasedFigures.days(period)))"
-    }
-
     /// Returns the letter with words in place of its codes.
     func worded(_ letter: LetterText) -> LetterText {
         var worded = letter
         worded.wording = { text, field, language in
             if field.role == .sender { return sender(text, in: letter.edition, language) }
             if field.role == .official { return official(text) }
-            return field.path == letter.proceeding.site?.field ? Self.address(text, in: letter.edition, language) : nil
+            guard field.path == letter.proceeding.site?.field else { return nil }
+            return FigureAddress.worded(text, in: letter.edition, language)
         }
         return worded
     }

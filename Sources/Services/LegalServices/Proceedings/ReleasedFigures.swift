@@ -13,7 +13,7 @@ struct ReleasedFigures {
     var text: String {
         let unit = asked.edition.unitLabels(asked.head.unit)[language]
         let periods = ReportSeries(report.period)?.periods ?? []
-        let days = periods.count == 1 ? ", " + Self.days(periods[0]) : ""
+        let days = periods.count == 1 ? ", " + periods[0].daysInWords : ""
         let head = ["\(asked.head.labels[language]) (\(unit))\(days)."] + gaps + rules
         return ([head.joined(separator: " ")] + report.figures.map(line)).joined(separator: "\n")
     }
@@ -85,8 +85,6 @@ struct ReleasedFigures {
         default: "–"
         }
     }
-
-    static func days(_ period: ReportPeriod) -> String { period.firstDay.words + "–" + period.lastDay.words }
 
     private static let nation = Labels(en: "The whole country", kk: "Бүкіл ел", ru: "Вся страна")
     private static let preliminary = Labels(

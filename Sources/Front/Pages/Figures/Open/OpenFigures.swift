@@ -60,10 +60,8 @@ extension FormFigures {
             own.report.figures[place].label = names[report.figures[place].indicator] ?? ""
         }
         for (place, part) in report.parts.enumerated() {
-            let list = cut(of: part)?.codeList.flatMap(edition.codeList)
-            let other = part.code.isEmpty ? FinishedReport.notStated[language] : part.code
             own.report.parts[place].label = names[part.indicator] ?? ""
-            own.report.parts[place].codeLabel = list?.code(part.code)?.labels[language] ?? other
+            own.report.parts[place].codeLabel = cut(of: part)?.labels(of: part.code, in: edition)[language] ?? part.code
         }
         for (place, source) in report.missing.enumerated() where source.isTerritory {
             own.report.missing[place].name = edition.region(source.code)?.labels[language] ?? source.code
