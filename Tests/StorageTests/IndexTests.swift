@@ -16,7 +16,7 @@ import Vault
     }()
 
     @Test func theFilterOfASmallRunPassesItsKeysAndFewOthers() {
-        let keys = (0..<40_000).map { IndexKey(RecordID(sender: "a", document: String($0))) }
+        let keys = (0..<40_000).map { IndexKey(Fixture.identity($0)) }
         var filter = IndexFilter(rows: 20_000)
         for key in keys.prefix(20_000) { filter.insert(key) }
         let (own, others) = (keys.prefix(20_000).filter(filter.mayHold), keys.suffix(20_000).filter(filter.mayHold))
