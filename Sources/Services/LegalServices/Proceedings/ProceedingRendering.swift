@@ -2,6 +2,7 @@ package import Contract
 package import Law
 package import NodeBase
 package import Records
+import Reports
 import TerritoryShard
 
 /// Answers of the API about proceedings, in the language of the request.
@@ -70,7 +71,7 @@ package struct ProceedingRendering {
     private func ground(_ ground: Proceeding.Ground, _ found: FoundProceeding) -> ProceedingAnswer.Ground {
         var name = found.edition.codeList(ground.list)?.code(ground.code)?.labels[language] ?? ground.code
         if case .published = ground.test, let address = found.published {
-            name += ": " + PaperNames.address(address, in: found.edition, language)
+            name += ": " + FigureAddress.worded(address, in: found.edition, language)
         }
         return ProceedingAnswer.Ground(code: ground.code, name: name)
     }

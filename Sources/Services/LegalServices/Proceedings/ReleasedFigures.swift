@@ -58,7 +58,7 @@ struct ReleasedFigures {
     private func line(_ figure: ReportRunAnswer.Figure) -> String {
         let territory = asked.edition.region(figure.territory)?.labels
         let name = territory ?? (figure.territory == ReportOperations.nation ? Self.nation : nil)
-        let names = [name?[language] ?? figure.territory, figure.period.flatMap { ReportPeriod($0) }.map(Self.days)]
+        let names = [name?[language] ?? figure.territory, figure.period.flatMap { ReportPeriod($0) }?.daysInWords]
         let whole = "\(names.compactMap(\.self).joined(separator: ", ")): \(plain(figure.value))"
         return ([whole] + parts(in: figure.territory).map { "– " + $0 }).joined(separator: "\n")
     }
