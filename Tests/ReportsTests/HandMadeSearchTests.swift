@@ -170,8 +170,11 @@ struct HandMadeSearchTests {
     }
 
     @Test func aBreakdownByAFlagSaysYesAndNo() throws {
-        let parts = try Self.report("1-ET").figures.compactMap(\.cut).filter { $0.name == "minor" && !$0.code.isEmpty }
-        #expect(Set(parts.map { "\($0.code) \($0.labels.ru)" }) == ["0 нет", "1 да"])
+        let report = try Self.report("1-ET")
+        let parts = report.figures.compactMap(\.cut).filter { $0.name == "minor" && $0.code == "1" }
+        #expect(Set(parts.map(\.labels.ru)) == ["да"])
+        let cut = report.heads.flatMap(\.cuts).first { $0.name == "minor" }
+        #expect(cut?.labels(of: "0", in: report.edition).ru == "нет")
     }
 
     @Test func formETCountsAPersonOfTwoCardsOnce() throws {
