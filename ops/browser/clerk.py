@@ -59,6 +59,13 @@ def without_scripts(stage):
 def wrong_severity(stage):
     """A wrong severity is shown in the margin at once, and a button there takes the right one."""
     window = open_card(stage)
+    marked, plain = window.script("""
+        const one = document.querySelector('#f-severity input');
+        return [true, false].map(isWrong => {
+            one.closest('.row').classList.toggle('wrong', isWrong);
+            return one.getBoundingClientRect().left;
+        })""")
+    assert marked == plain, "the mark of an error moves the buttons, so a click during the live check is lost"
     document = offence(stage)
     fill(window, document | {"severity": "GRAVE"})
     window.until("the live check shows the note", lambda: window.all("#f-severity .remark.warn"))
