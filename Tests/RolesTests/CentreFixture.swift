@@ -138,6 +138,17 @@ struct CentreBench {
         }
     }
 
+    /// Delivers the waiting messages among voters, of which voter 1 comes first. Returns false if there were none.
+    static func exchange(_ benches: inout [CentreBench]) -> Bool {
+        var messages: [RaftMessage] = []
+        for place in benches.indices {
+            for case .sendPeer(let message) in benches[place].immediateEffects { messages.append(message) }
+            benches[place].immediateEffects = []
+        }
+        for message in messages { benches[Int(message.to.number) - 1].give(.peer(message)) }
+        return !messages.isEmpty
+    }
+
     // MARK: Effects
 
     /// Returns all messages of a session.

@@ -60,17 +60,11 @@ private struct Voters {
 
     private mutating func deliver() {
         for _ in 0..<100 {
-            var messages: [RaftMessage] = []
-            for place in benches.indices {
-                for case .sendPeer(let message) in benches[place].immediateEffects { messages.append(message) }
-                benches[place].immediateEffects = []
-                let centre = benches[place].centre
-                guard centre.isLeader, centre.standing.term > term else { continue }
+            for centre in benches.map(\.centre) where centre.isLeader && centre.standing.term > term {
                 term = centre.standing.term
                 leaders.append(centre.replica.id)
             }
-            if messages.isEmpty { return }
-            for message in messages { benches[Int(message.to.number) - 1].give(.peer(message)) }
+            guard CentreBench.exchange(&benches) else { return }
         }
     }
 }

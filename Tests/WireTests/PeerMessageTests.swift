@@ -29,6 +29,7 @@ struct PeerMessageTests {
         #expect(state.readable(at: .fourth) == state)
         var unfit = state
         (unfit.lacksIndex, unfit.hasWrongClock, unfit.decidedLevel) = (true, true, .fifth)
+        (unfit.isStalled, unfit.isLagging) = (true, true)
         #expect(try Message(decoding: Message.peer(.state(unfit)).encoded()) == .peer(.state(unfit)))
         #expect(unfit.readable(at: .fourth) == state && unfit.readable(at: .fifth) == unfit)
     }

@@ -83,6 +83,8 @@ package struct PeerState: Hashable, Sendable {
     package var oldestKeysMilliseconds: UInt64 = 0
     /// True while the node's turns stand still. Sent only to programs of level 5 or higher.
     package var isStalled = false
+    /// True while committed entries wait long for the node's applier. Sent only to programs of level 5 or higher.
+    package var isLagging = false
     /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
     package var decidedLevel = Level.first
 
@@ -106,7 +108,7 @@ package struct PeerState: Hashable, Sendable {
     package func readable(at level: Level) -> PeerState {
         var state = self
         if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
-        if level < .fifth { state.isStalled = false }
+        if level < .fifth { (state.isStalled, state.isLagging) = (false, false) }
         if level < .fifth { (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (0, 0) }
         guard level < .fourth else { return state }
         (state.recoveredMilliseconds, state.webEndMilliseconds) = (0, 0)
@@ -248,6 +250,7 @@ extension PeerState: StrictMessage {
         try coder.value(17, &isStalled, "standstill")
         try coder.milliseconds(18, &keysSavedMilliseconds)
         try coder.milliseconds(19, &oldestKeysMilliseconds)
+        try coder.value(20, &isLagging, "lag")
     }
 }
 

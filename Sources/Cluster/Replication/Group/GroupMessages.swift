@@ -112,7 +112,7 @@ package final class GroupMessages: Sendable {
                 // Each input costs a turn, and most reports repeat the last one.
                 let obstacle = LeadObstacle(reportedIn: state)
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
-                    node.give(.reported(peer, obstacle))
+                    node.give(.reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
                 }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
@@ -188,6 +188,7 @@ package final class GroupMessages: Sendable {
         state.decidedLevel = store.levelInForce.decided
         state.lacksIndex = store.index.lacks > 0
         state.isStalled = node.watch.isStalled
+        state.isLagging = node.published.isLagging
         state.hasWrongClock = node.published.clockFault != nil
         let backup = LastBackup.load(files.directory)
         (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (backup.keys?.moment ?? 0, backup.oldestKeys)

@@ -237,6 +237,7 @@ package actor CentreNode: TurnTaking {
             state.committed = role.replica.commitIndex
             state.committedMembership = role.replica.committedMembership
             state.applied = role.applied
+            state.isLagging = role.isLagging
             state.clockAhead = role.clockAhead(moment)
             state.clockFault = role.clockFault
             state.supportedLevels = role.supportedLevels

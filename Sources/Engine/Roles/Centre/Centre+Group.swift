@@ -33,10 +33,13 @@ extension Centre {
         case .unreachable(let peer):
             levels.supported[peer] = nil
             handover.forget(peer)
+            voterLag.note(nil, of: peer)
             events.append(.unreachable(peer))
         case .reachable(let peer): events.append(.reachable(peer))
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
-        case .reported(let peer, let obstacle): handover.note(obstacle, of: peer)
+        case .reported(let peer, let obstacle, let laggingAt):
+            handover.note(obstacle, of: peer)
+            voterLag.note(replica.membership.voters.contains(peer) ? laggingAt : nil, of: peer)
         case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):
             if let refusal = levels.refusal(of: steps, isLeadOpening: isLeader && !lead.isReady) {

@@ -22,7 +22,7 @@ extension Centre {
     /// Proposes an entry that holds only the leader's time, if a grace has ended by this clock. So all voters judge the
     /// end of the grace at the same place in the log, and do not wait for another proposal.
     mutating func proposeTime(_ events: inout [Replica.Event], _ moment: Moment) {
-        guard doesOwnWork, isLeader, lead.isReady, !isTimeProposed, let nextDue,
+        guard doesOwnWork, isLeader, lead.isReady, !isTimeProposed, voterLag.allowsDeferredWork, let nextDue,
             nextDue < Day(milliseconds: moment.wallMilliseconds)
         else {
             return

@@ -9,11 +9,13 @@ extension Centre {
         guard isLeader else { return }
         // Callers wait for the commit of their acts, so a turn with acts under way adds little.
         var left = underWay.tickets == 0 ? CentreTurnLimits.pieceBytes : CentreTurnLimits.pieceBytesBesideActs
+        left = min(left, voterLag.room)
         var held: Set<QueuedBatch.Source> = []
         while left > 0,
             let next = queue.next(within: left, waiting: underWay.waitingBytes, pace, seats, except: &held)
         {
             left -= next.bytes
+            voterLag.spend(next.bytes)
             let batch = Proposal.Batch(
                 author: next.last.author, first: next.batch.first, previous: next.previous,
                 entries: next.batch.entries, digest: next.batch.digest)
@@ -35,8 +37,12 @@ extension Centre {
     /// Notes how far the applier has worked. Nothing is answered: a caller must find its result in the store.
     mutating func take(_ progress: ApplyProgress) {
         underWay.work(through: progress.through)
+        ownLag.work(through: progress.through)
         pace.learn(progress)
     }
+
+    /// True if committed entries have waited so long for this follower's applier that the leader should slow down.
+    package var isLagging: Bool { !isLeader && ownLag.isLong(applied: applied) }
 
     /// Least index for whose transaction a read waits; nil if none waits. The applier ends its transaction there.
     package var awaitedIndex: LogIndex? { reads.awaitedIndex }

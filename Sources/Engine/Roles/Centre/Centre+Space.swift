@@ -14,7 +14,7 @@ extension Centre {
         case .unreachable(let peer):
             levels.supported[peer] = nil
             handover.forget(peer)
-        case .reported(let peer, let obstacle): handover.note(obstacle, of: peer)
+        case .reported(let peer, let obstacle, _): handover.note(obstacle, of: peer)
         case .strays(let members): handover.strays = members
         // This role does not know a session that was refused while the disk was full.
         case .linkDown(let session): return links[session] != nil

@@ -7,8 +7,8 @@ import Wire
 
 /// State machine of one centre node: its Raft replica, the centre's ends of all uplinks, and the order of their steps.
 ///
-/// 1. A checked batch waits in `queue` until the applier has little work left (`ApplyPace`). Another thread prepares a
-///    proposed batch for the applier.
+/// 1. A checked batch waits in `queue` until the appliers have little work left (`ApplyPace`, `VoterLag`). Another
+///    thread prepares a proposed batch for the applier.
 /// 2. A committed entry is applied. Only then does the territory receive the new frontier, and a caller the result of
 ///    an act.
 /// 3. A read without personal data is answered at an index that a quorum has confirmed.
@@ -31,6 +31,8 @@ package struct Centre: Sendable {
     var committedEntries: [Replica.CommittedRange] = []
     var underWay = ProposalsUnderWay()
     var pace: ApplyPace
+    var ownLag = OwnLag()
+    var voterLag = VoterLag()
     /// Time at which this replica last led, in steady milliseconds.
     var leadLostAt: UInt64 = 0
     var reads = LeadershipReads()
@@ -196,6 +198,8 @@ package struct Centre: Sendable {
     private mutating func tick(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         judgeClock(&turn, moment)
         events.append(.tick)
+        ownLag.tick(committed: replica.commitIndex)
+        voterLag.tick()
         proposeTime(&events, moment)
         raiseLevel(&events, moment)
         let asksTransfer = events.contains { if case .transfer = $0 { true } else { false } }

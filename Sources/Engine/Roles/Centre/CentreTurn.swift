@@ -128,8 +128,9 @@ package enum CentreInput: Sendable {
     case formerRead(Session, Batch)
     /// Time of the clock of another node of the centre.
     case clockHeard(ReplicaID, wallMilliseconds: UInt64)
-    /// Report of another node of the centre about itself: its worst obstacle to leading, or nil.
-    case reported(ReplicaID, LeadObstacle?)
+    /// Report of another node of the centre about itself: its worst obstacle to leading, and its applied index if it
+    /// lags.
+    case reported(ReplicaID, LeadObstacle?, laggingAt: LogIndex? = nil)
     /// Members whose derived tables differ from those of most voters (`StateComparison`).
     case strays([ReplicaID])
     /// The operator confirms this machine's clock against all other clocks.

@@ -1,0 +1,63 @@
+import Consensus
+
+/// Distance in time between this node's applier and the commit of its log.
+struct OwnLag: Sendable {
+    /// Ticks for which a committed entry may wait for the applier.
+    private static let ticks = 6
+
+    /// Commit index at each recent tick, oldest first.
+    private var commits: [LogIndex] = []
+    private var worked: LogIndex = 0
+
+    mutating func tick(committed: LogIndex) {
+        commits.append(committed)
+        if commits.count > Self.ticks { commits.removeFirst() }
+    }
+
+    mutating func work(through index: LogIndex) { worked = max(worked, index) }
+
+    func isLong(applied: LogIndex) -> Bool { commits.count == Self.ticks && max(worked, applied) < commits[0] }
+}
+
+/// Rule by which a leader slows a backlog down for voters that lag.
+///
+/// A new leader answers no act before it has applied its whole log. A follower stores entries much faster than it
+/// applies them, so without this rule that wait would grow with the length of a backlog.
+///
+/// No voter can stop the centre by this rule. Acts are never held, some cards always pass, and a voter that applies
+/// nothing is not waited for.
+struct VoterLag: Sendable {
+    /// Bytes of batches for each tick while a voter lags: some 100 cards a second.
+    private static let bytesPerTick = 4 << 10
+    /// Longest pause of batches, and the time between two steps of deferred work.
+    private static let pauseTicks = 20
+    /// Time after which a voter without progress no longer counts. It covers three transactions.
+    private static let patienceTicks = 60
+
+    /// Applied index of each voter that lags, and the tick at which it first reported that index.
+    private var reports: [ReplicaID: (applied: LogIndex, since: Int)] = [:]
+    private var ticks = 0
+    /// Negative after a batch that cannot be split.
+    private var allowance = bytesPerTick
+
+    private var isSlowed: Bool { reports.values.contains { ticks - $0.since < Self.patienceTicks } }
+
+    /// Bytes of batches that may be proposed now.
+    var room: Int { isSlowed ? allowance : .max }
+
+    var allowsDeferredWork: Bool { !isSlowed || ticks.isMultiple(of: Self.pauseTicks) }
+
+    /// - Parameter applied: applied index of a voter that lags; nil for any other node.
+    mutating func note(_ applied: LogIndex?, of peer: ReplicaID) {
+        if reports[peer]?.applied != applied { reports[peer] = applied.map { ($0, ticks) } }
+    }
+
+    mutating func spend(_ bytes: Int) {
+        if isSlowed { allowance = max(allowance - bytes, -Self.pauseTicks * Self.bytesPerTick) }
+    }
+
+    mutating func tick() {
+        ticks += 1
+        allowance = min(allowance, 0) + Self.bytesPerTick
+    }
+}
