@@ -22,6 +22,9 @@ color = false
 max-time = {seconds}
 request-timeout = 60
 warnings = false
+# These two judge the tool's own generator, and fail by chance. It discards values with a slash in a path, and every
+# number of a record has one.
+suppress-health-check = ["filter_too_much", "too_slow"]
 {credentials}
 [checks]
 enabled = false
