@@ -32,6 +32,22 @@ struct IndexingTests {
         }
     }
 
+    /// A crash loses the rows in memory. The node must not report that it is ready, and then refuse cards.
+    @Test(arguments: [true, false])
+    func callersWaitFiveSecondsForTheIndex(isCompleteInTime: Bool) {
+        var bench = TerritoryBench()
+        let state = Territory.genesis(of: TerritoryBench.seat)
+        bench.role = Territory(seat: TerritoryBench.seat, state: state, trust: .unconfirmed, hasIndex: false)
+        func endsWait(_ input: TerritoryInput, after milliseconds: UInt64) -> Bool {
+            bench.moment.steadyMilliseconds += milliseconds
+            return bench.run(input).effectsAfterCommit.contains { if case .startDecided = $0 { true } else { false } }
+        }
+        #expect(!endsWait(.started(nonceSalt: 1, software: "test"), after: 0))
+        #expect(!endsWait(isCompleteInTime ? .indexed : .tick, after: 4_000))
+        #expect(endsWait(.tick, after: isCompleteInTime ? 5_000 : 1_000))
+        #expect(bench.role.registrationStop == (isCompleteInTime ? nil : .indexing))
+    }
+
     @Test func aReceiptInAFileIsRefusedUntilTheIndexIsComplete() {
         var bench = territory(.confirmed)
         let frontier = Frontier(author: 4, index: 0, digest: Territory.genesis(of: TerritoryBench.seat).digest)

@@ -25,8 +25,6 @@ extension Territory {
     mutating func beginStartCheck(_ work: inout TurnWork) {
         switch restoring.trust {
         case .confirmed: work.turn.effectsAfterCommit.append(.startDecided)
-        // The check begins again with the line.
-        case .unconfirmed where !hasIndex: work.turn.effectsAfterCommit.append(.startDecided)
         case .unconfirmed: restoring.waitsUntil = work.moment.steadyMilliseconds + TerritoryLimits.firstWordMilliseconds
         case .copied:
             work.turn.remarks.append(Self.copiedReason)
@@ -47,7 +45,10 @@ extension Territory {
     }
 
     mutating func endStartWait(_ work: inout TurnWork) {
-        guard hasIndex, work.moment.steadyMilliseconds >= restoring.waitsUntil else { return }
+        guard restoring.trust == .unconfirmed, work.moment.steadyMilliseconds >= restoring.waitsUntil else { return }
+        // After a crash the index is complete by now. A lost one can take minutes, so callers get a refusal instead of
+        // waiting. The check begins again with the line.
+        guard hasIndex else { return work.turn.effectsAfterCommit.append(.startDecided) }
         startServing(unconfirmedBecause: "the centre has not answered since the start", &work)
     }
 
