@@ -40,13 +40,13 @@ program_in() { # NETNS
     printf '%s' "$script"
 }
 
-# Prints the bytes of all packets that were carried down, towards $near.
+# Prints the bytes that were carried down, towards $near, without the 52 bytes of TCP and IP in each packet.
 bytes_down() {
     local up down
     kill -USR1 "$line_pid"
     read -r -t 10 -u "$line_says" up
     read -r -t 10 -u "$line_says" down
-    awk '{ print $5 }' <<<"$down"
+    awk '{ print $5 - 52 * $3 }' <<<"$down"
 }
 
 # Ends the line, and prints what it carried: one line of text for each direction.
