@@ -122,6 +122,8 @@ extension ConsensusWorld {
     func heal() {
         isHealing = true
         healingSince = agenda.now
+        let longest = nodes.filter(\.isUp).map(\.replica.lastMark.index).max() ?? 0
+        uncommittedAtHealing = UInt64(history.last.distance(to: max(history.last, longest)))
         replays = 0
         say("no more faults from here")
         network.heal()
@@ -159,7 +161,8 @@ extension ConsensusWorld {
     /// Longest healing, in virtual microseconds.
     static var healingLimit: UInt64 { 60_000_000 }
     /// Time after the last fault within which every earlier request must have an answer, in virtual microseconds.
-    static var answerLimit: UInt64 { 15_000_000 }
+    /// With the smallest limits of messages, each waiting entry needs a round trip of its own.
+    private var answerLimit: UInt64 { 15_000_000 + 25_000 * uncommittedAtHealing }
 
     /// Returns true if the group has come to rest: the leader has no joint phase, all living members have applied the
     /// goal, and every caller from before the healing has an answer.
@@ -174,7 +177,7 @@ extension ConsensusWorld {
             let pictures = nodes.map(describe).joined(separator: "; ")
             throw Violation("liveness", "not healed after \(Self.healingLimit / 1_000_000) s: " + pictures)
         }
-        if agenda.now > healingSince + Self.answerLimit { try callers.check(before: healingSince) }
+        if agenda.now > healingSince + answerLimit { try callers.check(before: healingSince) }
         guard agenda.now > healingSince + 2_000_000, let leader else { return false }
         guard let goal else {
             self.goal = history.last
