@@ -242,9 +242,15 @@ final class CentreApply {
         return .rejected(frontier ?? Frontier(author: author?.number ?? 0, index: 0, digest: .zero), reason: reason)
     }
 
-    /// Prepares entries again if the editions or the level have changed since.
+    /// Prepares entries again if the editions or the level have changed since, or if a block did not open.
+    ///
+    /// A leader prepares ahead of the store. So its preparer can know the start in a batch that was never applied, or
+    /// lack the one in an earlier leader's batch. Only the stored salts are the same on all voters.
     private func current(_ entries: [PreparedEntry], preparedFor editions: Int) throws -> [PreparedEntry] {
-        guard editions != law.editions else { return entries }
+        let areOpen = entries.allSatisfy {
+            if case .document(let one) = $0.body { one.opened.count == one.entry.blocks.count } else { true }
+        }
+        guard editions != law.editions || !areOpen else { return entries }
         var again = store.preparer(salts: try AuthorSalts.all(connection))
         again.names = RecordNames()
         again.adopt(law)

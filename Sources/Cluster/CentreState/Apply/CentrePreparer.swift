@@ -7,7 +7,7 @@ import Vault
 package import Wire
 
 /// Decodes, decrypts and merges proposals before they are applied, on any free core. Each task has its own preparer. A
-/// preparer must see the start entry of a node before entries that the node sealed after this start.
+/// preparer opens blocks with the salts of the starts that it has seen. If one is wrong, the applier prepares again.
 package struct CentrePreparer: Sendable {
     private(set) var law: CentreLaw
     /// Source of the law after the last commit, read before each proposal. Nil if the owner calls `adopt`.
