@@ -152,6 +152,10 @@ extension SystemWorld {
         for site in sites[..<seatedSites] where closed[Papers.territories[site.place]] == nil {
             guard isHealing || chance.next(below: 2) == 0 else { continue }
             let hosts = active.filter { $0.site == site }
+            // The centre cannot detect a copy whose clock is ahead (`SeatClaim`). It waits until the clocks agree.
+            if isHealing, agenda.now > healingSince + Self.healingLimit / 2, let fastest = hosts.map(\.skew).max() {
+                for host in hosts { host.skew = fastest }
+            }
             let fenced = hosts.filter(isFencedForGood)
             if fenced.count == hosts.count {
                 askSeat(at: site, isRebuild: true)
