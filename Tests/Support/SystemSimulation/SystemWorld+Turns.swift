@@ -181,7 +181,9 @@ extension SystemWorld {
             .max { $0.session.number < $1.session.number }
         try FrontiersOwn.took(turn, after: before.state.frontier, host, line, leader?.store)
         for case .entry(let entry, _, _) in turn.taken { say("\(host.label) is sent \(Self.sentence(entry))") }
+        host.hasJustSetAside = false
         for case .setAside(let common, let last) in turn.taken {
+            host.hasJustSetAside = true
             say("\(host.label) sets aside \(common.index + 1) to \(last) of \(common.author.number)")
         }
         if let state = turn.state { try alike.checkFrontier(state, at: host, archive) }

@@ -38,6 +38,8 @@ final class TerritoryHost {
     var pausedUntil: UInt64 = 0
     var fullUntil: UInt64 = 0
     var skew: Int64 = 0
+    /// True if the last turn has set entries of another log aside.
+    var hasJustSetAside = false
     /// Deletion of keys in this process.
     var erasure = Erasure()
     var receipts = TakenReceipts()

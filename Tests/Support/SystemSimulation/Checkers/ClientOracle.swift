@@ -130,7 +130,10 @@ struct ClientOracle {
     }
 
     private mutating func note(_ draft: Draft, _ at: LogAddress, _ number: Serial, by host: TerritoryHost) throws {
-        guard let bytes = try host.store?.entry(at)?.bytes, let entry = ReadEntry(at, bytes: bytes)?.document,
+        // A turn can answer a repeat from the partner's log, and then set that entry aside.
+        let aside = host.hasJustSetAside ? try host.store?.aside.next(limit: .max).first { $0.at == at } : nil
+        guard let bytes = try host.store?.entry(at)?.bytes ?? aside?.bytes,
+            let entry = ReadEntry(at, bytes: bytes)?.document,
             SimulatedKeys.identity(entry) == draft.identity, entry.number == number
         else { throw Violation("I2", "\(host.label) answers \(draft.document) with \(number), which is not its own") }
         lastAnswers[host.number, default: [:]][draft.identity] = LastAnswer(
