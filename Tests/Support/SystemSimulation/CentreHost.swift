@@ -6,9 +6,28 @@ import Records
 import Roles
 import Simulation
 import Storage
+import Synchronization
 import Uplink
 import Vault
 import Wire
+
+/// Notes when an index syncs its store, which it does before it writes or deletes rows.
+private final class IndexSyncs: Sendable {
+    private let isSeen = Atomic(false)
+
+    init(_ index: NodeIndex) {
+        let sync = index.makeStoreDurable.withLock { $0 }
+        index.makeStoreDurable.withLock {
+            $0 = { () throws(StorageError) in
+                try sync?()
+                self.isSeen.store(true, ordering: .relaxed)
+            }
+        }
+    }
+
+    /// Returns true if there was a sync since the last call.
+    func take() -> Bool { isSeen.exchange(false, ordering: .relaxed) }
+}
 
 /// Copy of the leader's store for one follower.
 struct SentCopy {
@@ -76,6 +95,7 @@ final class CentreHost {
     var staged: SnapshotHead?
     /// Synced bytes of the store's write-ahead log. They survive a loss of power.
     private var synced = 0
+    private var indexSyncs: IndexSyncs?
     private var commitsSinceCheckpoint = 0
     var erasureCut = CentreHost.newErasureCut
     /// Log index through which the log was cut, because keys for earlier entries are deleted.
@@ -160,6 +180,7 @@ final class CentreHost {
         role = try Centre(start)
         (self.store, self.log, self.keys) = (store, log, keys)
         preparer = try store.preparer()
+        indexSyncs = IndexSyncs(store.index)
         synced = disk.committedLogBytes(Self.file) ?? 0
     }
 
@@ -219,6 +240,8 @@ final class CentreHost {
         guard let last = slice.last?.mark.index else { return nil }
         let before = disk.committedLogBytes(Self.file) ?? 0
         let former = try destruction.map { try BeforeDestruction($0, store) }
+        // A sync before this transaction does not cover it.
+        _ = indexSyncs?.take()
         let applied = try store.apply(slice)
         try former?.check(store, "centre-\(id)")
         for entry in applied.entries {
@@ -229,8 +252,7 @@ final class CentreHost {
         // A shorter log means that a checkpoint has moved all old frames into the database file.
         if after < before { synced = 0 }
         while try store.index.work() {}
-        // The index syncs the store before it writes.
-        if let length = disk.committedLogBytes(Self.file), length != after { synced = length }
+        if indexSyncs?.take() == true, let length = disk.committedLogBytes(Self.file) { synced = length }
         commitsSinceCheckpoint += 1
         toApply.removeAll { $0.last <= last }
         if let next = toApply.first, next.first <= last {
