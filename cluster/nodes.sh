@@ -71,10 +71,13 @@ line_cut() {
     wait "$pid" 2>/dev/null || true
 }
 
+# The id of a process that has ended can belong to another program by now.
+is_own_process() { grep -qsx "PPid:[[:space:]]*$$" "/proc/$1/status"; }
+
 end_all() {
     local pid
-    for pid in "${relays[@]:-}"; do [ -n "$pid" ] && kill -TERM -- "-$pid" 2>/dev/null || true; done
-    for pid in "${started[@]:-}"; do [ -n "$pid" ] && kill -TERM "$pid" 2>/dev/null || true; done
+    for pid in "${relays[@]:-}"; do is_own_process "$pid" && kill -TERM -- "-$pid" 2>/dev/null || true; done
+    for pid in "${started[@]:-}"; do is_own_process "$pid" && kill -TERM "$pid" 2>/dev/null || true; done
     for pid in "${started[@]:-}" "${relays[@]:-}"; do [ -n "$pid" ] && wait "$pid" 2>/dev/null || true; done
 }
 
