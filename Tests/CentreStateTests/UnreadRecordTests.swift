@@ -143,4 +143,21 @@ struct UnreadRecordTests {
         #expect(try old.store.unread.count() == 1)
         #expect(try old.rows("SELECT 1 FROM due WHERE code = 'unread'") == [])
     }
+
+    /// Release 4 stored such rows when its preparer had a wrong salt.
+    @Test(arguments: [allSlots, [1], [SealedBlock.numbersSlot]])
+    func theRaiseRepairsACardThatWasAppliedWithoutItsBlocks(missing: Set<UInt16>) throws {
+        let old = try CentreFixture(at: .fourth, opening: keys)
+        keys.lack(missing)
+        try Self.searchBegins(at: try old.seat("KZ-75"), in: old)
+        keys.lack([])
+        try old.reopen()
+        #expect(try old.store.check.accounts().differences != [])
+
+        try old.raise(to: .fifth)
+        try old.finishDeferredWork()
+        #expect(try old.store.subjects.find(.iin(Self.iin)).flatMap(\.accounts).map(\.state) == ["WANTED"])
+        #expect(try old.rows("SELECT 1 FROM account WHERE type = '3'").count == 1)
+        #expect(try old.store.check.accounts().differences == [])
+    }
 }

@@ -4,7 +4,7 @@ import Records
 import Storage
 import Vault
 
-/// Compares the facts that reports count with the archive.
+/// Compares the rows of each record with the archive: its persons, and the facts that reports count.
 extension AccountsCheck {
     func compareFacts() throws {
         let (law, reading) = (preparer.law, CentreReading(store: store, connection: connection))
@@ -20,14 +20,19 @@ extension AccountsCheck {
             try step()
             let anchor = anchors.integer(0)
             guard !waiting.contains(anchor), let stored = try reading.record(anchor),
-                let record = try reading.describe(stored, preparer), let table = law.tables[record.kind.code]
+                let record = try reading.describe(stored, preparer)
             else { continue }
+            let (name, subjects) = (ConfirmedNumber(stored.number).text, try reading.subjects(of: anchor))
+            // The other checks begin with the stored subjects, so they agree with a table that lacks one.
+            if record.parties.contains(where: { subjects[$0.slot] == nil }) {
+                verification.differs("document \(name): the table lacks one of its persons")
+            }
+            guard let table = law.tables[record.kind.code] else { continue }
             let row = StoredFactRow(
                 record: record, anchor: anchor, table: table,
-                territory: law.region(of: record, openedBy: stored.territory),
-                subjects: try reading.subjects(of: anchor))
+                territory: law.region(of: record, openedBy: stored.territory), subjects: subjects)
             if try row.isStored(connection, token: store.blind.numberToken) { continue }
-            verification.differs("document \(ConfirmedNumber(stored.number).text): its facts differ from the table")
+            verification.differs("document \(name): its facts differ from the table")
         }
         for (kind, table) in law.tables.sorted(by: { $0.key < $1.key }) {
             let strays = """
