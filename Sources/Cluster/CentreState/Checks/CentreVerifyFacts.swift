@@ -24,7 +24,7 @@ extension AccountsCheck {
             else { continue }
             let (name, subjects) = (ConfirmedNumber(stored.number).text, try reading.subjects(of: anchor))
             // The other checks begin with the stored subjects, so they agree with a table that lacks one.
-            if record.parties.contains(where: { subjects[$0.slot] == nil }) {
+            if record.parties.contains(where: { subjects[$0.slot] == nil && !record.closedSlots.contains($0.slot) }) {
                 verification.differs("document \(name): the table lacks one of its persons")
             }
             guard let table = law.tables[record.kind.code] else { continue }
