@@ -11,7 +11,7 @@ struct PersonDecisionTests {
     private static let (first, second) = ("850707100017", "520314100012")
 
     /// Returns an element of a list of persons.
-    private static func element(_ iin: String, _ surname: String, _ decision: String, of list: Field) throws -> Value {
+    static func element(_ iin: String, _ surname: String, _ decision: String, of list: Field) throws -> Value {
         let texts = [("iin", iin), ("surname", surname), ("name", "Асел"), ("decision", decision)]
         let members = try texts.map { name, text in
             Value.Member(field: try #require(list.members.first { $0.path == name }).number, value: .text(text))

@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Storage
+import TerritoryShard
 import Testing
 import Wire
 
@@ -78,11 +79,12 @@ extension CentreFixture {
         try store.personalData.lines(of: person.members).flatMap(\.parts)
     }
 
-    /// Blocks and destroys data in the first matter.
+    /// Blocks and destroys data in a new matter.
     func destroy(_ parts: [PersonalAct.Part], sourceLocation: SourceLocation = #_sourceLocation) throws {
+        let number = store.lawInForce.current.personal.next
         for verb in [PersonalAct.Verb.block, .destroy] {
             let act = PersonalAct(
-                verb, number: 1, parts: verb == .block ? parts : [], ground: "94-V/25/2/8", day: Day(20_515))
+                verb, number: number, parts: verb == .block ? parts : [], ground: "94-V/25/2/8", day: Day(20_515))
             try decide(act, sourceLocation: sourceLocation)
         }
     }

@@ -71,6 +71,13 @@ struct PersonalWork: CentreDuty {
         let former = Set(try apply.subjects(of: anchor).values)
         // Persons of an earlier destruction keep their numbers. Otherwise more persons would be counted.
         try rename(after.closedSlots.subtracting(before.closedSlots), of: anchor, matter: erasure.matter, &renamed)
+        // An equal element that the act does not name now counts on its own, and the persons behind it move.
+        if apply.raised >= .fifth, after.kind.firstSlotOfList != nil, !former.isEmpty,
+            after.parties.count > before.parties.count
+        {
+            let cause = PersonLinker.Cause(anchor: anchor, at: LogAddress(packed: anchor), place: nil)
+            try apply.personLinker.link(after, previous: before, by: cause)
+        }
         let subjects = try apply.subjects(of: anchor)
         try keepTerms(terms, of: anchor)
         for document in closed.documents { try noteKeys(of: document, erasure) }
@@ -104,7 +111,9 @@ struct PersonalWork: CentreDuty {
     private func insert(_ parts: [RecordClosure.Part], of anchor: Int64) throws {
         let insert = try connection.statement(
             "INSERT OR IGNORE INTO closed(record, slot, scope, field, place) VALUES(?, ?, ?, ?, ?)")
-        for part in parts {
+        for var part in parts {
+            // Release 4 does not note which elements are equal.
+            if apply.raised < .fifth { part.element?.statements.removeAll { $0.field == 0 } }
             try insert.run(
                 anchor, Int64(part.slot), part.storedScope, part.element.map { Int64($0.field) },
                 part.element.map { Int64($0.place) })

@@ -42,6 +42,28 @@ struct PersonLinker: CentreDuty {
         let parted = try previous.map {
             try PartedCards(apply: apply, set: set).subjects(of: record, previous: $0, by: cause)
         }
+        /// Moves the subjects of destroyed persons with their elements, because the slots of a list are positions.
+        func heldAfterMoves() throws -> [UInt16: SubjectNumber] {
+            guard apply.raised >= .fifth, !record.closedSlots.isEmpty, let first = record.kind.firstSlotOfList,
+                let list = record.kind.fields.map(\.number).first(where: record.kind.isListOfPersons)
+            else { return held }
+            func element(_ slot: UInt16, of version: DescribedRecord?) -> Value? {
+                version?.values[list].dropFirst(Int(slot - first)).first?.value
+            }
+            let closed = record.closedSlots.filter { $0 >= first }.sorted()
+            var left = try held.filter { try $0.key >= first && rows.place(of: $0.value)?.matter != nil }
+            var moved = held
+            for slot in closed {
+                let origin = left.keys.sorted().first { element($0, of: previous) == element(slot, of: record) }
+                moved[slot] = origin.flatMap { left.removeValue(forKey: $0) }
+            }
+            // A late correction has written these elements anew.
+            for (slot, origin) in zip(closed.filter { moved[$0] == nil }, left.keys.sorted()) {
+                moved[slot] = left[origin]
+            }
+            return moved
+        }
+        let kept = try heldAfterMoves()
         var subjects: [UInt16: SubjectNumber] = [:]
         /// States of known subjects before the entry.
         var standings: [SubjectNumber: SubjectRows.Standing] = [:]
@@ -51,7 +73,7 @@ struct PersonLinker: CentreDuty {
             subjects[party.slot] =
                 try (isClosed ? nil : parted?[party.slot])
                 ?? subject(
-                    of: party, in: record, cause.anchor, held: held[party.slot], former: former[party.slot], &standings)
+                    of: party, in: record, cause.anchor, held: kept[party.slot], former: former[party.slot], &standings)
         }
         let all = Set(held.values).union(subjects.values).sorted()
         let new = SubjectRows.Standing(isDescribed: false)
@@ -111,6 +133,8 @@ struct PersonLinker: CentreDuty {
         var changed: Set<SubjectNumber> = []
         for (before, now) in previous.places(in: record).sorted(by: { $0.key < $1.key }) {
             guard let former = held[before], let subject = subjects[now], former != subject else { continue }
+            // Destroyed persons keep their subjects, and `places` cannot tell them apart.
+            if apply.raised >= .fifth, record.closedSlots.contains(now) { continue }
             changed.formUnion(try answers.keep(about: former, for: subject, by: cause))
         }
         return changed.sorted()

@@ -23,6 +23,8 @@ struct RecordClosure: Sendable {
         var field: FieldNumber
         var place: UInt16
         /// Members that accounts need, such as the decision about the person. They name nobody.
+        ///
+        /// If the list has the person more than once, a first member with field 0 names the first of these parts.
         var statements: [Value.Member]
     }
 
@@ -39,20 +41,26 @@ struct RecordClosure: Sendable {
 extension RecordClosure {
     /// Closes parts of a record. A person in a list also needs the place of the element, which is sealed with it.
     init(_ parts: [PersonalAct.Part], of documents: [CentreDocument], _ kind: CardKind) {
+        func person(_ slot: UInt16, _ scope: PersonalAct.Scope) -> Write? {
+            documents.filter { scope.includes($0.at, opens: $0.entry.act.opens) }
+                .flatMap { $0.opened.first { $0.slot == slot }?.writes ?? [] }.first { kind.isListOfPersons($0.field) }
+        }
         for part in parts {
-            var element: Write?
-            for document in documents where part.scope.includes(document.at, opens: document.entry.act.opens) {
-                let block = document.opened.first { $0.slot == part.slot }
-                element = element ?? block?.writes.first { kind.isListOfPersons($0.field) }
-            }
             var own = Part(
                 slot: part.slot, scope: part.scope, isFormer: part.former != nil,
-                element: element.map { Element($0, of: kind) })
+                element: person(part.slot, part.scope).map { Element($0, of: kind) })
             // Accounts rest on the statements of the correction.
             if own.isFormer { own.element?.statements = [] }
             self.parts.append(own)
         }
         self.parts += rewritten(in: documents, kind)
+        // Equal elements count once. With two placeholders, the second one would take the slot of the next person.
+        let persons = self.parts.map { person($0.slot, $0.scope)?.value }
+        for places in Dictionary(grouping: persons.indices, by: { persons[$0] }).values where places.count > 1 {
+            let first = self.parts[places[0]]
+            let name = Value.Member(field: 0, value: .text("\(first.slot).\(first.scope.packed)"))
+            for place in places { self.parts[place].element?.statements.insert(name, at: 0) }
+        }
     }
 
     /// Returns the persons of lists that corrections have written in place of closed ones.
@@ -106,9 +114,9 @@ extension RecordClosure.Part {
     /// Value that stands for a destroyed person in a list, so that the others keep their places. No catalogue has a
     /// field 0. Two persons have different values, because equal elements of a set count once.
     var placeholder: Value {
-        .group(
-            [.init(field: 0, value: .integer(Int64(slot))), .init(field: 0, value: .integer(scope.packed))]
-                + (element?.statements ?? []))
+        let statements = element?.statements ?? []
+        if statements.first?.field == 0 { return .group(statements) }
+        return .group([Int64(slot), scope.packed].map { Value.Member(field: 0, value: .integer($0)) } + statements)
     }
 
     /// The scope in the table `closed`, negative for former data. The same block can also belong to a part that closes

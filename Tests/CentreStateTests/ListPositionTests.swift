@@ -1,0 +1,132 @@
+import Accounts
+import CentreState
+import Law
+import Records
+import Storage
+import Testing
+import Wire
+
+/// In a list of persons, a slot is a position. Nobody may get the decision about a destroyed neighbour when it moves.
+struct ListPositionTests {
+    private typealias Suspect = (iin: String, surname: String, birth: String, decision: String)
+
+    private static let freed: Suspect = ("850707100017", "Абенова", "1985-07-07", "TERM-R")
+    private static let tried: Suspect = ("520314100012", "Омарова", "1952-03-14", "COURT")
+    private static let third: Suspect = ("800507100014", "Бекова", "1880-05-07", "COURT")
+
+    /// A case with a card for each suspect, and one decision that lists them.
+    private struct Case {
+        let fixture: CentreFixture
+        let almaty: TestTerritory
+        let list: Field
+        let opening: LogAddress
+
+        init(_ suspects: [Suspect], at level: Level = .fifth) throws {
+            fixture = try CentreFixture(at: level)
+            almaty = try fixture.seat("KZ-75")
+            list = try #require(almaty.kind("CR-3").field(path: "per_person"))
+            var card: [(String, Value)] = [
+                ("case_no", .text("75-1")), ("decision", .text("COURT")), ("decision_date", .day(Day(20_515))),
+            ]
+            var named: Set<String> = []
+            for one in suspects {
+                let element = try PersonDecisionTests.element(one.iin, one.surname, one.decision, of: list)
+                card.append(("per_person", element))
+                guard named.insert(one.iin).inserted else { continue }
+                almaty.register(
+                    "CR-2", "P" + one.iin,
+                    [("case_no", .text("75-1")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_500)))]
+                        + person(iin: one.iin, one.surname, "Асел", birth: one.birth))
+            }
+            almaty.register("CR-3", "C1", card)
+            opening = almaty.last
+            try fixture.send(almaty)
+        }
+
+        func find(_ suspect: Suspect) throws -> StoredSubject {
+            try #require(try fixture.store.subjects.find(.iin(suspect.iin)).first)
+        }
+
+        func destroy(_ suspect: Suspect) throws { try fixture.destroy(fixture.parts(of: find(suspect))) }
+
+        /// Takes the first person off the list. A person who is written anew becomes its last one.
+        func replaceFirst(by suspect: Suspect?) throws {
+            let former = [Dot(at: opening, place: 3)]
+            var writes = [Write(field: list.number, place: 0, value: nil, replaces: former)]
+            if let one = suspect {
+                let element = try PersonDecisionTests.element(one.iin, one.surname, one.decision, of: list)
+                writes.append(Write(field: list.number, place: 1, value: element, replaces: former))
+            }
+            almaty.amend(.correct, "CR-3", record: ("MVD", "C1"), "C1-c", writes)
+            try fixture.send(almaty)
+        }
+
+        func states(of suspect: Suspect) throws -> [String] {
+            try find(suspect).accounts.filter { $0.scope.type == "1" }.map(\.state)
+        }
+
+        /// Returns the subjects of the decision in the order of its list.
+        func listed() throws -> [SubjectNumber] {
+            try fixture.store.subjects.slots(in: opening.packed).sorted { $0.key < $1.key }.map(\.value)
+        }
+
+        func expectStates(_ states: [String]) throws {
+            #expect(try fixture.store.accounts.list(type: "1", limit: 9).map(\.state).sorted() == states)
+            try fixture.reopen(withoutIndex: true)
+            #expect(try fixture.store.check.accounts().differences == [])
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func aCorrectedSuspectIsNotFreedInPlaceOfADestroyedOne(staysListed: Bool) throws {
+        let one = try Case([Self.tried, Self.freed])
+        try one.destroy(Self.freed)
+        try one.replaceFirst(by: staysListed ? Self.tried : nil)
+        #expect(try one.states(of: Self.tried) == ["SUSP"])
+        try one.expectStates(["SUSP", "TERM"])
+    }
+
+    @Test func aLateCorrectionOfADestroyedPersonMovesNobodyElse() throws {
+        let one = try Case([Self.freed, Self.third, Self.tried])
+        try one.destroy(Self.freed)
+        try one.destroy(Self.third)
+        let before = try one.listed()
+        try one.replaceFirst(by: Self.freed)
+        #expect(try one.listed() == [before[1], before[2], before[0]])
+        #expect(try one.states(of: Self.tried) == ["SUSP"])
+        try one.expectStates(["SUSP", "SUSP", "TERM"])
+    }
+
+    @Test func aFreedPersonStaysFreeWhenANeighbourWhoIsListedTwiceIsDestroyed() throws {
+        let one = try Case([Self.tried, Self.tried, Self.freed])
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        try one.destroy(Self.tried)
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        #expect(try one.listed().count == 2)
+        try one.expectStates(["SUSP", "TERM"])
+    }
+
+    /// The second element can arrive after the act has named its blocks.
+    @Test func aFreedPersonStaysFreeWhenOnlyOneOfTwoEqualElementsIsDestroyed() throws {
+        let one = try Case([Self.tried, Self.tried, Self.freed])
+        try one.fixture.destroy(one.fixture.parts(of: one.find(Self.tried)).filter { $0.slot != 2 })
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        try one.expectStates(["SUSP", "TERM"])
+    }
+
+    @Test func theRaiseGivesLivingPersonsTheirOwnDecisionsBack() throws {
+        let moved = try Case([Self.tried, Self.freed], at: .fourth)
+        try moved.destroy(Self.freed)
+        try moved.replaceFirst(by: nil)
+        let twice = try Case([Self.tried, Self.tried, Self.freed], at: .fourth)
+        try twice.destroy(Self.tried)
+        func states() throws -> [String] { try moved.states(of: Self.tried) + twice.states(of: Self.freed) }
+        #expect(try states() == ["TERM", "SUSP"], "voters of release 4 store these rows")
+        for one in [moved, twice] {
+            try one.fixture.raise(to: .fifth)
+            try one.fixture.finishDeferredWork()
+            #expect(try one.fixture.store.check.accounts().differences == [])
+        }
+        #expect(try states() == ["SUSP", "TERM"])
+    }
+}
