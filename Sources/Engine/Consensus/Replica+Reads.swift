@@ -20,6 +20,8 @@ extension Replica {
     /// Starts the next round if reads wait. The round of a sole voter ends at once.
     mutating func beginReads() {
         guard isEstablished else { return }
+        // The others can have left the group during the open round. Then no answer comes that would end it.
+        finishReads()
         while leading?.reads.begin(at: commit) == true {
             sendHeartbeats()
             finishReads()
