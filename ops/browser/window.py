@@ -77,6 +77,8 @@ class Window:
         self.driver.set_page_load_timeout(60)
         # On a busy machine, axe-core needs more than the usual 30 seconds for the largest table.
         self.driver.set_script_timeout(300)
+        # Selenium itself would stop waiting for the answer after 120 seconds.
+        self.driver.command_executor.client_config.timeout = 330
         # Texts of the links and buttons that were clicked in the present job; None outside a job.
         self.clicks: list[str] | None = None
         self.resize(1280)
