@@ -25,22 +25,24 @@ struct ListPositionTests {
             fixture = try CentreFixture(at: level)
             almaty = try fixture.seat("KZ-75")
             list = try #require(almaty.kind("CR-3").field(path: "per_person"))
-            var card: [(String, Value)] = [
-                ("case_no", .text("75-1")), ("decision", .text("COURT")), ("decision_date", .day(Day(20_515))),
-            ]
             var named: Set<String> = []
-            for one in suspects {
-                let element = try PersonDecisionTests.element(one.iin, one.surname, one.decision, of: list)
-                card.append(("per_person", element))
-                guard named.insert(one.iin).inserted else { continue }
+            for one in suspects where named.insert(one.iin).inserted {
                 almaty.register(
                     "CR-2", "P" + one.iin,
                     [("case_no", .text("75-1")), ("status", .text("SUSP")), ("doc_date", .day(Day(20_500)))]
                         + person(iin: one.iin, one.surname, "Асел", birth: one.birth))
             }
-            almaty.register("CR-3", "C1", card)
+            almaty.register("CR-3", "C1", try Self.decision(about: suspects, in: list))
             opening = almaty.last
             try fixture.send(almaty)
+        }
+
+        private static func decision(about suspects: [Suspect], in list: Field) throws -> [(String, Value)] {
+            let persons = try suspects.map {
+                ("per_person", try PersonDecisionTests.element($0.iin, $0.surname, $0.decision, of: list))
+            }
+            return [("case_no", .text("75-1")), ("decision", .text("COURT")), ("decision_date", .day(Day(20_515)))]
+                + persons
         }
 
         func find(_ suspect: Suspect) throws -> StoredSubject {
@@ -58,6 +60,12 @@ struct ListPositionTests {
                 writes.append(Write(field: list.number, place: 1, value: element, replaces: former))
             }
             almaty.amend(.correct, "CR-3", record: ("MVD", "C1"), "C1-c", writes)
+            try fixture.send(almaty)
+        }
+
+        /// Sends the decision again, as to a second node of the territory.
+        func repeatDecision(about suspects: [Suspect]) throws {
+            almaty.register("CR-3", "C1", try Self.decision(about: suspects, in: list))
             try fixture.send(almaty)
         }
 
@@ -110,6 +118,34 @@ struct ListPositionTests {
     @Test func aFreedPersonStaysFreeWhenOnlyOneOfTwoEqualElementsIsDestroyed() throws {
         let one = try Case([Self.tried, Self.tried, Self.freed])
         try one.fixture.destroy(one.fixture.parts(of: one.find(Self.tried)).filter { $0.slot != 2 })
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        try one.expectStates(["SUSP", "TERM"])
+    }
+
+    @Test(arguments: [Level.fourth, .fifth], 0..<3)
+    func aDestructionSparesTheNeighbourWhoHasThePlaceInACopyOfTheCard(level: Level, copy: Int) throws {
+        let one = try Case([Self.tried, Self.freed], at: level)
+        try one.repeatDecision(about: [[Self.freed, Self.tried], [Self.freed], [Self.tried, Self.freed]][copy])
+        // The free text of a card belongs to all its persons.
+        func spared() throws -> [PersonalAct.Part] {
+            try one.fixture.parts(of: one.find(Self.freed)).filter { $0.slot > 0 }
+        }
+        let before = try spared()
+        let destroyed = try one.fixture.parts(of: one.find(Self.tried))
+        #expect(Set(before).isDisjoint(with: destroyed))
+        try one.fixture.destroy(destroyed)
+        #expect(try spared() == before)
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        try one.expectStates(["SUSP", "TERM"])
+    }
+
+    @Test func aLateCopyOfTheCardInAnotherOrderLeavesTheNeighbourFree() throws {
+        let one = try Case([Self.tried, Self.freed])
+        try one.destroy(Self.tried)
+        try one.repeatDecision(about: [Self.freed, Self.tried])
+        #expect(try one.states(of: Self.freed) == ["TERM"])
+        try one.destroy(Self.tried)
+        #expect(try one.fixture.store.subjects.find(.iin(Self.tried.iin)).isEmpty)
         #expect(try one.states(of: Self.freed) == ["TERM"])
         try one.expectStates(["SUSP", "TERM"])
     }

@@ -48,16 +48,21 @@ package struct ListedPerson {
     /// - Parameter areFormer: true if a correction replaces the present element, and the person stays in the list.
     package func parts(in documents: [some OpenedDocument], areFormer: Bool = false) -> [PersonalAct.Part] {
         let persons = documents.listedPersons(kind).filter { $0.person.field == list }
-        let foreign = replacedByOthers(among: persons, openings: Set(documents.filter(\.entry.act.opens).map(\.at)))
+        let openings = Set(documents.filter(\.entry.act.opens).map(\.at))
+        let foreign = replacedByOthers(among: persons, openings: openings)
         let own = blocks(among: persons, foreign)
         var parts: [PersonalAct.Part] = []
         for document in documents {
             for block in own where block.at == document.at {
                 // Otherwise the act would also close what the other person's correction has written.
                 let isFormer = areFormer || foreign.contains(block)
+                // A sender can repeat the document with somebody else in this place of the list.
+                let isContested = persons.contains {
+                    openings.contains($0.at) && $0.slot == block.slot && $0.person.value != block.person.value
+                }
                 let part = PersonalAct.Part(
                     record: document.entry.record, slot: block.slot,
-                    scope: document.entry.act.opens ? .openings : .entry(document.at),
+                    scope: document.entry.act.opens && !isContested ? .openings : .entry(document.at),
                     former: isFormer ? block.person.place : nil)
                 if !parts.contains(part) { parts.append(part) }
             }
@@ -67,7 +72,7 @@ package struct ListedPerson {
 
     /// Returns the elements that other present persons have replaced, directly or through other corrections.
     ///
-    /// - Parameter openings: documents that open the record. An act names a block in all of them.
+    /// - Parameter openings: documents that open the record. Their equal elements count as one.
     private func replacedByOthers(
         among blocks: [RewrittenPersons.Block], openings: Set<LogAddress>
     ) -> Set<RewrittenPersons.Block> {
@@ -76,9 +81,9 @@ package struct ListedPerson {
         while !last.isEmpty {
             let origins = Set(last.flatMap(\.person.replaces))
             let replaced = blocks.filter { origins.contains(Dot(at: $0.at, place: $0.person.place)) }
-            let slots = Set(replaced.filter { openings.contains($0.at) }.map(\.slot))
+            let copied = replaced.filter { openings.contains($0.at) }.map(\.person.value)
             last = blocks.filter { block in
-                let isCopy = openings.contains(block.at) && slots.contains(block.slot)
+                let isCopy = openings.contains(block.at) && copied.contains(block.person.value)
                 return (isCopy || replaced.contains(block)) && !found.contains(block)
             }
             found.formUnion(last)
