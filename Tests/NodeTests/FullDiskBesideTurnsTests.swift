@@ -1,8 +1,10 @@
 import Consensus
+import Foundation
 import Law
 import Records
 import Roles
 import Storage
+import TestSupport
 import Testing
 import Vault
 
@@ -42,6 +44,27 @@ struct FullDiskBesideTurnsTests {
         node.failBeside(.full(file: "raft"))
         let failure = await #expect(throws: StopSignal.Fatal.self) { try await centre.close() }
         #expect(failure?.description.contains("Start it again: that works even while the disk is full") == true)
+    }
+
+    /// The winner of an election also gets its followers, and sends them entries, in one turn.
+    @Test func aLeaderEndsIfTheTurnThatGaveItFollowersIsNotStored() async throws {
+        let centre = try await Centre()
+        let node = try #require(centre.node as? CentreService).node
+        let folder = NodeDirectory(centre.folder.path("centre-1")).raftLog
+        let segment = try FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd").first { name in
+            let path = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/fd/" + name)) ?? ""
+            return path.hasSuffix(".log") && path.contains(folder)
+        }
+        let descriptor = try #require(segment.flatMap { Int32($0) })
+        let full = try #require(FileHandle(forWritingAtPath: "/dev/full"))
+        let (ticket, _) = node.changes.open()
+        node.executor.run {
+            dup2(full.fileDescriptor, descriptor)
+            node.give(.change(Ticket(ticket), [.addLearner(2)]))
+        }
+        try await centre.until("the change is answered") { node.changes.count == 0 }
+        let failure = await #expect(throws: StopSignal.Fatal.self) { try await centre.close() }
+        #expect(failure?.description.contains("Start it again") == true)
     }
 
     /// Without the input the sender of the second submission would wait for ever.

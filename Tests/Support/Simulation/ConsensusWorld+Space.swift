@@ -52,6 +52,7 @@ extension ConsensusWorld {
         let before = node.replica
         let inputs = node.inbox
         let effects = node.replica.step(inputs)
+        let hasLed = !before.followers.isEmpty || !node.replica.followers.isEmpty
         let stores = effects.contains { effect in
             switch effect {
             case .persist, .apply: true
@@ -66,7 +67,7 @@ extension ConsensusWorld {
         guard stores else { return false }
         say("\(node.id) finds its disk full")
         for case .send(let message) in effects { try send(message, from: node) }
-        guard before.followers.isEmpty else {
+        guard !hasLed else {
             try crash(node, restartAfter: Int(node.fullUntil - agenda.now))
             return true
         }

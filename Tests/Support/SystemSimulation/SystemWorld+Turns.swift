@@ -88,7 +88,7 @@ extension SystemWorld {
     /// followers waits for space.
     private func isFull(_ host: CentreHost, _ inputs: [CentreInput], _ before: Centre?) throws {
         say("centre-\(host.id) has no space")
-        guard before?.replica.followers.isEmpty == true else {
+        guard before?.replica.followers.isEmpty == true, host.role?.replica.followers.isEmpty == true else {
             return try crash(host, restartAfter: Int(host.fullUntil - agenda.now), losesPower: false)
         }
         host.role = before

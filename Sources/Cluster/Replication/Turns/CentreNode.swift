@@ -198,7 +198,8 @@ package actor CentreNode: TurnTaking {
             do throws(StorageError) {
                 try log.commit(turn.persist, seats: turn.seats, synced: turn.isDurable || triesDisk)
             } catch {
-                return fail(error, inputs: inputs, before: before)
+                // The turn itself can have brought followers, by a won election or a first learner.
+                return fail(error, inputs: inputs, before: wayBack == nil ? nil : before)
             }
             deferred = turn.persist.map { .stored($0.token) }
             committed = .now - decided
