@@ -69,10 +69,13 @@ def wrong_severity(stage):
     document = offence(stage)
     fill(window, document | {"severity": "GRAVE"})
     window.until("the live check shows the note", lambda: window.all("#f-severity .remark.warn"))
-    window.press(f'button[value="take:severity:{document["severity"]}"]')
+    take = f'button[value="take:severity:{document["severity"]}"]'
     fill(window, {"victims_count": "many"})
-    window.keys(Keys.TAB)  # The live check waits until the clerk leaves the field.
+    # The live check waits until the clerk leaves the field.
+    window.script("document.querySelector(arguments[0]).focus()", take)
     window.until("the state at the buttons leads to an error", lambda: window.all('#state a[href="#f-victims_count"]'))
+    assert window.script("return document.activeElement.matches(arguments[0])", take), "the live check took the focus"
+    window.press(take)
     window.press("#register")
     assert window.text(".index .stop") == "1", "the index does not count the error"
     window.one('.notice a[href="#f-victims_count"]').click()
