@@ -26,6 +26,8 @@ struct BeforeDestruction {
     /// False if another card of the same case was applied after the officer's question and before the act. It begins an
     /// account entry of its own, as a card after the act does.
     private let isWhole: Bool
+    /// True if a card about the person stays. Nothing may tie it to the destroyed ones, so a form can count two persons.
+    private let leavesCards: Bool
     private let counts: [[String]]
     private let accounts: Set<String>
 
@@ -42,6 +44,8 @@ struct BeforeDestruction {
         day = try store.day()
         lines = try store.personalData.lines(of: parts)
         isWhole = try store.personalData.omitted(from: lines).isEmpty
+        let members = try lines.flatMap(\.subjects).flatMap { try store.subjects.subject($0).members }
+        leavesCards = try !records.isSuperset(of: store.personalData.lines(of: members).map(\.record))
         (counts, accounts) = (try Self.counts(store), try Self.accounts(store))
     }
 
@@ -70,13 +74,20 @@ struct BeforeDestruction {
         // Terms end with the day of the log, whatever is destroyed.
         guard isAlone, try store.day() == day else { return }
         let after = try Self.counts(store)
-        if let place = counts.indices.first(where: { counts[$0] != after[$0] }) {
+        if let place = counts.indices.first(where: { counts[$0] != after[$0] && mustStay(Self.plans[$0]) }) {
             throw Violation(
                 "figures", "at \(node) matter \(number) changes a figure from \(counts[place]) to \(after[place])")
         }
         guard isWhole else { return }
         if let changed = accounts.symmetricDifference(try Self.accounts(store)).min() {
             throw Violation("figures", "at \(node) matter \(number) changes an account: \(changed)")
+        }
+    }
+
+    private func mustStay(_ plan: CountPlan) -> Bool {
+        switch plan.measure {
+        case .distinctSubjects, .distinctNamed: !leavesCards
+        case .rows, .sum, .distinctValues: true
         }
     }
 
