@@ -70,12 +70,16 @@ def wrong_severity(stage):
     fill(window, document | {"severity": "GRAVE"})
     window.until("the live check shows the note", lambda: window.all("#f-severity .remark.warn"))
     take = f'button[value="take:severity:{document["severity"]}"]'
-    fill(window, {"victims_count": "many"})
-    # The live check waits until the clerk leaves the field.
-    window.script("document.querySelector(arguments[0]).focus()", take)
-    window.until("the state at the buttons leads to an error", lambda: window.all('#state a[href="#f-victims_count"]'))
+    window.script("""
+        document.querySelector(arguments[0]).focus();
+        document.getElementById('state').classList.add('outdated');
+        document.querySelector('[data-check]').dispatchEvent(new Event('change'))""", take)
+    window.until("another live check has answered", lambda: not window.all("#state.outdated"))
     assert window.script("return document.activeElement.matches(arguments[0])", take), "the live check took the focus"
     window.press(take)
+    fill(window, {"victims_count": "many"})
+    window.keys(Keys.TAB)  # The live check waits until the clerk leaves the field.
+    window.until("the state at the buttons leads to an error", lambda: window.all('#state a[href="#f-victims_count"]'))
     window.press("#register")
     assert window.text(".index .stop") == "1", "the index does not count the error"
     window.one('.notice a[href="#f-victims_count"]').click()
