@@ -184,6 +184,7 @@ extension SystemWorld {
         host.hasJustSetAside = false
         for case .setAside(let common, let last) in turn.taken {
             host.hasJustSetAside = true
+            host.reusedKeys.forks.append(common)
             say("\(host.label) sets aside \(common.index + 1) to \(last) of \(common.author.number)")
         }
         if let state = turn.state { try alike.checkFrontier(state, at: host, archive) }

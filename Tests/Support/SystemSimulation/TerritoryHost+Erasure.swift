@@ -28,6 +28,7 @@ extension TerritoryHost {
             let held = own.filter { keys.leafKey(author: AuthorNumber(author), leaf: $0) != nil }.sorted()
             try keys.erase(author, held, planted: planted)
             storing?.opener.puncture(author: author, held)
+            if author == seat.author.number { reusedKeys.deleted[author, default: []].formUnion(held) }
         }
         guard try readableAside() == needed else {
             throw Violation("keys", "\(label) deletes keys of entries that were set aside and wait to be moved")

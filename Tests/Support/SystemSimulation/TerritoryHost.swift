@@ -21,6 +21,7 @@ final class TerritoryHost {
     /// Copy of the keyring's files, and its mark of the key numbers.
     var keyringCopy: DiskImage?
     var leafCopy: UInt64 = 0
+    var reusedKeys = ReusedKeys()
     private(set) var store: TerritoryStore?
     private(set) var index: NodeIndex?
     private(set) var keys: NodeKeys?

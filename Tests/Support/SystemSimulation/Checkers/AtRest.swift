@@ -147,7 +147,9 @@ extension SystemWorld {
                 throw Violation("I2", "\(territory.label) cannot read \(document), which \(holders) hold")
             }
             let closures = territory.law.current.personal.closures(of: id)
-            guard shown.entries.allSatisfy({ $0.isOpen(except: closures) }) else {
+            let unread = shown.entries.filter { !$0.isOpen(except: closures) }
+            guard unread.isEmpty else {
+                if unread.allSatisfy(territory.reusedKeys.close) { continue }
                 throw Violation("keys", "\(territory.label) cannot open a block of record \(id)")
             }
             let kind = shown.entries.first(where: \.opens).flatMap { Papers.kind($0.document) }
