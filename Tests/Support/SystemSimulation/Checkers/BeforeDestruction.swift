@@ -26,7 +26,7 @@ struct BeforeDestruction {
     /// False if another card of the same case was applied after the officer's question and before the act. It begins an
     /// account entry of its own, as a card after the act does.
     private let isWhole: Bool
-    /// True if a card about the person stays. Nothing may tie it to the destroyed ones, so a form can count two persons.
+    /// True if a card about the person stays. Nothing ties it to the destroyed ones, so a form can count two persons.
     private let leavesCards: Bool
     private let counts: [[String]]
     private let accounts: Set<String>
