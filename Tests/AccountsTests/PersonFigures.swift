@@ -45,7 +45,7 @@ struct PersonFigures {
 
     private static func cards(_ seed: Int) throws -> [Card] {
         let program = Repository.root.appendingPathComponent("Tests/Persons/register").path
-        let result = try Tool(["python3", program, String(seed), String(size)])
+        let result = try Tool(["python3", program, String(seed), String(size)], seconds: 600)
         try #require(result.status == 0, "\(result.output.prefix(1_000))")
         return result.output.split(separator: "\n").map { Card($0) }
     }
