@@ -10,7 +10,7 @@ struct ReusedKeys {
     /// Last common entries of the logs whose ends the node has set aside.
     var forks: [LogAddress] = []
 
-    func close(_ entry: ReadEntry) -> Bool {
+    func areNeeded(by entry: ReadEntry) -> Bool {
         forks.contains { $0.author == entry.at.author && $0.index < entry.at.index }
             && entry.document.blocks.contains { deleted[entry.at.author.number]?.contains($0.leaf) == true }
     }

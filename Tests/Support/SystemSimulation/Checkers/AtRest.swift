@@ -149,7 +149,7 @@ extension SystemWorld {
             let closures = territory.law.current.personal.closures(of: id)
             let unread = shown.entries.filter { !$0.isOpen(except: closures) }
             guard unread.isEmpty else {
-                if unread.allSatisfy(territory.reusedKeys.close) { continue }
+                if unread.allSatisfy(territory.reusedKeys.areNeeded) { continue }
                 throw Violation("keys", "\(territory.label) cannot open a block of record \(id)")
             }
             let kind = shown.entries.first(where: \.opens).flatMap { Papers.kind($0.document) }
