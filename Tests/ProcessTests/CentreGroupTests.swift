@@ -63,24 +63,43 @@ extension ProcessTests {
                     uniqueKeysWithValues: lines.map { ($0["name"].text ?? "", $0["role"].text ?? "") })
             }
 
-            /// Returns, for each node, the digest of its state at its applied index. All nodes are killed at the same
-            /// time before, because a new leader would otherwise append entries at some of them.
-            func digests() throws -> [String] {
-                for seat in nodes { seat.kill() }
-                return try nodes.map { seat in
-                    let verified = try seat.run(["node", "verify", "--json"])
-                    #expect(verified.status == 0, "\(verified)")
-                    let state = try verified.json.list.first { $0["check"].text == "state" }
-                    return state?["finding"].text ?? "none"
+            /// Ends the members at one applied index, and returns the digest of each one's state.
+            ///
+            /// A leader can append an entry while the members end. They then start again, unless two differ at the same
+            /// index: the start could repair that difference.
+            func digests(of members: [Seat]? = nil) throws -> [String] {
+                let members = members ?? nodes
+                for _ in 0..<5 {
+                    // Waiting for each end in turn would give the others time for an election.
+                    for node in members.compactMap(\.node) where node.isRunning { kill(node.id, SIGKILL) }
+                    for seat in members { seat.kill() }
+                    let states = try members.map { seat in
+                        let state = try seat.json(["node", "verify"]).list.first { $0["check"].text == "state" }
+                        return try #require(state?["finding"].text)
+                    }
+                    let indexes = Set(states.map { $0.prefix { $0 != "," } })
+                    if indexes.count == 1 || Set(states).count > indexes.count { return states }
+                    for seat in members { try seat.start() }
+                    try settle(members)
                 }
+                throw Child.Failure(description: "the members never ended at one applied index")
             }
 
-            func settle() throws {
+            func settle(_ members: [Seat]? = nil) throws {
                 try untilTrue("all have applied the same") {
-                    let lines = try leader().status()["members"].list
-                    return lines.count == nodes.count && Set(lines.map { $0["applied"].integer ?? 0 }).count == 1
+                    let applied = try leader().status()["members"].list.map { $0["applied"].integer ?? 0 }
+                    return applied.count == (members ?? nodes).count && Set(applied).count == 1
                 }
             }
+        }
+
+        @Test func votersThatEndAtDifferentEntriesHoldTheSameAfterTheirStart() throws {
+            let group = try Group()
+            let leader = try group.leader()
+            try #require(group.nodes.last { $0.name != leader.name }).kill()
+            _ = try leader.done(["cluster", "token", "--role", "centre"])
+            let digests = try group.digests()
+            #expect(Set(digests).count == 1, "\(digests)")
         }
 
         @Test func aLeaderKilledUnderLoadLosesNothingAndAllHoldTheSame() throws {

@@ -130,14 +130,8 @@ extension ProcessTests {
             #expect(try taken.status()["centre"]["connected"].flag == false)
             #expect(try Self.authority(of: taken) == before)
 
-            try untilTrue("both voters have applied the same") {
-                let members = try group.leader().status()["members"].list
-                return members.count == 2 && Set(members.map { $0["applied"].integer ?? 0 }).count == 1
-            }
-            for one in left { one.kill() }
-            let states = try left.map { one in
-                try one.json(["node", "verify"]).list.first { $0["check"].text == "state" }?["finding"].text
-            }
+            try group.settle(left)
+            let states = try group.digests(of: left)
             #expect(Set(states).count == 1, "\(states)")
             let (stolenKeys, keys) = (try SurvivingKeys(of: [stolen]), try SurvivingKeys(of: [left[0]]))
             let (known, new) = (
