@@ -102,6 +102,33 @@ extension ProcessTests {
             #expect(Set(digests).count == 1, "\(digests)")
         }
 
+        @Test func aFollowerAcceptsANewPasswordOrTokenAtOnce() throws {
+            let group = try Group()
+            let leader = try group.leader()
+            let follower = try #require(group.nodes.last { $0 !== leader })
+            let act = ["--act", "7", "--basis", "appointment"]
+            _ = try leader.done(["sender", "register", "POLICE-75", "--name", "Police"] + act)
+            for issuer in [leader, follower] {
+                let (login, sessions) = ("clerk-of-" + issuer.name, try TemporaryFolder())
+                let added = try issuer.json(
+                    [
+                        "officer", "add", login, "--role", "registrar", "--territory", "KZ-75", "--name", login,
+                        "--post", "clerk", "--body", "office",
+                    ] + act)
+                let password = try #require(added["password"].text)
+                let signedIn = try Program.run(
+                    ["sign-in", login, "--password", "-", "--data", follower.directory],
+                    input: Array((password + "\n").utf8), environment: ["XDG_RUNTIME_DIR": sessions.url.path])
+                #expect(signedIn.status == 0, "\(signedIn)")
+                let issued = try issuer.json(
+                    ["officer", "token", login, "--sender", "POLICE-75", "--to", Today.text(daysAgo: -30)] + act)
+                let token = try #require(issued["token"].text)
+                let asked = try Program.run(
+                    ["node", "status", "--data", follower.directory], environment: ["ESEP_TOKEN": token])
+                #expect(asked.errors.contains("only submits documents of POLICE-75"), "\(asked)")
+            }
+        }
+
         @Test func aLeaderKilledUnderLoadLosesNothingAndAllHoldTheSame() throws {
             let group = try Group()
             #expect(try group.members() == ["centre-1": "voter", "centre-2": "voter", "centre-3": "voter"])

@@ -41,7 +41,9 @@ extension SignIns {
                     case OfficerQuestion.used?: return false
                     default: return nil
                     }
-                }, logger: logger, moment: { clock.moment }))
+                },
+                catchUp: { await LeaderCommit.awaitApplied(at: acts.node, peers) }, logger: logger,
+                moment: { clock.moment }))
     }
 
     /// Desk of a territory's node.

@@ -28,6 +28,8 @@ package final class SignIns: OfficerService {
         /// and nil if this node leads or gets no answer. The closure is nil at a territory, which asks for passes
         /// instead.
         var claimCode: (@Sendable (UsedCode) async -> Bool?)?
+        /// Waits at a follower for the decisions that the centre's leader has answered.
+        var catchUp: @Sendable () async -> Void = {}
         var logger: Logger
         var moment: @Sendable () -> Moment
     }
@@ -146,6 +148,7 @@ package final class SignIns: OfficerService {
             let now = parts.moment().steadyMilliseconds
             state.withLock { $0.pauses.end(attempt, isRight: isRight, at: now) }
         }
+        await parts.catchUp()
         let known = try known(login, at: territory)
         let (hash, password) = (known?.credential.password ?? decoy, request.password)
         let isPassword = try await PasswordThreads.shared.run { hash.verifies(password) }
@@ -225,7 +228,6 @@ package final class SignIns: OfficerService {
 
     func officer(bearing value: String) async throws(NodeError) -> KnownOfficer {
         let now = parts.moment()
-        let register = register
         if let session = state.withLock({ $0.sessions.use(value, at: now.steadyMilliseconds) }) {
             guard let officer = register.officer(session.login), officer.revision == session.revision,
                 var known = identified(officer)
@@ -236,9 +238,9 @@ package final class SignIns: OfficerService {
             known.pass = session.pass
             return known
         }
-        guard let (officer, token) = register.holder(ofToken: OfficerSessions.hash(of: value).bytes) else {
-            throw .sessionEnded
-        }
+        let hash = OfficerSessions.hash(of: value).bytes
+        if register.holder(ofToken: hash) == nil { await parts.catchUp() }
+        guard let (officer, token) = register.holder(ofToken: hash) else { throw .sessionEnded }
         let today = Day(milliseconds: now.wallMilliseconds)
         guard var known = identified(officer), isHere(officer), today <= token.to else {
             await refuse("officer:\(officer.login)", "a token that has ended or belongs to another territory")

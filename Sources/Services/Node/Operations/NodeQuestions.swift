@@ -22,6 +22,7 @@ struct NodeQuestions {
             return (try? await heads.answer(asked, from: territory)) ?? []
         }
         if question == KnownReports.question, case .centre = asker { return nodeReports.bytes }
+        if question == LeaderCommit.question, case .centre = asker { return LeaderCommit.answer(at: node) }
         guard let answer = answerer() else { return nil }
         return await answer(question, asker)
     }
