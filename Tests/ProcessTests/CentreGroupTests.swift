@@ -102,6 +102,23 @@ extension ProcessTests {
             #expect(Set(digests).count == 1, "\(digests)")
         }
 
+        /// Returns the new clerk's password.
+        func addClerk(_ login: String, at member: Seat) throws -> String {
+            let added = try member.json([
+                "officer", "add", login, "--role", "registrar", "--territory", "KZ-75", "--name", login,
+                "--post", "clerk", "--body", "office", "--act", "7", "--basis", "appointment",
+            ])
+            return try #require(added["password"].text)
+        }
+
+        func signIn(_ login: String, _ password: String, at member: Seat) throws -> Program.Result {
+            let sessions = try TemporaryFolder()
+            defer { withExtendedLifetime(sessions) {} }
+            return try Program.run(
+                ["sign-in", login, "--password", "-", "--data", member.directory],
+                input: Array((password + "\n").utf8), environment: ["XDG_RUNTIME_DIR": sessions.url.path])
+        }
+
         @Test func aFollowerAcceptsANewPasswordOrTokenAtOnce() throws {
             let group = try Group()
             let leader = try group.leader()
@@ -109,16 +126,8 @@ extension ProcessTests {
             let act = ["--act", "7", "--basis", "appointment"]
             _ = try leader.done(["sender", "register", "POLICE-75", "--name", "Police"] + act)
             for issuer in [leader, follower] {
-                let (login, sessions) = ("clerk-of-" + issuer.name, try TemporaryFolder())
-                let added = try issuer.json(
-                    [
-                        "officer", "add", login, "--role", "registrar", "--territory", "KZ-75", "--name", login,
-                        "--post", "clerk", "--body", "office",
-                    ] + act)
-                let password = try #require(added["password"].text)
-                let signedIn = try Program.run(
-                    ["sign-in", login, "--password", "-", "--data", follower.directory],
-                    input: Array((password + "\n").utf8), environment: ["XDG_RUNTIME_DIR": sessions.url.path])
+                let login = "clerk-of-" + issuer.name
+                let signedIn = try signIn(login, addClerk(login, at: issuer), at: follower)
                 #expect(signedIn.status == 0, "\(signedIn)")
                 let issued = try issuer.json(
                     ["officer", "token", login, "--sender", "POLICE-75", "--to", Today.text(daysAgo: -30)] + act)

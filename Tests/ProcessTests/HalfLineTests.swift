@@ -71,15 +71,37 @@ extension ProcessTests.CentreGroup {
 
         try TestFile.write([], to: stores)
         #expect(try seat.register(card)["accepted"].integer == 1)
-        try untilTrue("an entry is committed and not applied") {
-            let group = try centre.nodeStatus()["health"]["group"]
-            return try #require(group["committed"].integer) > #require(group["applied"].integer)
-        }
+        try untilTrue("an entry is committed and not applied") { try hasUnappliedEntry(centre) }
         try TestFile.write([], to: syncs)
         try untilTrue("the centre is not ready") { try !isReady() }
 
         for file in [stores, syncs] { try FileManager.default.removeItem(atPath: file) }
         try untilTrue("the card has its number") { try isReady() && seat.confirmed().count == 1 }
+    }
+
+    @Test func anOfficerSignsInAtAFollowerThatCannotApplyItsLog() throws {
+        let shim = try ShimLibrary("stall")
+        let group = try Group()
+        let leader = try group.leader()
+        let (hung, stores) = (try #require(group.nodes.last { $0 !== leader }), shim.folder.path("stores"))
+        #expect(hung.stop() == 0)
+        hung.environment = ["LD_PRELOAD": shim.path, "ESEP_STALL_STORES": stores]
+        try hung.start()
+        let password = try addClerk("clerk", at: group.leader())
+        try group.settle()
+
+        try TestFile.write([], to: stores)
+        defer { try? FileManager.default.removeItem(atPath: stores) }
+        _ = try group.leader().done(["cluster", "token", "--role", "centre"])
+        try untilTrue("an entry is committed and not applied") { try hasUnappliedEntry(hung) }
+        let signedIn = try signIn("clerk", password, at: hung)
+        #expect(signedIn.status == 0, "\(signedIn)")
+        #expect(try hasUnappliedEntry(hung))
+    }
+
+    private func hasUnappliedEntry(_ member: Seat) throws -> Bool {
+        let group = try member.nodeStatus()["health"]["group"]
+        return try #require(group["committed"].integer) > #require(group["applied"].integer)
     }
 
     private func deliver(_ cards: String, from seat: Seat, _ circumstance: String) throws {
