@@ -34,6 +34,12 @@ extension ProcessTests {
             try #require([0, 2].contains(run.status), "\(run)")
             let compared = try Reading(TestFile.bytes(file))["figures"].list.filter { $0["limit"].text == "PostgreSQL" }
             #expect(compared.count >= 27, "\(run)")
+            #expect(try countedOffences(in: file) > 0, "\(run)")
+        }
+
+        private func countedOffences(in file: String) throws -> Double {
+            let figures = try Reading(TestFile.bytes(file))["figures"].list
+            return try #require(figures.first { $0["unit"].text == "offences" }?["value"].number)
         }
 
         @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func theGoalsOfPartnersAreJudgedByTheShownRatios() throws
@@ -92,9 +98,12 @@ extension ProcessTests {
                 repeated.compactMap { $0["figure"].text?.components(separatedBy: ": ").last }.sorted() == [
                     "1-M, one month", "start of the centre",
                 ])
+            let firstOffences = try countedOffences(in: file)
             let second = try play(until: 2)
             #expect([0, 2].contains(second.status), "\(second)")
             #expect(try cards() == ["1\u{A0}000"], "the first year was played again")
+            // A month can end during one of the runs.
+            #expect(try firstOffences + countedOffences(in: file) > 0)
 
             let again = try play(until: 2)
             #expect(again.status == 1 && again.errors.contains("2 years are played"), "\(again)")

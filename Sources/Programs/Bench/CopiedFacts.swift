@@ -17,6 +17,8 @@ struct CopiedFacts {
     private static let freeSubjects = 100_000
 
     /// Adds copies of all facts. Each copy has its own cases, references and persons, a territory and a year.
+    ///
+    /// The centre has accounted all cards today. They move to the days of their documents, to fill past months.
     func multiply(by times: Int) throws {
         let territories = edition.regions.map(\.code).sorted().prefix(ManyBench.territories)
         try withStore { connection in
@@ -24,6 +26,7 @@ struct CopiedFacts {
             for kind in edition.kinds {
                 let table = PlanQueries.table(of: kind.code)
                 let names = try connection.texts("SELECT name FROM pragma_table_info('\(table)', 'given')")
+                try connection.execute("UPDATE given.\(table) SET day = coalesce(f_doc_date, day)")
                 try connection.execute("CREATE TABLE original AS SELECT * FROM given.\(table)")
                 for copy in 1..<max(1, times) {
                     let territory = territories[copy / Self.years % territories.count]

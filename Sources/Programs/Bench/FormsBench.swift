@@ -62,7 +62,11 @@ struct FormsBench {
             figures += try await trend(of: forms, until: today, client)
             arrivals.cancel()
             let first = questions.map(\.firstMilliseconds)
+            let filled = questions.count { Self.largestFigure(in: $0.answer) > 0 }
+            let offences = questions.first { $0.counting.form.key == Self.usualForm }.map(\.answer)
             return figures + [
+                Figure(.report, "forms with a figure above zero", Double(filled), "forms"),
+                Figure(.report, "counted by 1-M", offences.map(Self.largestFigure) ?? 0, "offences"),
                 Figure(.report, "slowest first question after a start", first.max() ?? 0, "ms"),
                 Figure(.report, "cards that arrived meanwhile", Double(try await arrivals.value), "cards"),
                 Figure(.report, "centre's memory at most", try centre.memory().peak, "MB"),
@@ -146,7 +150,7 @@ struct FormsBench {
             let own = answer.figures.first { $0.indicator == figure.indicator && $0.territory == territory }
             // A figure that no body has submitted is unknown, and no zero.
             if own?.value == .null, figure.unscaled == 0 { continue }
-            let text = own.map { String(decoding: $0.value.bytes(), as: UTF8.self).filter { $0 != "\"" } }
+            let text = own.map(Self.text)
             guard text != figure.text else { continue }
             throw Failure(
                 "\(figure.indicator) of \(territory) is \(text ?? "missing") here, and \(figure.text) in \(peer.name).")
@@ -169,6 +173,15 @@ struct FormsBench {
             trends.append(Figure(.report, name, "ms", rounds: times, goal: .atMost(1000)))
         }
         return trends.max { $0.value < $1.value }.map { [$0] } ?? []
+    }
+
+    /// Returns 0 for an empty period, whose time says nothing about the form.
+    static func largestFigure(in answer: ReportRunAnswer) -> Double {
+        answer.figures.compactMap { Double(text(of: $0)) }.max() ?? 0
+    }
+
+    private static func text(of figure: ReportRunAnswer.Figure) -> String {
+        String(decoding: figure.value.bytes(), as: UTF8.self).filter { $0 != "\"" }
     }
 
     /// Returns the figures of a form, and the milliseconds until they arrived.

@@ -100,7 +100,8 @@ struct YearsBench {
         let seconds = (ContinuousClock.now - asked) / .seconds(1)
         for file in files.joined() { try FileManager.default.removeItem(atPath: file.path) }
         let name = "\(DisplayText.grouped(UInt64(cards(after: year)))) cards: "
-        let month = String(first.adding(days: Self.daysOfYear / 2).text.prefix(7))
+        // Forms count by the day of accounting, so the cards of all years are in the month of the run.
+        let month = String(Self.today.text.prefix(7))
         let memory = try self.memory(centre, seats.map(\.node), name)
         // Only the time of ended processes is known.
         for node in [centre] + seats.map(\.node) { node.end() }
@@ -216,13 +217,15 @@ struct YearsBench {
     ) async throws -> [Figure] {
         try await centre.withClient { client in
             let samples = try await NationBench.findPersons(persons, queries: Self.queries, client)
-            var forms: [Double] = []
-            for _ in 0..<Self.rounds { forms.append(try await FormsBench.ask("1-M", over: month, client).milliseconds) }
+            var forms: [(answer: [UInt8], milliseconds: Double)] = []
+            for _ in 0..<Self.rounds { forms.append(try await FormsBench.ask("1-M", over: month, client)) }
+            let offences = FormsBench.largestFigure(in: try ReportRunAnswer(bytes: forms[0].answer))
             let slowest = try await Self.slowestForm(client, month: month)
             return [
                 Figure(.years, name + "person by IIN, p50", samples.median, "ms"),
                 Figure(.years, name + "person by IIN, p99", samples.p99, "ms", goal: .atMost(10)),
-                Figure(.years, name + "1-M, one month", "ms", rounds: forms, goal: .atMost(50)),
+                Figure(.years, name + "1-M, one month", "ms", rounds: forms.map(\.milliseconds)),
+                Figure(.years, name + "counted by 1-M", offences, "offences"),
                 Figure(.years, name + "slowest form: \(slowest.form)", slowest.milliseconds, "ms"),
             ]
         }
