@@ -292,8 +292,10 @@ carry_bundles() {
     start_node centre-1
     at centre-1 bundle import "$work/first.bundle" --receipt "$work/first.receipt" >&2
     at centre-1 bundle rekey >&2
+    stop_node centre-1
     start_node kz-75-1
     at kz-75-1 bundle import "$work/first.receipt" >&2
+    start_node centre-1
     at_rest kz-75-1
 }
 

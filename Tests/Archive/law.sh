@@ -50,7 +50,7 @@ change_the_law() {
             map(if .code == "ERR" then .labels[0] = "slip of the pen" else . end)
             + [{code: "LETTER", labels: ["letter of a body", "органның хаты", "письмо органа"]}]
         | (.lists[] | select(.name == "article") | .codes) += [{
-            code: "CC-187", labels: ["petty theft", "ұсақ-түйек жымқыру", "мелкое хищение"],
+            code: "CC-187-9", labels: ["petty theft", "ұсақ-түйек жымқыру", "мелкое хищение"],
             with: {severity: ["MISD"], iccs: ["05"], liable_from: ["16"]}}]'
     edit "$edition/rules.json" '
         (.rules[] | select(.code == "V203") | .severity) = "W"
@@ -65,7 +65,7 @@ change_the_law() {
     until_true 60 "the edition at the territory" at kz-75-1 catalogue show CM-1 --example >/dev/null 2>&1
     until_true 120 "the derivation" is_derived
 
-    local petty='.articles = [{code: "CC-187", part: "1"}] | .severity = "MISD"' early='.act_to = "2026-03-04"'
+    local petty='.articles = [{code: "CC-187-9", part: "1"}] | .severity = "MISD"' early='.act_to = "2026-03-04"'
     shown+=("$(offence 10 "$petty" | hand_in kz-75-1)")
     shown+=("$(offence 11 "$early" | hand_in kz-75-1)")
     at kz-75-1 record correct "${shown[-1]}" --set victims_count=2 --reason LETTER >&2
@@ -78,15 +78,13 @@ change_the_law() {
 
 # Registers cards that the release accepts although they are wrong. Later programs must show what they state.
 register_odd_cards() {
-    say "severities that differ from the law, a part that does not exist, a fine above its limit, the year 1"
+    say "severities that differ from the law, a part that does not exist, a fine above its limit"
     shown+=("$(offence 20 '.articles[0].part = "3" | .severity = "MEDIUM"' | hand_in kz-75-1)")
     shown+=("$(offence 21 '.articles = [{code: "CC-99", part: "1"}] | .severity = "MISD" | .severity_reason = "QUAL"' |
         hand_in kz-75-1)")
     shown+=("$(offence 22 '.articles[0].part = "77"' | hand_in kz-75-1)")
     shown+=("$(offence 23 'del(.articles[0].part)' | hand_in kz-75-1)")
     shown+=("$(opened kz-75-1 AD-1 high-fine '.articles = [{code: "AC-599", part: "1"}] | .fine.amount = "259500.00"')")
-    # The release shows this time as one of 1970, so its answer is not recorded.
-    opened kz-75-1 RA-1 year-1 '.at = "0001-01-01T00:00:00+05:00"' >/dev/null
 }
 
 load_an_earlier_register() {

@@ -5,17 +5,16 @@ import Testing
 extension ProcessTests {
     /// Opens the stores of released programs with the current one (`Tests/Archive/make` writes the archives).
     @Suite(.serialized) struct Archives {
-        static let files = (try? Repository.files(under: "Tests/Archive", suffix: ".tar.gz")) ?? []
+        static let files = ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0"].map { "Tests/Archive/\($0).tar.gz" }
 
-        @Test(.enabled(if: !files.isEmpty, "there is no archive yet"))
-        func whatEveryReleaseStoredOpensWholeAndGoesOn() throws {
+        @Test func whatEveryReleaseStoredOpensWholeAndGoesOn() throws {
+            #expect(try Repository.files(under: "Tests/Archive", suffix: ".tar.gz") == Self.files)
             for file in Self.files { try Self.open(StoredCluster(file)) }
         }
 
         /// The clocks are 500 days ahead, so the certificates of the archive have ended, and the last entry no longer
         /// confirms the centre's clock.
-        @Test(.enabled(if: !files.isEmpty, "there is no archive yet"))
-        func anArchiveWorksAfterItsCertificatesHaveEnded() throws {
+        @Test func anArchiveWorksAfterItsCertificatesHaveEnded() throws {
             let clock = try ShimLibrary("clock")
             let later = ["LD_PRELOAD": clock.path, "ESEP_CLOCK_AHEAD": "\(500 * 86_400)"]
             let cluster = try StoredCluster(Self.files[0])
@@ -68,7 +67,7 @@ extension ProcessTests {
         }
 
         private static func open(_ cluster: StoredCluster) throws {
-            let (centre, territories) = (cluster.centre, cluster.territories)
+            let (centre, territories) = (cluster.centre, cluster.territories + cluster.partners)
             for seat in [centre] + territories { try isWhole(seat, of: cluster) }
             try cluster.renewCertificates()
 
@@ -79,6 +78,8 @@ extension ProcessTests {
                 try cluster.answersAreTheSame(at: seat)
                 seat.stop()
             }
+            try partnersPairOffline(cluster.partners)
+            if let deriving = cluster.deriving { try derivationContinues(at: deriving, of: cluster) }
             // The first release did not detect that files of the centre were copied. A centre that knows it was moved
             // first asks its territories for entries that it may lack. Bundles wait until all have answered.
             let wasMoved = try centre.run(["node", "moved"]).status == 0
@@ -95,30 +96,10 @@ extension ProcessTests {
             ])
             #expect(try imported.json["outcome"].text == (wasMoved ? "waits" : "taken"), "\(imported)")
             for seat in territories where seat.node == nil { try seat.start() }
+            if !cluster.partners.isEmpty { try destructionsFinish(at: centre) }
             if cluster.hasEnactedEdition { try Self.newNodeTakesTheEdition(of: cluster) }
 
-            for (seed, seat) in territories.enumerated() {
-                let territory = String(seat.name.uppercased().dropLast(2))
-                var numbers = Set(try seat.offline(cluster.recorded))
-                let file = cluster.folder.path("\(seat.name).ndjson")
-                let made = try Program.run([
-                    "generate", "--territory", territory, "--count", "60", "--seed", "\(seed + 100)",
-                    "--data", seat.directory,
-                ])
-                try TestFile.write(made.bytes, to: file)
-                #expect(try seat.register(file, receipts: file + ".receipts")["accepted"].integer == 60)
-                numbers.formUnion(try Receipts.numbers(file + ".receipts"))
-                try seat.waitForEmptyBacklog()
-                try untilTrue("\(seat.name) hears all") { try seat.confirmed().count >= numbers.count }
-                let comparison = try Confirmed(centre: centre, seat: seat, territory: territory)
-                // The centre does not list a record that was joined to another one. Its number leads to that record.
-                let joined = try comparison.missing(from: numbers).filter { number in
-                    let shown = try centre.json(["record", "show", number, "--basis", "b", "--purpose", "p"])
-                    return shown["provisional"].text != number
-                }
-                #expect(comparison.missing(from: numbers) == joined && joined.count <= cluster.joinCount)
-                #expect(comparison.faults.filter { fault in !joined.contains { fault.hasPrefix($0 + " ") } } == [])
-            }
+            for (seed, seat) in territories.enumerated() { try registersMore(seat, of: cluster, seed: seed) }
 
             // Now every node runs the current program.
             for seat in [centre] + territories {
@@ -137,6 +118,65 @@ extension ProcessTests {
                 #expect(!FileManager.default.fileExists(atPath: seat.directory + "/tls/key.pem"), "\(seat.name)")
             }
             if cluster.hasBackups { try Self.backupsAndProofsAreGood(cluster) }
+        }
+
+        /// The centre confirms the stored documents of a node and new ones.
+        private static func registersMore(_ seat: Seat, of cluster: StoredCluster, seed: Int) throws {
+            let centre = cluster.centre
+            let territory = String(seat.name.uppercased().dropLast(2))
+            var numbers = Set(try seat.offline(cluster.recorded))
+            let file = cluster.folder.path("\(seat.name).ndjson")
+            let made = try Program.run([
+                "generate", "--territory", territory, "--count", "60", "--seed", "\(seed + 100)",
+                "--data", seat.directory,
+            ])
+            try TestFile.write(made.bytes, to: file)
+            #expect(try seat.register(file, receipts: file + ".receipts")["accepted"].integer == 60)
+            numbers.formUnion(try Receipts.numbers(file + ".receipts"))
+            for partner in cluster.partners where partner.name.uppercased().hasPrefix(territory) {
+                numbers.formUnion(try partner.records().compactMap { $0["provisional"].text })
+            }
+            try seat.waitForEmptyBacklog()
+            try untilTrue("\(seat.name) hears all") { try seat.confirmed().count >= numbers.count }
+            let comparison = try Confirmed(centre: centre, seat: seat, territory: territory)
+            // The centre does not list a record that was joined to another one. Its number leads to that record.
+            let joined = try comparison.missing(from: numbers).filter { number in
+                let shown = try centre.json(["record", "show", number, "--basis", "b", "--purpose", "p"])
+                return shown["provisional"].text != number
+            }
+            #expect(comparison.missing(from: numbers) == joined && joined.count <= cluster.joinCount)
+            #expect(comparison.faults.filter { fault in !joined.contains { fault.hasPrefix($0 + " ") } } == [])
+        }
+
+        /// Partners pair with their stored keys, and copy the entry that only one of them has.
+        private static func partnersPairOffline(_ partners: [Seat]) throws {
+            for seat in partners { try seat.start() }
+            for seat in partners {
+                try untilTrue("\(seat.name) is paired") { try seat.nodeStatus()["copies"].integer == 2 }
+            }
+            try untilTrue("the partners have the same records") {
+                let lists = try partners.map { try $0.records().compactMap { $0["provisional"].text }.sorted() }
+                return lists.first == lists.last
+            }
+            for seat in partners { #expect(seat.stop() == 0) }
+        }
+
+        /// The partners were offline during the last destruction, and confirm it now.
+        private static func destructionsFinish(at centre: Seat) throws {
+            try untilTrue("all nodes have confirmed the destructions") {
+                let matters = try centre.json(["personal", "status"]).list.filter { $0["state"].text == "destroyed" }
+                return !matters.isEmpty && matters.allSatisfy { $0["destroyed_everywhere"].flag == true }
+                    && !matters.contains { $0["fingerprints_kept"].flag == true }
+            }
+        }
+
+        private static func derivationContinues(at centre: Seat, of cluster: StoredCluster) throws {
+            _ = try centre.done(["cert", "renew"])
+            try RestoreHouse.isTakenForMoved(centre)
+            try StoredCluster.start(centre: centre)
+            try cluster.answersAreTheSame(at: centre)
+            #expect(centre.stop() == 0)
+            try isWhole(centre, of: cluster)
         }
 
         /// The centre answers as before at the level of the archive, and after the level has risen.

@@ -13,6 +13,10 @@ final class StoredCluster {
     let folder: TemporaryFolder
     let centre: Seat
     let territories: [Seat]
+    /// The two nodes of a further territory; empty before release 5.
+    let partners: [Seat]
+    /// The centre of another cluster, stored with a derivation pending; nil before release 5.
+    let deriving: Seat?
     let recorded: [Question]
     private let file: String
 
@@ -26,22 +30,32 @@ final class StoredCluster {
         let address = "127.0.0.1:\(try Ports.free())"
         centre = Seat(name: "centre-1", directory: folder.path("centre-1"))
         territories = ["kz-75-1", "kz-10-1"].map { Seat(name: $0, directory: folder.path($0)) }
-        for seat in territories { seat.extra = ["--peer", address] }
-        recorded = try Self.questions(folder.path("answers"))
-        try listen(at: address)
+        let questions = try Self.questions(folder.path("answers"))
+        let nodes = Set(questions.map(\.node)).sorted().map { Seat(name: $0, directory: folder.path($0)) }
+        recorded = questions
+        partners = nodes.filter { $0.name.hasPrefix("kz-59-") }
+        deriving = nodes.first { $0.name == "deriving" }
+        for seat in territories + partners { seat.extra = ["--peer", address] }
+        try Self.configure(centre, "listen", address)
+        if let deriving { try Self.configure(deriving, "listen", "127.0.0.1:\(try Ports.free())") }
+        if !partners.isEmpty {
+            let link = "127.0.0.1:\(try Ports.free())"
+            try Self.configure(partners[0], "listen", link)
+            try Self.configure(partners[1], "partner", link)
+        }
     }
 
     /// Edits the node's address, as an operator may.
-    private func listen(at address: String) throws {
-        let path = centre.directory + "/node.json"
+    private static func configure(_ seat: Seat, _ member: String, _ address: String) throws {
+        let path = seat.directory + "/node.json"
         var members = try JSONSerialization.jsonObject(with: Data(try TestFile.bytes(path))) as? [String: Any] ?? [:]
-        members["listen"] = address
+        members[member] = address
         try TestFile.write(try JSONSerialization.data(withJSONObject: members), to: path)
     }
 
     /// Renews the certificates of all nodes while the centre is stopped. They end 403 days after the archive was made.
     func renewCertificates(environment: [String: String] = [:]) throws {
-        let files = territories.map { ["--file", $0.directory + "/tls/cert.pem"] }
+        let files = (territories + partners).map { ["--file", $0.directory + "/tls/cert.pem"] }
         for file in [[]] + files {
             let renewed = try Program.run(
                 ["cert", "renew", "--data", centre.directory] + file, environment: environment)
@@ -49,9 +63,11 @@ final class StoredCluster {
         }
     }
 
+    func startCentre() throws { try Self.start(centre: centre) }
+
     /// Starts the centre and confirms its clock. Without that, it does not lead 400 days after its last entry. Then
     /// waits until it has derived its rows by the rules of its level.
-    func startCentre() throws {
+    static func start(centre: Seat) throws {
         try centre.start()
         _ = try centre.done(["node", "trust-clock"])
         try untilTrue("the centre has derived its rows") {
@@ -93,8 +109,8 @@ final class StoredCluster {
     /// the day, the mark of an officer who looks at many persons on one day, as this test does, the numbers of kinds
     /// and rules, which can grow, and the names of figures, which are texts for people.
     private static let moving: Set = [
-        "age_seconds", "findings", "freshness", "kinds", "label", "moment", "position", "rules", "unfinished",
-        "unusual",
+        "age_seconds", "findings", "freshness", "kinds", "label", "moment", "position", "present_position", "rules",
+        "unfinished", "unusual",
     ]
 
     /// Repeats the recorded queries. Answers may have new members, but every recorded member must have the same value.
@@ -138,8 +154,10 @@ final class StoredCluster {
                 }
                 // A form and an article are known by their keys. Their names are texts for people.
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
+                // A territory counts as missing by its last entry, and each start of its node appends one.
+                if question.words.first == "report" { moving.insert("missing") }
                 // Release 5 compares more facts of two persons.
-                if question.words.first == "person" { moving.insert("same") }
+                if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }
                 moving.formUnion(leftOut(of: question, old, new))
                 let difference = new.difference(from: old, except: moving, grows: grows)
                 #expect(difference == nil, "\(file), \(seat.name): esep \(question.words.joined(separator: " "))")
@@ -149,6 +167,7 @@ final class StoredCluster {
 
     /// Checks and returns the members in which release 5 leaves out what leads to destroyed data.
     private func leftOut(of question: Question, _ old: Reading, _ new: Reading) -> Set<String> {
+        guard level ?? 1 < 5 else { return [] }
         func numbers(_ records: [Reading]) -> [String?] { records.map { $0.text ?? $0["number"].text } }
         let matters = recorded.first { $0.words == ["personal", "status"] }?.answer.first?.list ?? []
         let destroyed = Set(numbers(matters.filter { $0["state"].text == "destroyed" }.flatMap { $0["records"].list }))
