@@ -10,7 +10,7 @@ import esep
 /// `ESEP_RELEASED=3.1.0 ops/test --filter ReleasedTests` writes the list of the present program.
 struct ReleasedTests {
     private static let folder = "Tests/Released"
-    private static let files = (try? Repository.files(under: folder, suffix: ".txt")) ?? []
+    private static let files = ["0.1.0", "3.0.0", "4.0.0", "5.0.0"].map { "\(folder)/\($0).txt" }
     static let newRelease = ProcessInfo.processInfo.environment["ESEP_RELEASED"]
 
     private static func present() throws -> Promises {
@@ -33,7 +33,7 @@ struct ReleasedTests {
     }
 
     @Test func everythingThatAReleaseOfferedStillExists() throws {
-        #expect(Self.files.count >= 2)
+        #expect(try Repository.files(under: Self.folder, suffix: ".txt") == Self.files)
         var present = try Self.present()
         for file in Self.files {
             let released = try Promises(text: Repository.text(of: file))
@@ -60,7 +60,8 @@ struct ReleasedTests {
     @Test(.enabled(if: newRelease != nil, "ESEP_RELEASED names no new release"))
     func theListOfANewReleaseIsWritten() async throws {
         var present = try Self.present()
-        let last = try Promises(text: Repository.text(of: #require(Self.files.last)))
+        let written = try Repository.files(under: Self.folder, suffix: ".txt")
+        let last = try Promises(text: Repository.text(of: #require(written.last)))
         for line in last.lines.keys where line.verb == .ends {
             present.lines[line] = [await Self.status(of: line.subject)]
         }
