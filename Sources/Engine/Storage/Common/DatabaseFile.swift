@@ -305,7 +305,8 @@ package final class DatabaseFile: Sendable {
                     {
                         growth.noteCheckpoint()
                         marks.withLock { $0.checkpointCompleted() }
-                        let held = try HeldFile(path: path) { [self] in release() }
+                        let commits = growth.commits
+                        let held = try HeldFile(path: path) { [self] in release(hasGrown: growth.commits > commits) }
                         isHeld.store(true, ordering: .releasing)
                         return held
                     }
@@ -319,8 +320,8 @@ package final class DatabaseFile: Sendable {
     }
 
     /// Copies the log that has grown behind a `HeldFile` into the file, beside the turns.
-    private func release() {
-        copyLogBesideTurns()
+    private func release(hasGrown: Bool) {
+        if hasGrown { copyLogBesideTurns() }
         isHeld.store(false, ordering: .releasing)
         gate.leave()
     }

@@ -10,8 +10,8 @@ import Synchronization
 /// A long log must restart from its beginning. Each pass copies what was appended during the previous one, so the
 /// passes become shorter. The small rest is copied between two transactions on their own thread.
 ///
-/// No pass may start with an empty rest: if the log restarts at that moment, SQLite 3.7.0 to 3.51.2 can lose pages
-/// (`SQLiteRelease`).
+/// If the log restarts during a pass, SQLite 3.7.0 to 3.51.2 can lose pages (`SQLiteRelease`). `guardedPass` prevents
+/// that, so a caller can begin a checkpoint at any moment.
 final class WALCheckpointer: Sendable {
     /// Greatest number of passes before a restart. If much is left after them, another checkpoint follows.
     private static let passes = 4
@@ -33,6 +33,7 @@ final class WALCheckpointer: Sendable {
     private let paced: Bool
     /// Length of the log, which grows during a pass.
     private let growth: LogGrowth
+    private let guardReader: ReadingConnections
     private let queue = DispatchQueue(label: "esep.store.log", qos: .userInitiated)
     private let state = Mutex(State())
 
@@ -41,6 +42,7 @@ final class WALCheckpointer: Sendable {
         self.growth = growth
         self.paced = paced
         self.settings = settings
+        guardReader = ReadingConnections(path: path, count: 1, cacheKilobytes: 16)
     }
 
     var isRunning: Bool { state.withLock { $0.isRunning } }
@@ -97,9 +99,7 @@ final class WALCheckpointer: Sendable {
             var copied = 0
             for _ in 0..<passes {
                 // Without progress, a reader holds older pages, or another program runs a checkpoint.
-                guard let pass = try connection.use(WALCheckpointer.pass),
-                    pass.copied > copied
-                else { break }
+                guard let pass = try guardedPass(connection), pass.copied > copied else { break }
                 copied = pass.copied
                 guard growth.length - copied > Self.leftover else { break }
             }
@@ -109,7 +109,17 @@ final class WALCheckpointer: Sendable {
         }
     }
 
-    private func opened() throws -> SerialConnection {
+    /// Runs a pass while a read transaction is open. If the log has pages to copy, the reader's lock keeps the log from
+    /// restarting. If it has none, the reader uses the file alone, and its lock keeps the pass from copying anything.
+    private func guardedPass(_ connection: SerialConnection) throws -> (length: Int, copied: Int)? {
+        try guardReader.read { reader in
+            // The transaction takes its lock with the first read.
+            try reader.execute("PRAGMA schema_version")
+            return try connection.use(Self.pass)
+        }
+    }
+
+    func opened() throws -> SerialConnection {
         if let connection = state.withLock({ $0.connection }) { return connection }
         let connection = try SerialConnection(path: path, settings: settings)
         if paced { connection.use { PacedFile.pace($0.handle) } }
@@ -117,7 +127,7 @@ final class WALCheckpointer: Sendable {
         return connection
     }
 
-    /// Copies all pages that no reader holds back. Never waits.
+    /// Copies all pages that no reader holds back. Never waits. Outside this type, pass only the connection that writes.
     ///
     /// - Returns: length of the log when the pass began, and the pages that the file now contains. Nil if another
     ///   checkpoint is running.
@@ -130,8 +140,9 @@ final class WALCheckpointer: Sendable {
         return code == SQLITE_OK && length >= 0 && copied >= 0 ? (Int(length), Int(copied)) : nil
     }
 
-    /// Closes the connection. Call it after the gate is closed, so that no checkpoint is running.
+    /// Closes the connections. Call it after the gate is closed, so that no checkpoint is running.
     func close() throws {
+        guardReader.close()
         let connection = state.withLock { state in
             defer { state.connection = nil }
             return state.connection
