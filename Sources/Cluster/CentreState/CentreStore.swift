@@ -114,7 +114,7 @@ package final class CentreStore: Sendable {
         let sum = try file.read { try StateWalk.last($0) }
         lastSums.withLock { $0 = sum.map { [$0] } ?? [] }
         if !isReadOnly {
-            index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try CentreStore.makeDurable(file) } }
+            index.makeStoreDurable = { () throws(StorageError) in try CentreStore.makeDurable(file) }
         }
         try fitCache()
         try CentreIndexRebuild(store: self).begin(isReadOnly: isReadOnly)
@@ -166,7 +166,7 @@ package final class CentreStore: Sendable {
 
     package func close() throws(StorageError) {
         // A file that was closed in order is durable.
-        index.makeStoreDurable.withLock { $0 = nil }
+        index.makeStoreDurable = nil
         try file.close()
         // Tasks can hold a closed store while the one that replaces it loads its own columns.
         columns.release()

@@ -40,7 +40,7 @@ package struct TerritoryIndexing: Sendable {
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
         if store.growingLogs.contains(where: { index.indexedUpTo($0.author) > $0.index }) { try index.clear() }
         let file = store.file
-        index.makeStoreDurable.withLock { $0 = { () throws(StorageError) in try makeDurable(file) } }
+        index.makeStoreDurable = { () throws(StorageError) in try makeDurable(file) }
         return index
     }
 

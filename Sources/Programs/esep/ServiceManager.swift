@@ -11,7 +11,10 @@ enum ServiceManager {
         send("READY=1", to: String(cString: name))
     }
 
-    private static let isStuck = Mutex<@Sendable () -> Bool>({ false })
+    private static let isStuck = Mutex(Probe { false })
+
+    /// A `Mutex` must not hold a closure directly (`Storage/Callback`).
+    private struct Probe { let call: @Sendable () -> Bool }
 
     /// Feeds the watchdog of the service manager, if it has one, except while the probe of `starve(while:)` holds. Call
     /// this before the node opens its files: the watchdog outlives a `Restart`, and opening a store can take hours.
@@ -25,14 +28,14 @@ enum ServiceManager {
         Thread.detachNewThread {
             while true {
                 let probe = isStuck.withLock { $0 }
-                if !probe() { send("WATCHDOG=1", to: name) }
+                if !probe.call() { send("WATCHDOG=1", to: name) }
                 poll(nil, 0, pause)
             }
         }
     }
 
     /// Lets the service manager end this process if the probe holds for the time of its watchdog.
-    static func starve(while probe: @escaping @Sendable () -> Bool) { isStuck.withLock { $0 = probe } }
+    static func starve(while probe: @escaping @Sendable () -> Bool) { isStuck.withLock { $0 = Probe(call: probe) } }
 
     /// - Parameter name: a path, or `@` and the name of an abstract socket.
     private static func send(_ message: String, to name: String) {

@@ -16,12 +16,10 @@ private final class IndexSyncs: Sendable {
     private let isSeen = Atomic(false)
 
     init(_ index: NodeIndex) {
-        let sync = index.makeStoreDurable.withLock { $0 }
-        index.makeStoreDurable.withLock {
-            $0 = { () throws(StorageError) in
-                try sync?()
-                self.isSeen.store(true, ordering: .relaxed)
-            }
+        let sync = index.makeStoreDurable
+        index.makeStoreDurable = { () throws(StorageError) in
+            try sync?()
+            self.isSeen.store(true, ordering: .relaxed)
         }
     }
 

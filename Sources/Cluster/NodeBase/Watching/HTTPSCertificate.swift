@@ -1,3 +1,4 @@
+import Storage
 import Synchronization
 
 /// Certificates for HTTPS that the operator gave to this process. Only the portal reads their files. The node tells the
@@ -7,14 +8,14 @@ package final class HTTPSCertificate: Sendable {
 
     package static let shared = HTTPSCertificate()
 
-    private let source = Mutex<Source>({ (0, nil) })
+    private let source = Mutex(Callback<Source>({ (0, nil) }))
 
     /// First end of such a certificate in Unix seconds, if it is near. Otherwise 0.
-    package var nearEnd: UInt64 { source.withLock { $0 }().nearEnd }
+    package var nearEnd: UInt64 { source.withLock { $0 }.call().nearEnd }
 
     /// Certificate of the network API (DER), if two thirds of its life are over.
-    package var due: [UInt8]? { source.withLock { $0 }().due }
+    package var due: [UInt8]? { source.withLock { $0 }.call().due }
 
     /// - Parameter read: returns the present values.
-    package func watch(_ read: @escaping Source) { source.withLock { $0 = read } }
+    package func watch(_ read: @escaping Source) { source.withLock { $0 = Callback(read) } }
 }

@@ -31,7 +31,10 @@ final class ReadingConnections: Sendable {
         free.wait()
         defer { free.signal() }
         let taken = try idle.withLock { $0.popLast() } ?? opened()
-        defer { idle.withLock { $0.append(taken) } }
+        defer {
+            taken.connection.trimStatements()
+            idle.withLock { $0.append(taken) }
+        }
         return try inSnapshot(taken.connection, body)
     }
 

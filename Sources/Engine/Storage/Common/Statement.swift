@@ -29,6 +29,10 @@ package final class Connection {
         try self.init(path, flags: SQLITE_OPEN_READWRITE)
     }
 
+    /// Limits the cache of statements, because counts build a text for each set of columns. Call this only while no
+    /// statement is in use.
+    func trimStatements() { if statements.count > 1_000 { finalizeStatements() } }
+
     deinit {
         finalizeStatements()
         if isOpen { sqlite3_close_v2(handle) }

@@ -27,7 +27,7 @@ extension NodeIndex {
     private func nextJob(_ worker: inout Worker) throws(StorageError) -> IndexJob? {
         let (lot, merge) = state.withLock { ($0.waiting.first, $0.mergeable(limits)) }
         if let lot {
-            try makeStoreDurable.withLock { $0 }?()
+            try makeStoreDurable?()
             var building: [RunBuilder] = []
             for table in IndexTable.allCases where lot[table].count > 0 {
                 let rows = lot[table].rows.sorted()

@@ -7,7 +7,7 @@ extension NodeIndex {
     /// The store is synced first: entries that a start applies again may need the terms.
     package func delete(_ terms: [Term]) throws(StorageError) {
         guard !terms.isEmpty else { return }
-        try makeStoreDurable.withLock { $0 }?()
+        try makeStoreDurable?()
         try writeStaged()
         try deletingDamage { () throws(StorageError) in
             try worker.withLock { worker throws(StorageError) in

@@ -1,6 +1,6 @@
 package import Records
 package import Roles
-package import Synchronization
+import Synchronization
 package import Vault
 
 /// Search index of a node. It maps document identities to documents, and search tokens to numbers (design, "Formats").
@@ -27,7 +27,11 @@ package final class NodeIndex: Sendable {
     package let deletion: String?
     /// Makes the store's rows durable, if the store does not sync them itself. After a power loss the index file would
     /// otherwise contain documents that the store has lost.
-    package let makeStoreDurable = Mutex<(@Sendable () throws(StorageError) -> Void)?>(nil)
+    package var makeStoreDurable: (@Sendable () throws(StorageError) -> Void)? {
+        get { storeSync.withLock { $0 }.call }
+        set { storeSync.withLock { $0 = Callback(newValue) } }
+    }
+    private let storeSync = Mutex(Callback<(@Sendable () throws(StorageError) -> Void)?>(nil))
     /// Damage that was found since this opening. Each later call of `work` throws it, so that the node stops.
     private let damage = Mutex<StorageError?>(nil)
     let state: Mutex<State>

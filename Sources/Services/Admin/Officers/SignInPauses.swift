@@ -53,6 +53,7 @@ package struct CodePauses {
 
     /// Counts a wrong code.
     mutating func add(with credential: [UInt8], at now: UInt64) {
+        forgetExpired(at: now)
         var record = record(of: credential, at: now)
         record.counts[node, default: 0] += 1
         record.last = now
@@ -77,7 +78,12 @@ package struct CodePauses {
         record.counts.merge(later) { _, later in later }
         guard record.counts.count <= Self.nodesMost else { return }
         record.last = max(record.last, now - min(now, codes.age))
+        forgetExpired(at: now)
         records[codes.credential] = record
+    }
+
+    private mutating func forgetExpired(at now: UInt64) {
+        records = records.filter { now < $0.value.last + Self.memory }
     }
 
     /// Returns an empty record if there is none, or if its codes no longer count.

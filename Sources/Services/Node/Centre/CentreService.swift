@@ -36,7 +36,7 @@ final class CentreService: SignalledNode {
     /// Made before the salt is drawn, so that no jump between the two is missed.
     private let jumps = ClockJumps()
     let stopping = StopSignal()
-    private let answerer = Mutex<(@Sendable ([UInt8], Asker) async -> [UInt8])?>(nil)
+    private let answerer = Mutex<Callback<@Sendable ([UInt8], Asker) async -> [UInt8]>?>(nil)
     let peers: Peers
     let outside = OutsideNodes()
     let keys: CentreKeys
@@ -222,7 +222,7 @@ final class CentreService: SignalledNode {
     var wantsRestart: Bool { restart.wantsRestart }
 
     func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8]) {
-        answerer.withLock { $0 = answer }
+        answerer.withLock { $0 = Callback(answer) }
     }
 }
 
@@ -369,7 +369,7 @@ extension CentreService {
 
     private var questions: NodeQuestions {
         NodeQuestions(node: node, signIns: signIns, heads: heads, nodeReports: nodeReports) {
-            self.answerer.withLock { $0 }
+            self.answerer.withLock { $0 }?.call
         }
     }
 
