@@ -165,4 +165,33 @@ struct SlowFollowerTests {
         _ = replica.step([.campaign])
         #expect(replica.pulse == nil, "the replica is a candidate")
     }
+
+    /// On a restored disk, another entry can be at an index that the follower once acknowledged.
+    @Test func aHeartbeatCommitsOnlyEntriesThatItsLeaderHasProven() throws {
+        var bench = try Bench()
+        let entry = RaftEntry(index: 1, term: 2, payload: .proposal([7]))
+        bench.hear(.append(.init(previous: .zero, entries: [entry], commit: 0, told: 0)), from: 2, in: 2)
+        let heartbeat = RaftMessage.Body.heartbeat(.init(commit: 1, told: 1, round: 0))
+        bench.hear(heartbeat, from: 3, in: 3)
+        #expect(bench.replica.commitIndex == 0)
+        bench.hear(.append(.init(previous: entry.mark, entries: [], commit: 0, told: 1)), from: 3, in: 3)
+        bench.hear(heartbeat, from: 3, in: 3)
+        #expect(bench.replica.commitIndex == 1)
+    }
+
+    @Test func appendsStartSmallAfterALostConnectionAndGrowAgain() throws {
+        var bench = try Bench()
+        bench.lead()
+        bench.hear(.appended(match: 1), from: 2)
+        bench.take(.propose(context: 1, payloads: Array(repeating: [UInt8](repeating: 7, count: 10_000), count: 90)))
+        func largestAppend(after event: Replica.Event) -> Int? {
+            bench.replica.step([event]).compactMap { effect -> Int? in
+                guard case .send(let message) = effect, case .append(let append) = message.body else { return nil }
+                return append.entries.count
+            }.max()
+        }
+        let stored = RaftMessage(from: 2, to: 1, term: bench.replica.standing.term, body: .appended(match: 4))
+        let counts = [largestAppend(after: .unreachable(2)), largestAppend(after: .received(stored))]
+        #expect(counts == [3, 6])
+    }
 }

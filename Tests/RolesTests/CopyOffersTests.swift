@@ -24,6 +24,14 @@ struct CopyOffersTests {
         offers.tick(now: now + time, isCaughtUp: caughtUp.contains, isRetired: retired.contains)
     }
 
+    @Test func partsStartSmallOnEachConnection() {
+        var offers = CopyOffers(now: now)
+        var sizes = (0..<7).map { _ in offers.nextPartBytes(for: 2) >> 10 }
+        _ = offers.offerAgain(to: 2, now: now)
+        sizes.append(offers.nextPartBytes(for: 2) >> 10)
+        #expect(sizes == [32, 64, 128, 256, 512, 1_024, 1_024, 32])
+    }
+
     @Test func oneCopyServesAllAndIsRemovedOnceAllHaveCaughtUp() {
         var offers = CopyOffers(now: now)
         offers.needed(by: 2)

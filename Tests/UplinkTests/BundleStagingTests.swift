@@ -88,4 +88,11 @@ struct BundleStagingTests {
         #expect(taken == Array(1...end), "seed \(seed)")
         #expect(staging.pieces.isEmpty, "seed \(seed): \(staging.pieces)")
     }
+
+    @Test func aReceiptForAnotherLogOfTheSameLengthIsRefusedAsDiverged() {
+        let (own, other) = (Link.end(of: [Link.entry(1)]), Link.end(of: [Link.entry(2)]))
+        #expect(CarriedFrontier(other, last: 1, own: own.digest).refusal(at: 1, last: 1)?.code == .diverged)
+        #expect(CarriedFrontier(own, last: 1, own: own.digest) == .agrees)
+        #expect(CarriedFrontier(own, last: 0, own: nil) == .isAhead)
+    }
 }

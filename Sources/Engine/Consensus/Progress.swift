@@ -44,6 +44,8 @@ package struct Progress: Hashable, Sendable {
     /// reorders messages, earlier ones can be refused one by one. With a full window after each refusal, every refusal
     /// would cause a window of messages and more refusals.
     private var burst: Int?
+    /// Maximum cost of a message since the connection was lost; nil if only the general limit applies.
+    var reducedCost: Int?
 
     init(id: ReplicaID, next: LogIndex) {
         self.id = id
@@ -80,7 +82,7 @@ package struct Progress: Hashable, Sendable {
 
     /// Returns the room for entries in the next message.
     func room(_ limits: ReplicaLimits) -> Int {
-        min(limits.messageCost, max(1, limits.costInFlight - window.cost))
+        min(limits.messageCost, reducedCost ?? .max, max(1, limits.costInFlight - window.cost))
     }
 
     mutating func sentProbe() {
@@ -99,6 +101,7 @@ package struct Progress: Hashable, Sendable {
         if index > match, let held = burst {
             burst = held < FlightWindow.burstMax ? held * 2 : nil
         }
+        if index > match, let cost = reducedCost { reducedCost = cost < Int32.max ? cost * 2 : nil }
         match = max(match, index)
         next = max(next, match.next)
         window.release(through: match)

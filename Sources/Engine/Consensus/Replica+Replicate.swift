@@ -95,6 +95,7 @@ extension Replica {
         lostLine(to: peer)
         guard let place = leading?.place(of: peer) else { return }
         leading?.followers[place].isReachable = false
+        leading?.followers[place].reducedCost = limits.firstMessageCost
         if leading?.followers[place].mode == .replicate { leading?.followers[place].probe() }
     }
 
@@ -131,7 +132,7 @@ extension Replica {
             }
             let entries =
                 follower.repeatsProbe
-                ? [] : log.cached(from: follower.next, through: log.last, costLimit: limits.messageCost) ?? []
+                ? [] : log.cached(from: follower.next, through: log.last, costLimit: follower.room(limits)) ?? []
             sendAppend(after: previous, entries, to: &follower)
             follower.sentProbe()
         case .replicate:

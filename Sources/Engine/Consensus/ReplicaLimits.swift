@@ -12,6 +12,8 @@ package struct ReplicaLimits: Hashable, Sendable {
     package var messageTicks = 200
     /// Maximum cost of entries in one append message. A single entry above it is sent alone.
     package var messageCost = 1 << 20
+    /// The same limit after a lost connection. It doubles with each acknowledgement, so a flapping link makes progress.
+    package var firstMessageCost = 32 << 10
     /// Maximum number of append messages in flight to one follower.
     package var messagesInFlight = 64
     /// Maximum cost of entries in flight to one follower.

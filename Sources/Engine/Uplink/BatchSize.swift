@@ -1,13 +1,18 @@
 /// Maximum bytes of the next batch on a line. The size follows the time until the other end acknowledges a batch.
+///
+/// Each connection needs a new value. A batch counts only if all of it arrives, so a size from a good connection can
+/// keep a flapping link from delivering anything.
 package struct BatchSize: Sendable {
     package private(set) var bytes = UplinkLimits.firstBatchBytes
     private let most: Int
 
     package init(most: Int = UplinkLimits.batchBytes) { self.most = most }
 
+    package mutating func grow() { bytes = min(bytes * 2, most) }
+
     package mutating func adapt(to milliseconds: UInt64) {
         if milliseconds < UplinkLimits.quickMilliseconds {
-            bytes = min(bytes * 2, most)
+            grow()
         } else if milliseconds > UplinkLimits.slowMilliseconds {
             bytes = max(bytes / 2, UplinkLimits.leastBatchBytes)
         }

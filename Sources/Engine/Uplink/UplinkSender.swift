@@ -416,6 +416,7 @@ package struct UplinkSender: Sendable {
     private mutating func forgetSession() {
         underWay.removeAll()
         underWayBytes = 0
+        batchSize = BatchSize()
         isReading = false
         earlyFrontier = nil
         unread = []

@@ -7,6 +7,7 @@ package final class Line: Sendable {
     package let port: Int
     private let target: Int
     private let bytesPerSecond: Int?
+    private let breaksAfter: Int
     private let state = Mutex(State())
 
     private struct State {
@@ -19,7 +20,9 @@ package final class Line: Sendable {
     /// Opens a line to a port on loopback.
     ///
     /// - Parameter bytesPerSecond: speed of each connection in each direction; nil for no limit.
-    package init(to target: Int, bytesPerSecond: Int? = nil) throws {
+    /// - Parameter breaksAfter: bytes in one direction after which each connection breaks.
+    package init(to target: Int, bytesPerSecond: Int? = nil, breaksAfter: Int = .max) throws {
+        self.breaksAfter = breaksAfter
         port = try Ports.free()
         self.target = target
         self.bytesPerSecond = bytesPerSecond
@@ -92,9 +95,11 @@ package final class Line: Sendable {
 
     private func pump(_ from: Int32, _ to: Int32, _ note: (Int) -> Void) {
         var buffer = [UInt8](repeating: 0, count: bytesPerSecond.map { max(1, $0 / Self.pieces) } ?? 65_536)
-        while true {
-            let count = recv(from, &buffer, buffer.count, 0)
+        var left = breaksAfter
+        while left > 0 {
+            let count = recv(from, &buffer, min(left, buffer.count), 0)
             guard count > 0 else { break }
+            left -= count
             note(count)
             var sent = 0
             while sent < count {

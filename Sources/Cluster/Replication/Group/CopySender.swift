@@ -193,7 +193,7 @@ package final class CopySender: Sendable {
             let file = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
             defer { try? file.close() }
             try file.seek(toOffset: offset)
-            let part = try file.read(upToCount: FileParts.bytes) ?? Data()
+            let part = try file.read(upToCount: offers.withLock { $0.nextPartBytes(for: replica) }) ?? Data()
             peers.post(.copyPart(digest: digest, offset: offset, bytes: Array(part)), to: replica)
         } catch {
             logger.error("a part of the copy cannot be read: \(error)")

@@ -1,4 +1,5 @@
 package import Consensus
+import Uplink
 package import Vault
 package import Wire
 
@@ -28,6 +29,8 @@ package struct CopyOffers: Sendable {
     private static let silence = Duration.seconds(60)
 
     private(set) var followers: [ReplicaID: Stage] = [:]
+    /// Size of the next part on the present connection to each follower.
+    private var partSizes: [ReplicaID: BatchSize] = [:]
     /// Copy on this node's disk.
     package private(set) var copy: StoreCopy?
     /// True if this node has lost the lead since it offered `copy`. Followers that are not in `followers` may still be
@@ -123,6 +126,7 @@ package struct CopyOffers: Sendable {
         failure = nil
         askedAt = now
         self.copy = copy
+        partSizes = [:]
         isOfEarlierLead = false
         let waiting = followers.filter { $0.value == .waiting }.keys.sorted()
         for replica in waiting { followers[replica] = .offered(copy, at: now) }
@@ -149,6 +153,7 @@ package struct CopyOffers: Sendable {
 
     /// Repeats the offer after a new connection to the follower.
     package mutating func offerAgain(to replica: ReplicaID, now: ContinuousClock.Instant) -> [Duty] {
+        partSizes[replica] = nil
         switch followers[replica] {
         case .offered(let copy, _), .staged(let copy, _):
             followers[replica] = .offered(copy, at: now)
@@ -189,6 +194,12 @@ package struct CopyOffers: Sendable {
         askedAt = now
         if let offered { followers[replica] = .offered(offered, at: now) }
         return true
+    }
+
+    /// Returns the size of the part to send now. Parts start small on each connection, and double with each request.
+    package mutating func nextPartBytes(for replica: ReplicaID) -> Int {
+        defer { partSizes[replica, default: BatchSize()].grow() }
+        return partSizes[replica, default: BatchSize()].bytes
     }
 
     /// Returns true if a copy from before this entry is being made, or was fetched recently by a follower that is not

@@ -59,6 +59,8 @@ struct PartnerLink: Sendable {
     var sent: Frontier?
     /// Ends and sizes of the batches without an acknowledgement.
     var underWay: [(end: Frontier, bytes: Int)] = []
+    /// Size of the next read of the store. It grows with each acknowledgement.
+    var batchSize = BatchSize(most: PartnerLimits.batchBytes)
     /// End of the own log when the running read of the store was requested; nil without one.
     var readsUpTo: EntryIndex?
     /// True if the last read has reached that end, so that only the turns since then are left to send.

@@ -117,6 +117,7 @@ extension Territory {
         }
         pair.pairing.acknowledged = end.index
         link.unchecked = nil
+        if link.underWay.contains(where: { $0.end == end }) { link.batchSize.grow() }
         link.underWay.removeAll { $0.end.index <= end.index }
         // The copy can also grow by entries from the centre.
         if end.index >= link.sent?.index ?? 0 { link.sent = end }
@@ -160,7 +161,7 @@ extension Territory {
         }
         pair.link?.readsUpTo = state.last
         work.turn.effectsAfterCommit.append(
-            .partner(.read(link.session, after: sent.index, maximumBytes: PartnerLimits.batchBytes)))
+            .partner(.read(link.session, after: sent.index, maximumBytes: link.batchSize.bytes)))
     }
 }
 

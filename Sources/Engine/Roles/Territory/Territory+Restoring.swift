@@ -34,6 +34,7 @@ extension Territory {
     mutating func openSession(_ hello: Hello, _ work: inout TurnWork) {
         let now = work.moment.steadyMilliseconds
         restoring.isAsking = false
+        restoring.batchSize = BatchSize()
         restoring.downlinkGoal = nil
         guard let reseat = reseat(work) else { return perform(uplink.connected(hello, now: now), &work) }
         perform(uplink.reseat(reseat, now: now), &work)
