@@ -34,6 +34,9 @@ struct ReferencePageTests {
         The header `Esep-Incomplete: unread-records` marks an answer that can lack entries, because the centre
         [cannot read some records](operators/recover.md#data-that-cannot-be-read).
 
+        The header `Warning: 299 - "Ignored: …"` names query parameters that had no effect: unknown names, unknown
+        values of a switch, and repeated parameters. The response can then be wider than the caller intended.
+
         The header `Esep-Blocks: N` marks a list of account entries while N acts
         [block persons](officers/data-protection.md#blocks). Of these persons, the list has only open searches.
         """

@@ -38,6 +38,8 @@ package enum Limits {
     package static let streamRightSeconds = 2
     /// Bytes of an answer that a node forwards. With its head it must fit into a frame of 8 MiB.
     package static let forwardedBytes = 7 * 1024 * 1024
+    /// Maximum number of rows in the breakdowns of a report with several periods: 25 to 50 MiB of JSON.
+    package static let seriesParts = 100_000
     /// Default and maximum number of lines in a list.
     package static let listLines = 100
     package static let listLinesMost = 10_000

@@ -40,6 +40,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
         package var code: String
         package var codeLabel: String
         @FigureMember package var value: JSONValue
+        /// Period of the part in a report with several periods; otherwise absent.
+        @OptionalMember package var period: String?
 
         package init(figure: Figure, cut: String, code: String, codeLabel: String) {
             indicator = figure.indicator
@@ -47,13 +49,14 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
             unit = figure.unit
             territory = figure.territory
             value = figure.value
+            period = figure.period
             self.cut = cut
             self.code = code
             self.codeLabel = codeLabel
         }
 
         package var figure: Figure {
-            Figure(indicator: indicator, label: label, unit: unit, territory: territory, value: value)
+            Figure(indicator: indicator, label: label, unit: unit, territory: territory, value: value, period: period)
         }
     }
 

@@ -150,7 +150,8 @@ package enum Forwarding {
             return Self.bytes(
                 .problem(
                     NodeError(
-                        .refused, "The answer is too large for the line.", remedy: "Give a smaller limit."
+                        .refused, "The answer is too large for the line.",
+                        remedy: "Give a smaller limit or period, or send the request to the centre's leader."
                     ).problem))
         }
         return answer

@@ -41,7 +41,21 @@ struct Responder: HTTPResponder {
             return page
         }
         if let refusal { return Response(.problem(refusal)) }
-        return try await answer(request, context, name: &name)
+        var response = try await answer(request, context, name: &name)
+        if let warning = Self.warning(about: request), let field = HTTPField.Name("Warning") {
+            response.headers[field] = warning
+        }
+        return response
+    }
+
+    /// Returns the warning about ignored query parameters; nil if the request has none, or names no operation.
+    private static func warning(about request: Request) -> String? {
+        guard let target = request.head.path, target.utf8.count <= Limits.targetBytes,
+            target.utf8.contains(UInt8(ascii: "?")), let address = RequestTarget(target)
+        else { return nil }
+        let method = request.method == .head ? "GET" : request.method.rawValue
+        let match = try? OperationMatch.find(method: method, segments: address.segments).get()
+        return match.flatMap { address.warning(for: $0.operation.row) }
     }
 
     private func answer(_ request: Request, _ context: PortalContext, name: inout String) async throws -> Response {

@@ -23,6 +23,9 @@ extension Command {
     }
 
     package func run() async throws {
+        for name in Self.repeatedOptions(in: CommandLine.arguments) {
+            Console.complain("--\(name) is given more than once. Only its last value is used.")
+        }
         let result: Result<Void, any Error>
         do {
             result = .success(try await explainErrors())

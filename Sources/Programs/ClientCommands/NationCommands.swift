@@ -25,7 +25,9 @@ struct PersonFind: NodeCommand {
             shows, because a search can be declared without the IIN. Other spellings, previous names and names as in \
             the passport match, too. Open searches come first, then the likeliest persons, at most ten. The centre \
             journals every query with its basis and purpose before it answers. Other users of the machine can read a \
-            command line, so give numbers on standard input.
+            command line, so give numbers on standard input. Without other facts, it can be a list with one number on \
+            each line. Each gets its own result and audit entry, and wanted persons come first. With --json, each \
+            result is one line, in the order of the list. The exit status is 1 if a line was not checked.
 
               esep person find --iin - --basis "case 75-1/2026" \\
                 --purpose "before a trial" --data centre
@@ -62,11 +64,28 @@ struct PersonFind: NodeCommand {
     }
 
     func execute() async throws {
-        let request = PersonFindRequest(
-            iin: try iin.map { try SecretWord.read($0, "--iin") },
-            bin: try bin.map { try SecretWord.read($0, "--bin") },
-            surname: surname, name: name, patronymic: patronymic, birth: birth,
-            document: try document.map { try SecretWord.read($0, "--document") }, basis: basis, purpose: purpose)
+        let facts = [iin, bin, document, surname, name, patronymic, birth].compactMap(\.self)
+        guard facts == ["-"] else {
+            let person = try iin.map { try SecretWord.read($0, "--iin", before: document == "-" ? 1 : 0) }
+            let paper = try document.map { try SecretWord.read($0, "--document") }
+            return try await find(request(iin: person, bin: bin, document: paper))
+        }
+        let list = try SecretWord.readList(iin != nil ? "--iin" : bin != nil ? "--bin" : "--document")
+        if list.count == 1 { try await find(request(for: list[0].value)) } else { try await find(list) }
+    }
+
+    /// Returns the query for one number of a list.
+    func request(for number: String) -> PersonFindRequest {
+        request(iin: iin.map { _ in number }, bin: bin.map { _ in number }, document: document.map { _ in number })
+    }
+
+    private func request(iin: String?, bin: String?, document: String?) -> PersonFindRequest {
+        PersonFindRequest(
+            iin: iin, bin: bin, surname: surname, name: name, patronymic: patronymic, birth: birth, document: document,
+            basis: basis, purpose: purpose)
+    }
+
+    private func find(_ request: PersonFindRequest) async throws {
         try await connection.withClient { client in
             let answer: PersonFindAnswer = try await client.ask(.findPersons, request)
             guard !json else { return Console.say(answer.json) }

@@ -43,7 +43,8 @@ struct PersonalData: ParsableArguments {
 
     /// Returns IIN and BIN. Call this once, because it may read them from standard input.
     func numbers() throws -> (iin: String?, bin: String?) {
-        (try iin.map { try SecretWord.read($0, "--iin") }, try bin.map { try SecretWord.read($0, "--bin") })
+        let person = try iin.map { try SecretWord.read($0, "--iin", before: bin == "-" ? 1 : 0) }
+        return (person, try bin.map { try SecretWord.read($0, "--bin") })
     }
 }
 

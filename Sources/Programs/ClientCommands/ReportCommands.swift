@@ -69,7 +69,11 @@ struct ReportRun: Command {
     @Option(help: "Only figures of this territory.") var territory: String?
     @Option(help: "Show this section of the form: 1 of form 1-M has the offences by chapter and article.")
     var section: String?
-    @Flag(help: "Also show the breakdown of each figure. JSON, CSV and Excel always contain it.")
+    @Flag(
+        help: """
+            Also show the breakdown of each figure. JSON, CSV and Excel contain it without this flag, or warn that it \
+            is too large.
+            """)
     var cuts = false
     @Flag(help: "Fail, and name the territories, if some may still have documents of the period to send.")
     var complete = false
@@ -100,14 +104,7 @@ struct ReportRun: Command {
     func execute() async throws {
         let format = json ? .json : format
         let (report, heldBack): (ReportRunAnswer, String) = try await connection.withClient { client in
-            let report: ReportRunAnswer = try await client.ask(
-                .runReport, of: ["form": form],
-                query: [
-                    ("period", compare.map { "\(period),\($0)" } ?? period), ("indicator", indicator),
-                    ("territory", territory), ("section", section),
-                    ("complete", complete ? "true" : nil),
-                    ("language", language), ("at", at), ("limit", limit.map(String.init)),
-                ])
+            let report = try await count(client, withCuts: isSeries && (cuts || format != .table))
             return (report, format == .table ? await client.heldBackNote() : "")
         }
         // A node of an earlier release can ignore the question for a section.
@@ -119,6 +116,9 @@ struct ReportRun: Command {
             throw Failure(
                 "The centre cannot count at an earlier position.", remedy: "Upgrade all nodes of the centre.")
         }
+        if cuts, isSeries, report.parts.isEmpty {
+            Console.complain("No breakdown was returned: these figures have none, or the centre needs an upgrade.")
+        }
         let shown = report.withoutZerosOfMissingData
         switch format {
         case .json: Console.say(report.json)
@@ -128,6 +128,26 @@ struct ReportRun: Command {
         }
         // A script that checks only the exit status must not accept figures that break a rule of error severity.
         if report.checks.contains(where: { $0.severity == "E" }) { throw ExitCode(1) }
+    }
+
+    private var isSeries: Bool { compare != nil || period.contains("..") || period.contains(",") }
+
+    private func count(_ client: Client, withCuts: Bool) async throws -> ReportRunAnswer {
+        do {
+            return try await client.ask(
+                .runReport, of: ["form": form],
+                query: [
+                    ("period", compare.map { "\(period),\($0)" } ?? period), ("indicator", indicator),
+                    ("territory", territory), ("section", section), ("cuts", withCuts ? "true" : nil),
+                    ("complete", complete ? "true" : nil),
+                    ("language", language), ("at", at), ("limit", limit.map(String.init)),
+                ])
+        } catch let problem as ProblemAnswer where withCuts && !cuts && problem.code == "refused" {
+            // Scripts that read only the totals of a long span must not fail on the size of its breakdowns.
+            let totals = try await count(client, withCuts: false)
+            Console.complain("INCOMPLETE: the output has totals only. " + ProblemText.text(problem))
+            return totals
+        }
     }
 
     /// Returns the workbook that the page of the form gives.
@@ -144,17 +164,7 @@ struct ReportRun: Command {
 
     static func table(_ report: ReportRunAnswer, cuts: Bool) -> String {
         let figures = ReportSectionGrid(report)?.text ?? ReportFigures(report).table.text
-        var parts = ""
-        if cuts {
-            var table = Table(
-                .text("indicator"), .text("cut"), .text("code"), .text("what"), .text("territory"), .number("figure"))
-            for part in report.parts {
-                table.add(
-                    part.figure.indicator, part.cut, part.code, part.codeLabel, part.figure.territory,
-                    FieldText.text(part.figure.value))
-            }
-            parts = table.text + "\n\n"
-        }
+        let parts = cuts ? ReportFigures(partsOf: report).table.text + "\n\n" : ""
         return """
             \(report.form) \(DisplayText.printable(report.name))
             period \(report.period) by accounting date, edition of \(report.edition)

@@ -14,9 +14,7 @@ package struct ReportFigures {
 
     package init(_ report: ReportRunAnswer) {
         let figures = report.figures
-        var periods: [String?] = []
-        for figure in figures where !periods.contains(figure.period) { periods.append(figure.period) }
-        let isComparison = periods.count == 2 && report.period.contains(",")
+        let (periods, isComparison) = Self.periods(of: report)
         let showsOrigin = figures.contains { $0.handedInBy != nil }
         columns += periods.map { .number($0 ?? "figure") } + (isComparison ? [.number("change")] : [])
         if showsOrigin { columns.append(.text("origin")) }
@@ -30,6 +28,37 @@ package struct ReportFigures {
                 [figure.indicator, figure.label, figure.unit, figure.territory] + own
                     + (isComparison ? [Self.change(own)] : []) + (showsOrigin ? [Self.origin(of: figure)] : []))
         }
+    }
+
+    /// Makes the grid of the breakdowns: a row for each part that any period has.
+    package init(partsOf report: ReportRunAnswer) {
+        let (periods, isComparison) = Self.periods(of: report)
+        columns = [.text("indicator"), .text("cut"), .text("code"), .text("what"), .text("territory")]
+        columns += periods.map { .number($0 ?? "figure") } + (isComparison ? [.number("change")] : [])
+        // A part without records is not in the report. It is zero for a known count, but not for a share or a mean.
+        var counts: Set<[String?]> = []
+        for figure in report.figures {
+            if case .integer = figure.value { counts.insert([figure.indicator, figure.territory, figure.period]) }
+        }
+        var waiting = Dictionary(grouping: report.parts) { [$0.indicator, $0.cut, $0.code, $0.territory] }
+        var parts = report.parts
+        if periods.count > 1 { parts.sort { ($0.indicator, $0.cut) < ($1.indicator, $1.cut) } }
+        for part in parts {
+            guard let same = waiting.removeValue(forKey: [part.indicator, part.cut, part.code, part.territory])
+            else { continue }
+            let own = periods.map { period in
+                let absent: JSONValue = counts.contains([part.indicator, part.territory, period]) ? .integer(0) : .null
+                return FieldText.text(same.first { $0.period == period }?.value ?? absent)
+            }
+            let names = [part.indicator, part.cut, part.code, part.codeLabel, part.territory]
+            rows.append(names + own + (isComparison ? [Self.change(own)] : []))
+        }
+    }
+
+    private static func periods(of report: ReportRunAnswer) -> ([String?], isComparison: Bool) {
+        var periods: [String?] = []
+        for figure in report.figures where !periods.contains(figure.period) { periods.append(figure.period) }
+        return (periods, periods.count == 2 && report.period.contains(","))
     }
 
     var table: Table {

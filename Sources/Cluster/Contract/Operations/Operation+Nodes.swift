@@ -246,7 +246,8 @@ extension Operation {
         .post(
             "/v1/bundles/import", .operatorHere,
             "Import one frame of a bundle at the centre, or of a receipt at a territory. Can be repeated.",
-            query: [.optional("check", "only: check the frame without importing it.")], request: .bytes,
+            query: [.optional("check", oneOf: ["only"], "only: check the frame without importing it.")],
+            request: .bytes,
             answer: .one(BundleImportAnswer.self), requestBytes: Limits.bundleBytes))
     package static let receiptOfBundle = Operation(
         "receiptOfBundle",

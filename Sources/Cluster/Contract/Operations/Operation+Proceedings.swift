@@ -8,7 +8,7 @@ extension Operation {
                 .optional(
                     "proceeding",
                     "Only proceedings of this code, such as REQUEST. own: all that the caller's role decides."),
-                .optional("late", "true: only those whose last day has passed."),
+                .flag("late", "only those whose last day has passed."),
                 .optional("after", "The value of next in the previous page."), .limit, .language, .about,
             ], answer: .one(ProceedingListAnswer.self)))
     package static let openProceeding = Operation(
@@ -68,6 +68,6 @@ extension Operation {
 }
 
 extension OperationRow.Parameter {
-    static let about = optional(
-        "about", "true: each line also has those values of its card that lists show and that name nobody.")
+    static let about = flag(
+        "about", "each line also has those values of its card that lists show and that name nobody.")
 }

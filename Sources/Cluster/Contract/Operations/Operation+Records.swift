@@ -11,7 +11,8 @@ extension Operation {
                     "control",
                     "Control totals of a stream: documents=N,persons=N,amount=N.NN. The last line compares them."),
                 .optional("check", "only: check and count the documents without storing them."),
-                .optional("numbers", "all: a repeat in a stream has the member number, too."), .language,
+                .optional("numbers", oneOf: ["all"], "all: a repeat in a stream has the member number, too."),
+                .language,
             ], request: .documents, answer: .documents, status: 201))
     package static let listRecords = Operation(
         "listRecords",
@@ -25,7 +26,7 @@ extension Operation {
                 .optional("case", "Only records with this case number."),
                 .optional("document", "Only records with a document of this id (doc_id)."),
                 .optional("number", "Only records with this registration number, or another number of the card."),
-                .optional("newest", "true: newest records first."),
+                .flag("newest", "newest records first."),
                 .optional("after", "The value of next in the previous page."), .limit, .about,
             ], answer: .one(RecordListAnswer.self)))
     package static let describeRecords = Operation(
@@ -120,7 +121,7 @@ extension Operation {
             "/v1/persons/conflicts", .operatorCentre,
             "List pairs of subjects that may be one person and need a decision. Journaled.", traits: [.isLong],
             query: [
-                .optional("divided", "true: persons whose cards were one person below level 4."),
+                .flag("divided", "persons whose cards were one person below level 4."),
                 .optional("subjects", "Compare these subjects instead, such as 17,204."), .limit, .basis, .purpose,
             ], answer: .list(ConflictAnswer.self)))
     package static let decidePersons = Operation(
@@ -168,8 +169,8 @@ extension Operation {
             query: [
                 .optional("type", "Only this account type, such as 3."),
                 .optional("state", "Only entries in this state, such as ACCU."),
-                .optional("changed", "true: only entries that the last change of the rules has changed."),
-                .optional("blocks", "true: a last element without a number names the acts that block persons."), .limit,
+                .flag("changed", "only entries that the last change of the rules has changed."),
+                .flag("blocks", "a last element without a number names the acts that block persons."), .limit,
                 .basis, .purpose,
             ], answer: .list(AccountAnswer.self)))
     package static let countAccounts = Operation(
@@ -177,7 +178,7 @@ extension Operation {
         .get(
             "/v1/accounts/count", .centre, "Count the open entries of each special account.", traits: [.isLong],
             query: [
-                .optional("derivation", "true: also derived_percent, while accounts are derived again.")
+                .flag("derivation", "also derived_percent, while accounts are derived again.")
             ],
             answer: .one(AccountCountAnswer.self)))
     package static let showAccount = Operation(
@@ -208,7 +209,7 @@ extension Operation {
         .optional("territory", "Only records that this territory opened."),
         .optional("body", "Only cards of this sender."),
         .optional("code", "Only findings of this rule, such as V212."),
-        .optional("kind", "Only cards of this kind."), .optional("open", "true: only open findings."), .limit, .skip,
+        .optional("kind", "Only cards of this kind."), .flag("open", "only open findings."), .limit, .skip,
     ]
 
     package static let listFindings = Operation(
@@ -216,7 +217,7 @@ extension Operation {
         .get(
             "/v1/findings", .centre, "List records that break a rule, with open and withdrawn findings.",
             query: findingFilter + [
-                .optional("held", "true: the open findings that this territory has received. Needs no line.")
+                .flag("held", "the open findings that this territory has received. Needs no line.")
             ], answer: .list(FindingAnswer.self)))
     package static let listReconciliation = Operation(
         "listReconciliation",
@@ -264,11 +265,12 @@ extension Operation {
                 .optional("indicator", "Only this indicator, such as 1M.01."),
                 .optional("territory", "Only figures of this territory."),
                 .optional("section", "Also count this section of the form, such as 1. Needs a single period."),
-                .optional(
-                    "complete", "true: refuse if a territory may still have documents of the period to send."),
+                .flag("cuts", "a series has the breakdowns of each period, too. A single period always has them."),
+                .flag(
+                    "complete", "refuse if a territory may still have documents of the period to send."),
                 .optional("language", "Language of names and labels: en, kk or ru. Default: en."),
                 .optional(
-                    "public",
+                    "public", oneOf: ["true", "false", "filed"],
                     """
                     true: figures for outsiders. Persons are rounded, an offence counts under its gravest article, and \
                     a settlement has the lowest number of its band. filed: only the counts of the newest filing that \

@@ -50,12 +50,22 @@ package struct OperationRow: Sendable {
         package var name: String
         package var isRequired = false
         package var meaning: String
+        /// Values that the handler knows, if it takes any other for the default. Otherwise empty.
+        package var choices: [String] = []
 
         static func required(_ name: String, _ meaning: String) -> Parameter {
             Parameter(name: name, isRequired: true, meaning: meaning)
         }
 
         static func optional(_ name: String, _ meaning: String) -> Parameter { Parameter(name: name, meaning: meaning) }
+
+        static func optional(_ name: String, oneOf choices: [String], _ meaning: String) -> Parameter {
+            Parameter(name: name, meaning: meaning, choices: choices)
+        }
+
+        static func flag(_ name: String, _ effect: String) -> Parameter {
+            optional(name, oneOf: ["true", "false"], "true: " + effect)
+        }
 
         static let language = optional(
             "language", "Language of messages about refused documents: en, kk or ru. Default: en.")

@@ -65,7 +65,9 @@ struct OfficerPerson: ParsableArguments {
     var iin: String?
 
     /// Call this once, because it may read standard input.
-    func number() throws -> String? { try iin.map { try SecretWord.read($0, "--iin") } }
+    func number(before own: OwnPassword) throws -> String? {
+        try iin.map { try SecretWord.read($0, "--iin", before: own.password == nil ? 0 : 2) }
+    }
 }
 
 struct OfficerAdd: Command {
@@ -110,8 +112,8 @@ struct OfficerAdd: Command {
             OfficerChangeRequest(
                 verb: "add", login: login, name: name, post: post, body: body, role: role, territory: territory,
                 deputyFor: deputyFor, from: days.from, to: days.to,
-                certificate: try cert.map { try credentialFile($0, .certificate) }, iin: try person.number(),
-                act: options.act.fields))
+                certificate: try cert.map { try credentialFile($0, .certificate) },
+                iin: try person.number(before: options.own), act: options.act.fields))
     }
 }
 
@@ -156,8 +158,8 @@ struct OfficerReset: Command {
         try await options.send(
             OfficerChangeRequest(
                 verb: "reset", login: login, from: days.from, to: days.to,
-                certificate: try cert.map { try credentialFile($0, .certificate) }, iin: try person.number(),
-                act: options.act.fields))
+                certificate: try cert.map { try credentialFile($0, .certificate) },
+                iin: try person.number(before: options.own), act: options.act.fields))
     }
 }
 

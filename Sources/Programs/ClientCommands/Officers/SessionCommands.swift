@@ -76,7 +76,10 @@ struct OwnPassword: ParsableArguments {
     }
 
     func given() throws -> (password: String, code: String?) {
-        try password == nil ? Self.ask() : Self.read { readLine() }
+        guard password != nil else { return try Self.ask() }
+        let given = try Self.read([StandardInput.next(), StandardInput.next()])
+        try StandardInput.requireEnd()
+        return given
     }
 
     private static func ask() throws -> (password: String, code: String?) {

@@ -1,5 +1,7 @@
+import ClientCommands
 import Contract
 import Foundation
+import Law
 import NodeBase
 import Terminal
 
@@ -13,8 +15,10 @@ enum RecoveryOperators {
             let question = "An operator must agree to the recovery: \(operators.joined(separator: ", ")).\nLogin: "
             Console.write(Array(question.utf8), to: STDERR_FILENO)
         }
-        guard let login = readLine(), let password = isTerminal ? SecretPrompt.ask("Password") : readLine(),
-            let code = isTerminal ? SecretPrompt.ask("One-time code") : readLine()
+        let piped = isTerminal ? [] : try pipedLines(isOnlyOperator: operators.count == 1)
+        guard let login = isTerminal ? readLine() : piped[0],
+            let password = isTerminal ? SecretPrompt.ask("Password") : piped[1],
+            let code = isTerminal ? SecretPrompt.ask("One-time code") : piped[2]
         else {
             throw NodeError(
                 .notSignedIn,
@@ -27,5 +31,16 @@ enum RecoveryOperators {
         return SignInRequest(
             login: login.trimmingCharacters(in: .whitespaces), password: password,
             code: code.filter { !$0.isWhitespace })
+    }
+
+    /// Returns the three lines of the next operator. Two operators agree at most, and nothing may follow the last.
+    private static func pipedLines(isOnlyOperator: Bool) throws(NodeError) -> [String?] {
+        do {
+            let lines = try (0..<3).map { _ in try StandardInput.next() }
+            if isOnlyOperator || StandardInput.linesTaken > 3 { try StandardInput.requireEnd() }
+            return lines
+        } catch {
+            throw NodeError(.invalid, Sentence((error as? FileProblem)?.message.en ?? "\(error)"))
+        }
     }
 }

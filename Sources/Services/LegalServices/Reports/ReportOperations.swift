@@ -40,7 +40,8 @@ package struct ReportOperations {
             let question = ReportQuestion(
                 form: call.name("form"), period: period, indicator: call.query["indicator"], territory: territory,
                 whenComplete: call.query["complete"] == "true", language: try call.language(),
-                section: call.query["section"], isPublic: call.query["public"] == "true")
+                section: call.query["section"], isPublic: call.query["public"] == "true",
+                hasCuts: call.query["cuts"] == "true")
             if call.query["public"] == "filed" { return .value(try await filedCounts(question)) }
             var recounting: ReportRecounting?
             if let position = call.query["at"] {
@@ -85,7 +86,7 @@ package struct ReportOperations {
         }
         var countings: [FormCounting] = []
         for period in series.periods {
-            countings.append(try counting(question, period, hasCuts: series.periods.count == 1))
+            countings.append(try counting(question, period, hasCuts: question.hasCuts || series.periods.count == 1))
         }
         if series.periods.count == 1 {
             // The same form and edition also count the year before, from the same snapshot.
@@ -124,6 +125,10 @@ package struct ReportOperations {
         try await run(question).answer
     }
 
+    private static let tooManyParts = NodeError(
+        .refused, "The breakdowns of these periods are too large for one response.",
+        remedy: "Request fewer periods, one indicator, or one territory.", field: "cuts")
+
     /// Thread of all counts. A count can take seconds while it loads columns, and the next one waits for it.
     private static let counts = BlockingThread("esep.counts", qos: .default)
 
@@ -147,7 +152,8 @@ package struct ReportOperations {
         let open = try PublicAnswer(question, countings.prefix(series.periods.count))
         _ = try await acts.vouched(.cards)
         let (position, reports, tables, others, recount) = try await counted(
-            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting)
+            countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting,
+            limit: isSeries ? (Limits.seriesParts, question.territory) : nil)
         let shown = open.shown(reports, answers: others.prefix(open.plans.count))
         let newestReport = reports[series.periods.count - 1]
         if question.whenComplete { try requireComplete(question, last, at: position) }
@@ -229,7 +235,7 @@ package struct ReportOperations {
             report.heads.map { ($0.code, $0.labels[question.language]) }, uniquingKeysWith: { first, _ in first })
         var (figures, parts): ([ReportRunAnswer.Figure], [ReportRunAnswer.Part]) = ([], [])
         for figure in report.figures where question.territory == nil || figure.territory == question.territory {
-            guard period == nil || figure.cut == nil else { continue }
+            guard period == nil || question.hasCuts || figure.cut == nil else { continue }
             let submitters = figure.cut == nil ? bodies[figure.indicator]?[figure.territory] : nil
             // A figure that nobody has submitted is unknown, not zero.
             let isUnknown = submitters?.isEmpty == true && figure.unscaled == 0
@@ -381,9 +387,11 @@ package struct ReportOperations {
     }
 
     /// Counts all plans from one snapshot. The last answers are those of `others`.
+    ///
+    /// - Parameter limit: maximum number of rows in the breakdowns of a territory, or of all.
     private func counted(
         _ countings: [FormCounting], _ sections: [SectionCounting], _ others: [CountPlan],
-        _ recounting: ReportRecounting?
+        _ recounting: ReportRecounting?, limit: (parts: Int, territory: String?)?
     ) async throws(NodeError) -> (CountPosition, [FinishedReport], [SectionTable], [[CountRow]], ReportRecount?) {
         let plans = countings.flatMap(\.plans) + sections.flatMap(\.plans) + others
         let earlier = try await recounting?.count(plans, of: countings[0], sections, in: store)
@@ -391,9 +399,14 @@ package struct ReportOperations {
             if let earlier { (earlier.position, earlier.answers) } else { try NodeError.translated(store.count(plans)) }
         let territories = Set(position.frontiers.map(\.territory)).sorted()
         var rest = answers[...]
-        let reports = countings.map { counting in
+        var parts = 0
+        let reports = try countings.map { counting throws(NodeError) in
             defer { rest = rest.dropFirst(counting.plans.count) }
-            return counting.report(territories: territories, answers: Array(rest.prefix(counting.plans.count)))
+            let report = counting.report(territories: territories, answers: Array(rest.prefix(counting.plans.count)))
+            guard let limit else { return report }
+            parts += report.figures.count { $0.cut != nil && $0.territory == limit.territory ?? $0.territory }
+            guard parts <= limit.parts else { throw Self.tooManyParts }
+            return report
         }
         let tables = sections.map { section in
             defer { rest = rest.dropFirst(section.plans.count) }

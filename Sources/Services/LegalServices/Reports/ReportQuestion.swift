@@ -22,4 +22,6 @@ package struct ReportQuestion: Hashable, Sendable {
     package var section: String?
     /// True for figures that leave the body (`PublicRule`).
     package var isPublic = false
+    /// True if several periods need their breakdowns, too. A single period always has them.
+    package var hasCuts = false
 }
