@@ -340,7 +340,7 @@ package struct UplinkSender: Sendable {
         guard frontier.index > acknowledged.index else { return [] }
         guard frontier.index <= sent.index else {
             earlyFrontier = frontier
-            return []
+            return next()
         }
         while let first = underWay.first, first.end.index <= frontier.index {
             if first.end.index == frontier.index, first.end.digest != frontier.digest {
@@ -406,9 +406,11 @@ package struct UplinkSender: Sendable {
     /// Reads the next range if there are entries to send and the window has room for a batch of useful size.
     private mutating func next() -> [Action] {
         guard case .streaming = state, !isReading, sent.index < held.index, meter.mayGo else { return [] }
-        guard sent.index < sendsUpTo ?? .max, underWay.count < UplinkLimits.batchesUnderWay else { return [] }
+        guard sent.index < sendsUpTo ?? .max else { return [] }
         let room = windowBytes - underWayBytes
-        guard underWay.isEmpty || room >= min(batchSize.bytes, windowBytes / 4) else { return [] }
+        let hasRoom = underWay.count < UplinkLimits.batchesUnderWay && room >= min(batchSize.bytes, windowBytes / 4)
+        // The centre sends no further frontier for batches before an early one, so waiting would never free the window.
+        guard underWay.isEmpty || hasRoom || earlyFrontier != nil else { return [] }
         isReading = true
         return [.readLog(first: sent.index + 1, maximumBytes: max(1, min(meter.batchBytes(batchSize.bytes), room)))]
     }

@@ -127,7 +127,7 @@ final class WALCheckpointer: Sendable {
         return connection
     }
 
-    /// Copies all pages that no reader holds back. Never waits. Outside this type, pass only the connection that writes.
+    /// Copies all pages that no reader holds back. Never waits. Outside this type, pass only the writing connection.
     ///
     /// - Returns: length of the log when the pass began, and the pages that the file now contains. Nil if another
     ///   checkpoint is running.
