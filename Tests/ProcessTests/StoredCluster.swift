@@ -155,7 +155,7 @@ final class StoredCluster {
                 // A form and an article are known by their keys. Their names are texts for people.
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
                 // A territory counts as missing by its last entry, and each start of its node appends one.
-                if question.words.first == "report" { moving.insert("missing") }
+                if question.words.first == "report", level ?? 1 >= 5 { moving.insert("missing") }
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }
                 moving.formUnion(leftOut(of: question, old, new))
