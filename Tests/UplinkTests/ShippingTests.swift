@@ -65,6 +65,9 @@ import Vault
         link.cut()
         link.connect()
         link.settle()
+        // The sender reconnects if batches of the first session have overtaken its whole window.
+        if !link.isUp { link.connect() }
+        link.settle()
         #expect(link.isWhole)
         #expect(link.sender.acknowledged == link.held)
         #expect(link.shippedAcknowledged == 0)

@@ -409,8 +409,12 @@ package struct UplinkSender: Sendable {
         guard sent.index < sendsUpTo ?? .max else { return [] }
         let room = windowBytes - underWayBytes
         let hasRoom = underWay.count < UplinkLimits.batchesUnderWay && room >= min(batchSize.bytes, windowBytes / 4)
-        // The centre sends no further frontier for batches before an early one, so waiting would never free the window.
-        guard underWay.isEmpty || hasRoom || earlyFrontier != nil else { return [] }
+        guard underWay.isEmpty || hasRoom else {
+            // No frontier follows for batches before an early one, so the window would stay full for ever.
+            guard let early = earlyFrontier.take() else { return [] }
+            hasDelivered = true
+            return [.close(reason: "the centre has entries up to \(early.index) already: reconnecting to skip them")]
+        }
         isReading = true
         return [.readLog(first: sent.index + 1, maximumBytes: max(1, min(meter.batchBytes(batchSize.bytes), room)))]
     }
