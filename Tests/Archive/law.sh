@@ -59,7 +59,7 @@ change_the_law() {
             message: ["more than 5,000 victims", "жәбірленушілер 5 000-нан көп", "потерпевших больше 5 000"],
             remedy: ["check the number", "санын тексеріңіз", "проверьте число"],
             when: [{if: ["cmp", "victims_count", ">", 5000], path: "victims_count"}]}]'
-    sed -n '/^{"proceeding":"COMPLAINT"/,/^```/p' ops/law.md | sed '$d' >"$edition/COMPLAINT.json"
+    sed -n '/^{"proceeding":"COMPLAINT"/,/^```/p' ops/docs/using/editing-the-law.md | sed '$d' >"$edition/COMPLAINT.json"
     printf '{"terms":[{"kind":"CR-4","law":"Order 7","after":"handed_on","years":0}]}\n' >"$edition/storage_terms.json"
     at centre-1 catalogue enact "$edition" "${act[@]}" >&2
     until_true 60 "the edition at the territory" at kz-75-1 catalogue show CM-1 --example >/dev/null 2>&1

@@ -8,7 +8,7 @@ import Testing
 struct ManualRightsTests {
     /// Returns the rows about roles in a section of the manual, without the names of the roles.
     private static func rows(of section: String) throws -> [OfficerRole: [String]] {
-        let sections = try Repository.text(of: "ops/officers/start.md").components(separatedBy: "\n## ")
+        let sections = try Repository.text(of: "ops/docs/using/start.md").components(separatedBy: "\n## ")
         let text = try #require(sections.first { $0.hasPrefix(section + "\n") })
         var rows: [OfficerRole: [String]] = [:]
         for line in text.split(separator: "\n") {

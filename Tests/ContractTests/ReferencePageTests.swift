@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Table of operations, and the reference page `ops/api.md` that is written from it.
+/// Table of operations, and the reference page `ops/docs/reference/http-api.md` that is written from it.
 struct ReferencePageTests {
-    private static let path = "ops/api.md"
+    private static let path = "ops/docs/reference/http-api.md"
     private static let introduction = """
         # HTTP API
 

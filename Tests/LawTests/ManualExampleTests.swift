@@ -2,10 +2,10 @@ import Law
 import TestSupport
 import Testing
 
-/// Checks the first change of an edition that `ops/law.md` shows to its readers.
+/// Checks the first change of an edition that `ops/docs/using/editing-the-law.md` shows to its readers.
 struct ManualExampleTests {
     @Test func theCodeThatTheManualAddsGivesASoundEdition() throws {
-        let manual = try Repository.text(of: "ops/law.md")
+        let manual = try Repository.text(of: "ops/docs/using/editing-the-law.md")
         let code = try #require(manual.firstMatch(of: /```json\n(\{"code"[^`]+)\n```/)).1
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2027, month: 1, day: 1)

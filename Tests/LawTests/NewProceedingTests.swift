@@ -39,7 +39,7 @@ extension ProceedingTests {
     }
 
     @Test func theProceedingInTheManualIsComplete() throws {
-        let manual = try Repository.text(of: "ops/law.md")
+        let manual = try Repository.text(of: "ops/docs/using/editing-the-law.md")
         let example = try #require(manual.firstMatch(of: /```json\n(\{"proceeding"[^`]+)```/))
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2027, month: 1, day: 1)

@@ -10,9 +10,9 @@ struct PlaceTests {
         "personal/{matter}",
     ]
 
-    /// `ops/pages` prints each page of this list, and looks for its values on the paper.
+    /// `Tests/Browser/pages` prints each page of this list, and looks for its values on the paper.
     @Test func everyPageIsPrintedInTheBrowser() throws {
-        let list = try Repository.text(of: "ops/browser/places.py")
+        let list = try Repository.text(of: "Tests/Browser/browser/places.py")
         let paths = list.matches(of: /Place\("[^"]+", "[a-z]+", f?"([^"]*)"( \+)?/).map { place in
             // A name behind the text stands for the number of a record.
             String(place.output.1) + (place.output.2 == nil ? "" : "1")

@@ -7,7 +7,7 @@ extension ProcessTests {
     @Suite(.serialized) struct FirstHour {
         /// Returns the command blocks of the page, and the last command, which stops the nodes.
         private static func commands() throws -> [String] {
-            let page = try Repository.text(of: "ops/first-hour.md")
+            let page = try Repository.text(of: "ops/docs/quickstart.md")
             let start = try #require(page.range(of: "# A first hour")).upperBound
             let end = try #require(page.range(of: "\n**End.** `", range: start..<page.endIndex))
             let blocks = page[start..<end.lowerBound].components(separatedBy: "\n```\n")

@@ -39,7 +39,7 @@ extension ProcessTests {
                 if text.contains("kz-75-1.secret") {
                     try shell.run("esep cluster token --territory KZ-75 --data centre-1")
                 } else if text.contains("esep backup key") {
-                    for block in try ManualShell.blocks(of: "Require officers", in: "access.md") {
+                    for block in try ManualShell.blocks(of: "Require officers", in: "security.md") {
                         try shell.run(block.text)
                     }
                 } else if text.contains("cluster check") {
@@ -118,7 +118,7 @@ extension ProcessTests {
             shell.nodes["centre-2"]?.kill()
             _ = try warnings(shell) { $0.hasPrefix("CENTRE WARNING") }
             let begun = ContinuousClock.now
-            let steps = try ManualShell.blocks(of: "Stolen nodes", in: "recover.md").map(\.text)
+            let steps = try ManualShell.blocks(of: "Stolen nodes", in: "recovery.md").map(\.text)
             try #require(steps.count == 3)
             try shell.run(steps[0])
             try untilTrue("both nodes have restarted with the new authority") {

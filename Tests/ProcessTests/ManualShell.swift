@@ -39,7 +39,7 @@ final class ManualShell {
 
     /// Returns the blocks between a heading and the next one, each with the word behind its opening mark.
     static func blocks(of heading: String, in page: String) throws -> [(kind: String, text: String)] {
-        let text = try Repository.text(of: "ops/operators/" + page)
+        let text = try Repository.text(of: "ops/docs/operating/" + page)
         let start = try #require(text.range(of: "# \(heading)\n")).upperBound
         let end = text.range(of: "\n##", range: start..<text.endIndex)?.lowerBound ?? text.endIndex
         let parts = text[start..<end].components(separatedBy: "\n```")

@@ -16,7 +16,7 @@ struct CoverageTableTests {
     }
 
     private static func rows() throws -> [Row] {
-        try TidinessTests.lines(of: "ops/coverage.md").compactMap { line in
+        try TidinessTests.lines(of: "ops/docs/reference/legal-compliance.md").compactMap { line in
             line.wholeMatch(of: /\| ([A-K]-[0-9]{2}) \| .+ \| .+ \| (yes|outside|people) \| (.+) \|/).map {
                 Row(number: $0.output.1, state: $0.output.2, proof: $0.output.3)
             }
@@ -25,7 +25,7 @@ struct CoverageTableTests {
 
     @Test func eachDutyHasAStateAndItsProofOrReason() throws {
         let rows = try Self.rows()
-        let written = try TidinessTests.lines(of: "ops/coverage.md").filter { $0.contains(/^\| [A-K]-/) }
+        let written = try TidinessTests.lines(of: "ops/docs/reference/legal-compliance.md").filter { $0.contains(/^\| [A-K]-/) }
         #expect(rows.count == written.count && rows.count > 220)
         #expect(Set(rows.map(\.number)).count == rows.count)
         for row in rows {

@@ -133,7 +133,7 @@ struct ManualTests {
         var found: [String] = []
         var count = 0
         for page in try Repository.files(under: "ops", suffix: ".md")
-        where page != "ops/api.md" && page != "ops/coverage.md" && !page.hasPrefix("ops/decisions/") {
+        where page != "ops/docs/reference/http-api.md" && page != "ops/docs/reference/legal-compliance.md" && !page.hasPrefix("ops/docs/decisions/") {
             let words = try Repository.text(of: page).split(whereSeparator: { $0.isWhitespace }).count
             count += 1
             if words > 6_000 { found.append("\(page): \(words) words") }

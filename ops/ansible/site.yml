@@ -1,6 +1,6 @@
 ---
 # Installs a cluster, or completes one: voters, territories, HTTPS, backups and saved secrets. It deletes no data and
-# replaces no program. See ops/operators/install.md.
+# replaces no program. See ops/docs/operating/install.md.
 - name: Inspect the centre
   hosts: centre
   gather_facts: false

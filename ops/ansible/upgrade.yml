@@ -1,6 +1,6 @@
 ---
 # Installs esep_package voter by voter, then at the territories that can be reached. It stops at the first fault. The
-# nodes stay at their level, unless esep_level names a higher one. See ops/operators/upgrades.md.
+# nodes stay at their level, unless esep_level names a higher one. See ops/docs/operating/upgrading.md.
 - name: Inspect the centre
   hosts: centre
   gather_facts: false

@@ -1,5 +1,5 @@
-# Alerts for Prometheus. The annotation `manual` names a heading in ops/operators/ or ops/officers/. The section
-# "Alerts" of ops/operators/watch.md has the command that answers each alert. A job of Prometheus must have a name that
+# Alerts for Prometheus. The annotation `manual` names a heading in ops/docs/operating/ or ops/docs/using/. The section
+# "Alerts" of ops/docs/operating/monitoring.md has the command that answers each alert. A job of Prometheus must have a name that
 # begins with `esep`.
 groups:
   - name: esep

@@ -27,7 +27,7 @@ package struct Level: Hashable, Comparable, Sendable {
     /// level of a node uses `LevelInForce.highest`.
     package static let newest = fifth
     /// The lowest level of a territory's program with which this centre works. There is no upper bound: a territory
-    /// with a newer program works at the level of the centre. `ops/operators/upgrades.md` states the same range.
+    /// with a newer program works at the level of the centre. `ops/docs/operating/upgrading.md` states the same range.
     package static let oldestTerritory = first
 
     package static func < (left: Level, right: Level) -> Bool { left.number < right.number }

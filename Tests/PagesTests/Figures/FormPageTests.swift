@@ -358,9 +358,9 @@ struct FormPageTests {
         }
     }
 
-    /// Enters the layout that `ops/law.md` shows to supervisors.
+    /// Enters the layout that `ops/docs/using/editing-the-law.md` shows to supervisors.
     @Test func theLayoutOfTheManualReplacesTheMark() async throws {
-        let manual = try Repository.text(of: "ops/law.md")
+        let manual = try Repository.text(of: "ops/docs/using/editing-the-law.md")
         let layout = String(try #require(manual.firstMatch(of: /```json\n("layout":[^`]+)\n```/)).1)
         var source = try #require(EditionSource.embedded().last)
         source.from = Day(year: 2027, month: 1, day: 1)

@@ -52,7 +52,7 @@ struct OpenFileTests {
 
     static let folder = ProcessInfo.processInfo.environment["ESEP_SITE"]
 
-    /// `ops/opendata` lets other programs read these files.
+    /// `Tests/Interop/opendata` lets other programs read these files.
     @Test(.enabled(if: folder != nil, "ESEP_SITE names no folder"))
     func theSiteIsWrittenForOtherPrograms() async throws {
         let folder = URL(fileURLWithPath: try #require(Self.folder), isDirectory: true)

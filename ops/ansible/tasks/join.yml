@@ -5,7 +5,7 @@
     that: (node_saved ~ '/secret') is not exists
     fail_msg: >-
       {{ inventory_hostname }} had a node, and {{ node_data }} at {{ esep_address }} has none. Nothing was changed.
-      Mount its disk, or restore or replace the node as ops/operators/recover.md says.
+      Mount its disk, or restore or replace the node as ops/docs/operating/recovery.md says.
     quiet: true
 
 - name: Join with a token that lies on the machine

@@ -10,7 +10,7 @@ package enum Instruments {
     private static let repeated = Counter(label: "esep_documents_repeated_total", factory: MetricStore.shared)
     private static let differences = Counter(label: "esep_state_differences_total", factory: MetricStore.shared)
 
-    /// Explanation of each name. `OPERATION` is an id of `ops/api.md`.
+    /// Explanation of each name. `OPERATION` is an id of `ops/docs/reference/http-api.md`.
     package static let help = [
         "esep_turn_duration_seconds": "Duration of turns that stored something.",
         "esep_commit_duration_seconds": "Part of these turns that waited for the disk.",
