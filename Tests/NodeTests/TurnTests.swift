@@ -33,6 +33,16 @@ struct TurnTests {
         var count: Int { inputs.count }
     }
 
+    @Test func aStalledNodeDropsOnlyPeriodicInputsAndOnlyUntilItsNextTurn() {
+        let mailbox = Mailbox<Int>()
+        let most = Mailbox<Int>.periodicMost
+        for _ in 0..<2 * most { _ = mailbox.put(0, isPeriodic: true) }
+        _ = mailbox.put(1)
+        #expect(mailbox.take(atMost: most).count == most)
+        _ = mailbox.put(2, isPeriodic: true)
+        #expect(mailbox.take(atMost: most) == [1, 2])
+    }
+
     @Test(.timeLimit(.minutes(5))) func aCallIsAnsweredWhileInputsKeepComing() async {
         let busy = Busy()
         busy.give(0)

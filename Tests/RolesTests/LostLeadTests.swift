@@ -124,13 +124,14 @@ struct LostLeadTests {
         let heartbeat = RaftMessage.Heartbeat(commit: 0, told: 0, round: 0)
         let dropped: [CentreInput] = [
             .tick, .unreachable(2), .reachable(2), .greeted(2, .first), .linkDown(Session(9)),
+            .clockHeard(2, wallMilliseconds: bench.moment.wallMilliseconds),
             .received(Session(1), .keepAlive(wallMilliseconds: 0, backlog: 0)),
             .peer(RaftMessage(from: 2, to: 1, term: 1, body: .heartbeat(heartbeat))),
         ]
         let kept: [CentreInput] = [.stored(3), .linkDown(Session(1))]
         for (inputs, wait) in [(dropped, false), (kept, true)] {
             for input in inputs {
-                let waits = bench.centre.takeWithoutSpace(input)
+                let waits = bench.centre.takeWithoutSpace(input, at: bench.moment)
                 #expect(waits == wait, "\(input)")
             }
         }

@@ -109,7 +109,8 @@ extension SystemWorld {
             case .carried(let ticket, _, _, _): try release(.carried(ticket, .notNow), host)
             default: break
             }
-            if host.role?.takeWithoutSpace(input) == true { host.deferred.append(input) }
+            let now = moment(host.skew)
+            if host.role?.takeWithoutSpace(input, at: now) == true { host.deferred.append(input) }
         }
         guard agenda.now >= host.fullUntil else { return schedule(host) }
         host.isWaitingForSpace = false

@@ -136,13 +136,17 @@ package struct CentreMember {
             // Reports of partly received messages are sent once per second.
             ticks = (ticks + 1) % 20
             if ticks % 4 == 0, let leader = node.published.standing?.leader, peers.isReceivingMore(from: leader) {
-                node.give(.reachable(leader))
+                node.give(periodic: .reachable(leader))
             }
-            if ticks == 0 { for session in node.lines.partialMessage() { node.give(.partialMessage(session)) } }
             if ticks == 0 {
-                for (session, line) in node.lines.all { node.give(.traffic(session, sent: line.traffic.wireOut)) }
+                for session in node.lines.partialMessage() { node.give(periodic: .partialMessage(session)) }
             }
-            node.give(.tick)
+            if ticks == 0 {
+                for (session, line) in node.lines.all {
+                    node.give(periodic: .traffic(session, sent: line.traffic.wireOut))
+                }
+            }
+            node.give(periodic: .tick)
             do {
                 try await Task.sleep(for: .milliseconds(50))
             } catch {

@@ -108,11 +108,11 @@ package final class GroupMessages: Sendable {
             switch message {
             case .state(let state):
                 let published = node.published
-                if published.standing?.role == .leader { node.give(.reachable(peer)) }
+                if published.standing?.role == .leader { node.give(periodic: .reachable(peer)) }
                 // Each input costs a turn, and most reports repeat the last one.
                 let obstacle = LeadObstacle(reportedIn: state)
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
-                    node.give(.reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
+                    node.give(periodic: .reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
                 }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)

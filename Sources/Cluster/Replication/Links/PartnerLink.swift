@@ -58,7 +58,7 @@ package final class PartnerLink: Sendable {
                 group.addTask { for await _ in self.node.partnerCalls { await self.call(address) } }
             }
             while !Task.isCancelled {
-                node.give(.partner(.tick))
+                node.give(periodic: .partner(.tick))
                 try? await Task.sleep(for: .milliseconds(PartnerLimits.tickMilliseconds))
             }
         }

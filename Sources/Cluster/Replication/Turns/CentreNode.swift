@@ -113,7 +113,7 @@ package actor CentreNode: TurnTaking {
         {
             duties.send(answer)
         }
-        give(.peer(message))
+        if case .snapshot = message.body { give(.peer(message)) } else { give(periodic: .peer(message)) }
     }
 
     /// Returns position and membership for a snapshot at an applied index; nil if the log no longer contains the index.
@@ -335,7 +335,7 @@ package actor CentreNode: TurnTaking {
         case .carried(let ticket, _, _, _), .carriedReport(let ticket, _): carried.give(ticket.number, .notNow)
         default: break
         }
-        return role.takeWithoutSpace(input)
+        return role.takeWithoutSpace(input, at: clock.moment)
     }
 
     // MARK: Effects, one line each. `Roles` has decided what to do.

@@ -5,15 +5,26 @@ package final class Mailbox<Input: Sendable>: Sendable {
     private struct State {
         var waiting: [Input] = []
         var isScheduled = false
+        /// Number of periodic inputs since the last turn.
+        var periodic = 0
     }
+
+    /// Limit for periodic inputs between two turns. Only a stalled node reaches it, but a disk can hang for days.
+    static var periodicMost: Int { 10_000 }
 
     private let state = Mutex(State())
 
     package init() {}
 
     /// Adds an input. True if no turn is scheduled: the caller must then schedule one.
-    package func put(_ input: Input) -> Bool {
+    ///
+    /// - Parameter isPeriodic: True if the source repeats the input, so that it may be dropped at the limit.
+    package func put(_ input: Input, isPeriodic: Bool = false) -> Bool {
         state.withLock { state in
+            if isPeriodic {
+                guard state.periodic < Self.periodicMost else { return false }
+                state.periodic += 1
+            }
             state.waiting.append(input)
             defer { state.isScheduled = true }
             return !state.isScheduled
@@ -26,6 +37,7 @@ package final class Mailbox<Input: Sendable>: Sendable {
     /// and the next `put` must schedule one.
     package func take(atMost limit: Int, isLast: Bool = true) -> [Input] {
         state.withLock { state in
+            state.periodic = 0
             if state.waiting.isEmpty {
                 if isLast { state.isScheduled = false }
                 return []

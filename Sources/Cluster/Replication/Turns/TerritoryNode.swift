@@ -137,7 +137,7 @@ package actor TerritoryNode: TurnTaking {
     /// Passes the bytes of all connections so far to the role, which charges them to the line's cap.
     package nonisolated func countTraffic() {
         let traffic = lines.traffic
-        give(.traffic(sent: traffic.wireOut, received: traffic.wireIn))
+        give(periodic: .traffic(sent: traffic.wireOut, received: traffic.wireIn))
     }
 
     /// Progress of the logs that the other seats of this territory wrote.

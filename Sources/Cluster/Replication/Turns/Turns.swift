@@ -17,6 +17,11 @@ extension TurnTaking {
         if mailbox.put(input) { schedule() }
     }
 
+    /// Submits an input that its source repeats, such as a tick or a heartbeat. A stalled node drops it.
+    package nonisolated func give(periodic input: Input) {
+        if mailbox.put(input, isPeriodic: true) { schedule() }
+    }
+
     /// Runs one turn and schedules the next as a separate job. Calls to the actor that came meanwhile run between the
     /// two.
     package func runTurns() {

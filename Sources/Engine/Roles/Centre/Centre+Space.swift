@@ -5,7 +5,7 @@ extension Centre {
     ///
     /// A disk can stay full for days, so only inputs that would not be repeated wait. Callers ask again, territories
     /// send again, and Raft tolerates the loss of messages.
-    package mutating func takeWithoutSpace(_ input: CentreInput) -> Bool {
+    package mutating func takeWithoutSpace(_ input: CentreInput, at moment: Moment) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
             .transfer, .carried, .carriedReport, .progress:
@@ -16,11 +16,12 @@ extension Centre {
             handover.forget(peer)
         case .reported(let peer, let obstacle, _): handover.note(obstacle, of: peer)
         case .strays(let members): handover.strays = members
+        // Compared with a later moment, the other clock would seem to be behind.
+        case .clockHeard(let peer, let wall): clock.heard(wall, from: peer.number, moment)
         // This role does not know a session that was refused while the disk was full.
         case .linkDown(let session): return links[session] != nil
         case .electionTicks, .stored, .applied, .loaded, .downlinkRead, .digestRead, .snapshotReady, .snapshotFailed,
-            .holdLog, .awaitsCopy, .cutLog, .reseated, .reseatRefused, .formerRead, .clockHeard, .clockTrusted,
-            .indexed:
+            .holdLog, .awaitsCopy, .cutLog, .reseated, .reseatRefused, .formerRead, .clockTrusted, .indexed:
             return true
         }
         return false

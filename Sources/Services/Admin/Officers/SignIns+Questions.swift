@@ -92,8 +92,11 @@ extension SignIns {
     package func reportWrongCodes() async {
         let now = parts.moment().steadyMilliseconds
         let codes = state.withLock { state in
-            let reported = state.reportedCodes
-            return state.codePauses.known(at: now).filter { reported[$0.credential] != $0.total }
+            let known = state.codePauses.known(at: now)
+            let counting = Set(known.map(\.credential))
+            let reported = state.reportedCodes.filter { counting.contains($0.key) }
+            state.reportedCodes = reported
+            return known.filter { reported[$0.credential] != $0.total }
         }
         if !codes.isEmpty { await exchange(codes) }
     }

@@ -173,9 +173,9 @@ final class TerritoryService: SignalledNode, DocumentService {
     /// Sends the role one tick per second.
     private func tick() async {
         while !Task.isCancelled {
-            for session in node.lines.partialMessage() { node.give(.partialMessage(session)) }
+            for session in node.lines.partialMessage() { node.give(periodic: .partialMessage(session)) }
             node.countTraffic()
-            node.give(.tick)
+            node.give(periodic: .tick)
             if node.lines.line.isOpen { lastContact.note() }
             refusedCards.save()
             own.watch()
