@@ -59,3 +59,11 @@ static inline void esep_leave_sqlite_memory_uncounted(void) {
     const int memory_status = 9;
     sqlite3_config(memory_status, 0);
 }
+
+// Sets both thresholds of malloc, which also stops it from raising them.
+static inline void esep_fix_malloc_thresholds(int trim_bytes, int map_bytes) {
+    extern int mallopt(int parameter, int value);
+    const int trim_threshold = -1, mmap_threshold = -3;
+    mallopt(trim_threshold, trim_bytes);
+    mallopt(mmap_threshold, map_bytes);
+}

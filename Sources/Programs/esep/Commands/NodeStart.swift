@@ -115,6 +115,7 @@ struct NodeStart: Command {
     func execute() async throws {
         Secrecy.begin()
         StoreMemory.leaveUncounted()
+        FreedMemory.limit()
         let level = Logger.Level(rawValue: logLevel) ?? .info
         LoggingSystem.bootstrap { _ in LineLog(level: level) }
         Instruments.begin()
