@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.3
 import PackageDescription
 
 // Each folder of `Sources` is a row of the map in `Sources/DESIGN.md`. A module imports only modules that stand before
@@ -8,7 +8,7 @@ let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: 
 let asyncHTTPClient = Target.Dependency.product(name: "AsyncHTTPClient", package: "async-http-client")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
-let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
+let hummingbird = Target.Dependency.product(name: "HummingbirdCore", package: "hummingbird")
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let signals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
@@ -39,7 +39,7 @@ func tests(
 // Groups of modules. Each one contains the group before it.
 let engine: [Target.Dependency] = ["Basics", "Vault", "Consensus", "Uplink", "Records", "Wire", "Roles"]
 let rules: [Target.Dependency] = engine + ["JSON", "Law", "Accounts", "Reports"]
-let stores: [Target.Dependency] = rules + ["Storage", "TerritoryShard", "CentreState"]
+let stores: [Target.Dependency] = rules + ["Storage", "StoreBase", "TerritoryShard", "CentreState"]
 let cluster: [Target.Dependency] = stores + ["Transport", "Contract", "NodeBase", "Replication"]
 let services: [Target.Dependency] = cluster + ["Admin", "LegalServices", "Node"]
 
@@ -93,8 +93,9 @@ let package = Package(
 
         // Cluster: the shard, the state machine, and the nodes that replicate them.
         module("Cluster/Contract", ["Basics", "JSON", "Law", "Sheets", "Vault"]),
-        module("Cluster/TerritoryShard", rules + ["Storage"]),
-        module("Cluster/CentreState", rules + ["Storage", "TerritoryShard"]),
+        module("Cluster/StoreBase", rules),
+        module("Cluster/TerritoryShard", rules + ["Storage", "StoreBase"]),
+        module("Cluster/CentreState", rules + ["Storage", "StoreBase"]),
         module("Cluster/NodeBase", stores + ["CFiles", "Transport", "Contract", logging, metrics]),
         module("Cluster/Replication", stores + ["Transport", "Contract", "NodeBase", logging]),
 
@@ -103,7 +104,7 @@ let package = Package(
         module("Services/LegalServices", cluster + ["Admin", logging]),
         module("Services/Node", cluster + ["Admin", "LegalServices", lifecycle, logging]),
 
-        // Front: terminal, HTTP and web pages. Only `Portal` imports a node.
+        // Front: terminal, HTTP and web pages. `Portal` reaches a node through the protocols of `NodeBase`.
         module("Front/Terminal", ["Contract"]),
         module("Front/Client", ["Contract", "Terminal", asyncHTTPClient, nioCore, nioHTTP1, nioPosix, nioSSL]),
         module(
@@ -112,8 +113,8 @@ let package = Package(
         module(
             "Front/Portal",
             [
-                "Admin", "Contract", "Law", "Node", "NodeBase", "Pages", crypto, hummingbird, nioCore, nioSSL, nioTLS,
-                lifecycle, logging,
+                "Contract", "Law", "NodeBase", "Pages", crypto, hummingbird, nioCore, nioHTTP1, nioPosix, nioSSL,
+                nioTLS, lifecycle, logging,
             ]),
 
         // Programs. Commands that only ask a node do not wait for `Node` to be built.
@@ -135,7 +136,7 @@ let package = Package(
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
         .target(name: "HandMade", dependencies: ["Law", "Reports"], path: "Tests/Support/HandMade"),
         .target(
-            name: "StoreFixtures", dependencies: rules + ["Storage", "TerritoryShard"],
+            name: "StoreFixtures", dependencies: rules + ["Storage", "StoreBase", "TerritoryShard"],
             path: "Tests/Support/StoreFixtures"),
         .target(name: "Simulation", dependencies: ["Consensus"], path: "Tests/Support/Simulation"),
         .target(
@@ -163,8 +164,9 @@ let package = Package(
         tests(
             "Transport",
             ["Transport", "Wire", "Uplink", "Vault", "TestSupport", "CLZ4", crypto, nioCore, nioPosix, nioSSL, x509]),
-        tests("Storage", rules + ["Storage", "TerritoryShard", "CSQLite", "StoreFixtures", "TestSupport"]),
-        tests("TerritoryShard", rules + ["Storage", "TerritoryShard", "StoreFixtures", "TestSupport"]),
+        tests(
+            "Storage", rules + ["Storage", "StoreBase", "TerritoryShard", "CSQLite", "StoreFixtures", "TestSupport"]),
+        tests("TerritoryShard", rules + ["Storage", "StoreBase", "TerritoryShard", "StoreFixtures", "TestSupport"]),
         tests("CentreState", stores + ["Generator", "HandMade", "Simulation", "StoreFixtures", "TestSupport"]),
         tests("NodeBase", stores + ["Transport", "Contract", "NodeBase", "TestSupport", logging, metrics]),
         tests("Replication", cluster + ["TestSupport", logging]),
@@ -192,8 +194,10 @@ if let wantedTests { package.targets.removeAll { $0.type == .test && !wantedTest
 var strictness: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("InternalImportsByDefault"),
-    .treatAllWarnings(as: .error),
 ]
+// The test scripts set this. In a user's build, a new warning of a later compiler is no error.
+let isChecked = Context.environment["ESEP_CHECKS"] != nil
+if isChecked { strictness.append(.treatAllWarnings(as: .error)) }
 // A struct of the C library, such as `stat`, belongs to the first system module that the compiler reads. File by file
 // that is any of several, so no import satisfies this check. Builds of whole modules make it.
 if wantedTests == nil { strictness.append(.enableUpcomingFeature("MemberImportVisibility")) }
@@ -201,7 +205,7 @@ for target in package.targets where target.type != .system && !["LawData", "Page
     target.swiftSettings = (target.swiftSettings ?? []) + strictness
 }
 
-// Tests and simulators spend their time in these: optimised in every build, they run some twenty times faster.
+// Tests and simulators spend their time in these: optimised in builds for tests, they run some twenty times faster.
 // Others are left out, because they take several times as long to compile if they are optimised: `CentreState` alone three
 // minutes more, in which no other module can be compiled.
 let calculating: Set<String> = [
@@ -210,4 +214,6 @@ let calculating: Set<String> = [
 ]
 for target in package.targets where calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
+    // The scripts pass `-Onone` for all modules, which only a flag of the frontend overrides.
+    if isChecked { target.swiftSettings?.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))) }
 }

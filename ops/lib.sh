@@ -11,8 +11,15 @@ say() { printf '%s\n' "$*" >&2; }
 # The toolchain is the one thing we do not install: it is 2 GB and the operator's choice where it lies.
 need_toolchain() {
     if ! command -v swift >/dev/null 2>&1; then
-        say "No Swift toolchain on PATH. Install Swift 6.2 or newer for this system from https://www.swift.org/install/linux/"
+        say "No Swift toolchain on PATH. Install Swift 6.3 or newer for this system from https://www.swift.org/install/linux/"
         say "and put its usr/bin on PATH; then run this command again."
+        exit 69
+    fi
+    local version
+    version=$(swift --version 2>&1 | sed -n 's/.*Swift version \([0-9.]*\).*/\1/p')
+    if [ -n "$version" ] && ! printf '6.3\n%s\n' "$version" | sort -CV; then
+        say "Esep needs Swift 6.3 or newer, but PATH has Swift $version. Nothing was built."
+        say "Install a newer toolchain from https://www.swift.org/install/linux/, then run this command again."
         exit 69
     fi
 }
@@ -137,7 +144,10 @@ need_versions() {
     elif [ Package.resolved -nt Package.swift ]; then
         return
     fi
-    if ! swift package resolve >&2; then
+    local output
+    say "fetching the libraries"
+    if ! output=$(swift package resolve 2>&1); then
+        say "$output"
         # Builds for tests then take the newest versions.
         rm -f Package.resolved
         return 1
@@ -149,6 +159,43 @@ need_versions() {
     touch Package.resolved
 }
 
+clock() { printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)); }
+
+# Reads standard input to its end, and runs a command every 30 seconds meanwhile.
+report_until_end() { # COMMAND…
+    local status
+    while true; do
+        status=0
+        timeout --foreground 30 cat >/dev/null || status=$?
+        if [ $status -ne 124 ]; then return; fi
+        "$@" || true
+    done
+}
+
+# Counts modules, because SwiftPM's own counter gives a small C file the weight of a whole module.
+build_progress() { # SCRATCH PRODUCT
+    local all modules files
+    all=$(sed -n 's|\.build/[^/]*\.swift\.o.\?$||p' "$1"/*-linux-*/release/"$2".product/Objects.LinkFileList \
+        2>/dev/null | sort -u | wc -l)
+    if [ "$all" -eq 0 ]; then say "  $(clock)  preparing the libraries"; return; fi
+    modules=$(sed -n 's/.* Compiling \([^ ]*\) .*\.swift$/\1/p' "$1/build.log" | sort -u | wc -l)
+    files=$(grep -cE ' Compiling .*\.(c|cc|S)$' "$1/build.log")
+    say "  $(clock)  compiled $modules of at most $((modules > all ? modules : all)) Swift modules, and $files C files"
+}
+
+# Runs `swift build` with its output in SCRATCH/build.log, which is shown if the build fails.
+logged_build() { # SCRATCH PRODUCT, ARGUMENTS of swift build
+    local log=$1/build.log
+    mkdir -p "$1"
+    # Huge pages save the compiler 7 % of its time.
+    if ! GLIBC_TUNABLES=glibc.malloc.hugetlb=1 swift build --scratch-path "$1" "${@:3}" 2>&1 | tee "$log" |
+        report_until_end build_progress "$1" "$2"; then
+        grep -vE '^\[[0-9]+/[0-9]+\] ' "$log" | tail -n 200 >&2 || true
+        say "The build has failed. The compiler's whole output is in $log."
+        return 1
+    fi
+}
+
 # For use: everything is optimised. The program contains the Swift runtime and no symbols, so the same file is tested,
 # drilled and packed.
 optimised=(-c release --static-swift-stdlib --disable-index-store -debug-info-format none -Xswiftc -num-threads
@@ -156,7 +203,7 @@ optimised=(-c release --static-swift-stdlib --disable-index-store -debug-info-fo
 
 build_program() {
     if ! need_versions; then say "No program was built."; return 1; fi
-    swift build "${optimised[@]}" --product esep "$@"
+    logged_build "$root/.build" esep "${optimised[@]}" --product esep "$@"
 }
 
 esep_program() {
@@ -173,30 +220,57 @@ optimised_program() {
     printf '%s' "$ESEP_PROGRAM"
 }
 
-# Digests of the programs that passed `ops/test --full release`.
-tested_programs=$root/.build/tested-programs
-digest_of() { sha256sum "$1" | cut -d ' ' -f 1; }
-is_tested() { grep -qsx "$(digest_of "$1")" "$tested_programs"; }
+# For tests and the demo. The release configuration compiles each module in one job and leaves out the libraries' debug
+# checks; `-Onone` keeps assertions. C stays optimised. The tests' entry point is Tests/XCTMain.swift, so no index is
+# needed. Plain `swift build` has other flags, and would discard this build if they shared a folder.
+quick_scratch=$root/.build-quick
+quick=(-c release --disable-index-store -debug-info-format none -Xswiftc -Onone -Xswiftc -enable-testing
+    -Xswiftc -no-emit-module-separately-wmo -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify
+    -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
 
-# For tests and the demo: the same sources, not optimised, in a fraction of the time. The tests' entry point is our own
-# (Tests/XCTMain.swift), so nothing needs the index that the compiler would write beside each module.
-# Whole modules at once and no debug information halve the work again. C is optimised all the same: it takes seconds
-# longer, and each start of a node derives a key with scrypt, which without it takes most of the processors' time.
-quick=(--disable-index-store -debug-info-format none -Xswiftc -wmo -Xswiftc -num-threads -Xswiftc 2 -Xcc -O2)
-
-build_tests() {
-    need_versions || true
-    swift build --build-tests "${quick[@]}" --explicit-target-dependency-import-check error "$@"
+# Sets $header_flags to a precompiled header of the C++ standard library, which each file of BoringSSL would parse
+# again. Without one, the build only takes longer. It changes the object of `bio/file.cc`, so a release does not use it.
+precompile_header() { # SCRATCH
+    local clang compile source=$1/std.hpp header=$1/std.pch
+    header_flags=()
+    if [ -n "${CC:-}" ]; then return; fi
+    clang=$(dirname "$(readlink -f "$(command -v swift)")")/clang
+    compile=("$clang" -O2 -fblocks -fPIC -std=c++17)
+    # The compiler refuses a header after a change of the toolchain or of the system's headers.
+    if ! "${compile[@]}" -include-pch "$header" -fsyntax-only -x c++ /dev/null 2>/dev/null; then
+        mkdir -p "$1"
+        printf '#include <%s>\n' algorithm array atomic bitset functional limits memory optional string_view utility \
+            variant >"$source"
+        "${compile[@]}" -fpch-instantiate-templates -x c++-header "$source" -o "$header" 2>/dev/null || return 0
+    fi
+    header_flags=(-Xcxx -include-pch -Xcxx "$header")
 }
 
+build_quick() { # SCRATCH PRODUCT, ARGUMENTS of swift build
+    need_versions || true
+    precompile_header "$1"
+    logged_build "$1" "$2" "${quick[@]}" "${header_flags[@]}" "${@:3}"
+}
+
+# Builds for our own checks: warnings are errors, and the modules that tests keep busy are optimised (Package.swift).
+build_checked() { # PRODUCT, ARGUMENTS of swift build
+    mkdir -p "$quick_scratch"
+    touch "$quick_scratch/checked"
+    ESEP_CHECKS=1 build_quick "$quick_scratch" "$@"
+}
+
+build_tests() { build_checked esepPackageTests --build-tests --explicit-target-dependency-import-check error "$@"; }
+
+# Uses the settings of the tests if they have been built, so that neither build discards the other.
 build_quick_program() {
-    need_versions || true
-    swift build --product esep "${quick[@]}" "$@"
+    if [ -e "$quick_scratch/checked" ]; then
+        build_checked esep --product esep
+    else
+        build_quick "$quick_scratch" esep --product esep
+    fi
 }
 
-quick_folder() {
-    swift build "${quick[@]}" --show-bin-path
-}
+quick_folder() { printf '%s\n' "$quick_scratch/release"; }
 
 # For the loop of editing and testing. Without whole modules the first build is slower, but after a change the compiler
 # translates only the files that depend on it. Other flags need another folder, or each build would undo the other.
@@ -210,21 +284,18 @@ build_loop() { # MODULE…
     for module in "$@"; do
         if grep -rqE '\bProgram\.(run|start|path)\b' "Tests/${module}Tests"; then products=(esep esepPackageTests); fi
     done
+    precompile_header "$loop_folder"
     for product in "${products[@]}"; do
-        ESEP_TESTS="$*" swift build "${loop[@]}" --explicit-target-dependency-import-check error --product "$product" ||
-            return
+        ESEP_CHECKS=1 ESEP_TESTS="$*" swift build "${loop[@]}" "${header_flags[@]}" \
+            --explicit-target-dependency-import-check error --product "$product" || return
     done
 }
 
-# Prints the path of the simulator. The core is optimised in every build, so the quick one runs seeds as fast as a
-# release build.
-#   ARGUMENTS: the package to build, if it is not this one
+# Prints the path of the simulator. The stores are not optimised in this build.
 # Inside `$(…)` bash does not end at an error. Without `|| return`, a failed build would run the simulator before it.
 quick_simulate() {
-    if [ $# -eq 0 ]; then need_versions || true; fi
-    local build=(swift build "${quick[@]}" "$@")
-    "${build[@]}" --product simulate >&2 || return
-    printf '%s/simulate' "$("${build[@]}" --show-bin-path)"
+    build_checked simulate --product simulate || return
+    printf '%s/simulate' "$(quick_folder)"
 }
 
 # The simulator over a copy of the sources with the planted bugs in it.
@@ -232,5 +303,6 @@ planted_simulate() {
     local copy=$root/.build-planted
     Tests/Planted/plant "$copy/package" >&2 || return
     cp ops/libraries.json "$copy/package/Package.resolved"
-    quick_simulate --package-path "$copy/package" --scratch-path "$copy/build"
+    ESEP_CHECKS=1 build_quick "$copy/build" simulate --package-path "$copy/package" --product simulate || return
+    printf '%s/build/release/simulate' "$copy"
 }

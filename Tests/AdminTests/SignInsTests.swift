@@ -4,6 +4,7 @@ import Logging
 import Records
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import TestSupport

@@ -6,6 +6,7 @@ import Roles
 @testable import CentreState
 @testable import Storage
 @testable import TerritoryShard
+import StoreBase
 import StoreFixtures
 import TestSupport
 import Testing

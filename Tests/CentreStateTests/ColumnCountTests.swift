@@ -8,6 +8,7 @@ import Roles
 @testable import CentreState
 @testable import Storage
 @testable import TerritoryShard
+import StoreBase
 import Synchronization
 import TestSupport
 import Testing

@@ -5,6 +5,7 @@ import Records
 @testable import CentreState
 @testable import Storage
 @testable import TerritoryShard
+import StoreBase
 import Testing
 import Vault
 

@@ -2,6 +2,7 @@ import CentreState
 import Law
 import Records
 import Roles
+import StoreBase
 import TerritoryShard
 import Testing
 import Wire

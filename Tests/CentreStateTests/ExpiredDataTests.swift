@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

@@ -7,6 +7,7 @@ import Records
 import Reports
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import TerritoryShard
 import TestSupport

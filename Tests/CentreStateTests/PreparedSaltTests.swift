@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import TerritoryShard
 import Testing

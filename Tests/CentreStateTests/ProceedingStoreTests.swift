@@ -5,6 +5,7 @@ import Records
 import Reports
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Testing
 import Uplink

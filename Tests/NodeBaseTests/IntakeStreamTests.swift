@@ -3,6 +3,7 @@ import Law
 @testable import Records
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import TestSupport

@@ -1,5 +1,6 @@
 import Accounts
 import Records
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

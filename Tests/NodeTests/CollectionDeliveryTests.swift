@@ -2,6 +2,7 @@ import CentreState
 import Contract
 import Law
 import Reports
+import StoreBase
 import TerritoryShard
 import Testing
 

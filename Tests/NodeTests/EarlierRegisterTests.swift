@@ -1,6 +1,7 @@
 import Contract
 import Law
 import Records
+import StoreBase
 import TerritoryShard
 import Testing
 

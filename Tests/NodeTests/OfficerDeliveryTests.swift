@@ -7,6 +7,7 @@ import Logging
 import Records
 import ServiceLifecycle
 import Storage
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Logging
 import Storage
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

@@ -3,6 +3,7 @@ import Contract
 import Law
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 import Testing
 import Vault

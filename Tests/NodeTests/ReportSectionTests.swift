@@ -2,6 +2,7 @@ import Contract
 import Law
 import Records
 import Reports
+import StoreBase
 import TerritoryShard
 import Testing
 

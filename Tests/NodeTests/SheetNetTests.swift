@@ -6,6 +6,7 @@ import Generator
 import Law
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import Law
 import Records
 import Roles
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Testing

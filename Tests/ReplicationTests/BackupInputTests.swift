@@ -4,6 +4,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import TestSupport
 import Testing

@@ -2,6 +2,7 @@ import Foundation
 import Records
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import TerritoryShard
 import Testing

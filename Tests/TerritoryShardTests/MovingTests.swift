@@ -2,6 +2,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import Synchronization
 import TerritoryShard

@@ -3,6 +3,7 @@ import Records
 import Roles
 @testable import Storage
 @testable import TerritoryShard
+import StoreBase
 import StoreFixtures
 import Testing
 

@@ -13,7 +13,7 @@ enum Arrows {
             ]
         ),
         ("Law", ["CZlib", "JSON", "LawData", "Law", "Accounts", "Reports", "Sheets", "Generator"]),
-        ("Cluster", ["Contract", "TerritoryShard", "CentreState", "NodeBase", "Replication"]),
+        ("Cluster", ["Contract", "StoreBase", "TerritoryShard", "CentreState", "NodeBase", "Replication"]),
         ("Services", ["Admin", "LegalServices", "Node"]),
         ("Front", ["Terminal", "Client", "PageData", "Pages", "Portal"]),
         ("Programs", ["ClientCommands", "Bench", "esep"]),
@@ -30,7 +30,7 @@ enum Arrows {
 
     /// Libraries, each with the only modules that may import it.
     static let owners: [String: Set<String>] = [
-        "CSQLite": ["Storage"], "AsyncHTTPClient": ["Client"], "Hummingbird": ["Portal"],
+        "CSQLite": ["Storage"], "AsyncHTTPClient": ["Client"], "HummingbirdCore": ["Portal"],
         "ArgumentParser": ["ClientCommands", "esep"],
     ]
 

@@ -25,6 +25,7 @@ struct LibraryVersionTests {
         source "$1/ops/lib.sh"
         resolved=$2
         swift() { if [ "$1" = package ]; then cp "$resolved" Package.resolved; else echo built; fi; }
+        trap 'cat .build/build.log 2>/dev/null || true' EXIT
         build_program
         """
 
@@ -44,7 +45,7 @@ struct LibraryVersionTests {
             return try Tool(["bash", "-c", Self.build, "bash", folder.url.path, folder.path("resolved")])
         }
         let same = try build(text)
-        #expect(same.status == 0 && same.output == "built\n", "\(same)")
+        #expect(same.status == 0 && same.output == "fetching the libraries\nbuilt\n", "\(same)")
         let other = try build(text.replacing(pin, with: pin.replacing(version, with: "0.0.1")))
         #expect(other.status == 1 && other.output.contains("expected: \(name) \(version)\n"), "\(other)")
         #expect(other.output.contains("found:    \(name) 0.0.1\n"), "\(other)")

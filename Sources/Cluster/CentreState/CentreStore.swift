@@ -5,8 +5,8 @@ package import Law
 package import Records
 package import Roles
 package import Storage
+package import StoreBase
 import Synchronization
-package import TerritoryShard
 package import Vault
 package import Wire
 

@@ -1,6 +1,7 @@
 import Records
 import Roles
 package import Storage
+import StoreBase
 import Uplink
 import Vault
 import Wire

@@ -1,6 +1,7 @@
 package import Records
 package import Roles
 package import Storage
+import StoreBase
 package import Vault
 
 /// Reads of the copies of other nodes' logs.

@@ -1,6 +1,7 @@
 package import Records
 import Roles
 package import Storage
+import StoreBase
 import Wire
 
 /// Finds the sealed blocks of destroyed data in a territory's shard.

@@ -1,6 +1,7 @@
 import Records
 import Roles
 import Storage
+import StoreBase
 import Vault
 import Wire
 

@@ -1,6 +1,7 @@
 package import Records
 import Roles
 package import Storage
+import StoreBase
 import Wire
 
 /// Reads the journal entries of a shard, the newest first. It merges the logs of this node and those of the territory's

@@ -1,6 +1,7 @@
 import Records
 import Roles
 import Storage
+import StoreBase
 import Vault
 
 /// Reads ranges of one author's log and computes digests.

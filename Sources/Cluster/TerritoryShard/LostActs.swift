@@ -1,5 +1,6 @@
 import Records
 import Storage
+import StoreBase
 import Uplink
 import Wire
 

@@ -1,6 +1,7 @@
 import Records
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import Wire
 

@@ -1,6 +1,7 @@
 package import Records
 import Roles
 package import Storage
+import StoreBase
 package import Uplink
 import Wire
 

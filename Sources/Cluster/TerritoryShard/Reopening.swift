@@ -1,5 +1,6 @@
 import Records
 import Storage
+import StoreBase
 import Wire
 
 /// Finds a new opening for records that lose their opening because a part of a log is set aside. One of the remaining

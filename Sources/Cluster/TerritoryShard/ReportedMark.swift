@@ -1,4 +1,5 @@
 import Storage
+import StoreBase
 import Synchronization
 import Vault
 

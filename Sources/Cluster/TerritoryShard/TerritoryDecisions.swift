@@ -1,6 +1,7 @@
 package import Records
 import Roles
 package import Storage
+package import StoreBase
 import Wire
 
 /// Decisions of the nation that this territory has received.

@@ -1,5 +1,6 @@
 package import Records
 package import Storage
+import StoreBase
 
 /// Records that were transferred to this territory.
 extension TerritoryStore {

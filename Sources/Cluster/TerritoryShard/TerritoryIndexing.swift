@@ -2,6 +2,7 @@ package import Law
 package import Records
 package import Roles
 package import Storage
+package import StoreBase
 import Synchronization
 package import Vault
 import Wire

@@ -1,6 +1,7 @@
 package import Records
 package import Roles
 package import Storage
+import StoreBase
 package import Uplink
 import Vault
 import Wire

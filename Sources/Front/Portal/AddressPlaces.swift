@@ -1,7 +1,7 @@
-import Admin
 import Contract
 import Logging
 import NIOCore
+import NodeBase
 import Synchronization
 
 /// Counts the connections of each client address, so that one machine cannot take all places of the network API.

@@ -1,7 +1,6 @@
-import Admin
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 import NIOSSL
 import NodeBase

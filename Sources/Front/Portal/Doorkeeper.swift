@@ -1,6 +1,6 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NodeBase
 
 /// Check that refuses requests on the network before their body is read.

@@ -1,6 +1,6 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 
 extension Request {

@@ -1,6 +1,6 @@
 import Glibc
 import Contract
-import Hummingbird
+import HTTPTypes
 import HummingbirdCore
 package import Logging
 import NIOCore
@@ -134,7 +134,7 @@ package struct Portal: Service {
                 answering: answering, doorkeeper: doorkeeper,
                 cookies: SessionCookie.Place(hasTLS: network.tls != nil, port: network.port), pages: self.pages)
         }
-        return Application(
+        return HTTPListener(
             responder: Responder(
                 node: node, answering: answering, isOperator: network == nil, doorkeeper: doorkeeper, pages: pages),
             server: server,
@@ -142,7 +142,6 @@ package struct Portal: Service {
                 address: address,
                 availableConnectionsDelegate: MaximumAvailableConnections(
                     OpenFileLimit.current.requests(atMost: Limits.connections))),
-            onServerRunning: { _ in await onBound() },
-            logger: logger)
+            onBound: onBound, logger: logger)
     }
 }

@@ -1,22 +1,16 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import NIOCore
 import NodeBase
 
 /// Connection of a request, for the identity of its caller.
-struct PortalContext: InitializableFromSource {
+struct PortalContext {
     let channel: any Channel
-
-    init(source: ApplicationRequestContextSource) {
-        channel = source.channel
-    }
 }
 
 /// Handler of all HTTP requests. It passes streams of documents to `Upload` and everything else to `Answering`.
-struct Responder: HTTPResponder {
-    typealias Context = PortalContext
-
+struct Responder: Sendable {
     let node: any NodeService
     let answering: Answering
     /// True if the server listens on the node's own socket.

@@ -1,8 +1,8 @@
 import Contract
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import Law
 import NIOCore
-import Node
 import NodeBase
 import ServiceLifecycle
 import Synchronization

@@ -1,5 +1,6 @@
 import Contract
-import Hummingbird
+import HTTPTypes
+import HummingbirdCore
 import NIOCore
 import NodeBase
 

@@ -180,10 +180,15 @@ extension Cursor {
     /// Throws if two of these names are equal. Names are sorted, because a sender can write thousands of names with one
     /// hash.
     private func refuseEqualNames(_ places: ArraySlice<UInt64>) throws(ScanProblem) {
-        let names = places.map { place in
+        typealias Name = (text: [UInt8], start: Int)
+        var names: [Name] = places.map { (place: UInt64) -> Name in
             let node = nodes[Int(UInt32(truncatingIfNeeded: place))]
             return (text: decoded(node), start: Int(node.start))
-        }.sorted { $0.text == $1.text ? $0.start < $1.start : $0.text.lexicographicallyPrecedes($1.text) }
+        }
+        names.sort { (one: Name, other: Name) -> Bool in
+            if one.text == other.text { return one.start < other.start }
+            return one.text.lexicographicallyPrecedes(other.text)
+        }
         for (before, name) in zip(names, names.dropFirst()) where before.text == name.text {
             throw ScanProblem(.duplicateName, at: name.start - 1)
         }

@@ -161,7 +161,8 @@ struct WorkbookParts {
     /// The lists side by side, one in a column.
     private var listSheet: WrittenSheet {
         var sheet = WrittenSheet(name: WorkbookWriter.lists)
-        sheet.rows = (0..<(lists.map(\.count).max() ?? 0)).map { row in
+        let height: Int = lists.map(\.count).max() ?? 0
+        sheet.rows = (0..<height).map { (row: Int) -> WrittenSheet.Row in
             WrittenSheet.Row(lists.map { WrittenSheet.Cell(.text(row < $0.count ? $0[row] : "")) })
         }
         return sheet

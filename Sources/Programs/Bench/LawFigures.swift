@@ -20,9 +20,9 @@ struct LawFigures {
     /// Returns the seconds to load all editions that the program contains.
     static func secondsToLoad() throws(Failure) -> Double {
         let begun = processorSeconds()
-        let loaded = try LawFigures()
+        let loaded = try? Catalogue.load()
         let spent = processorSeconds() - begun
-        guard !loaded.catalogue.editions.isEmpty else { throw Failure("The catalogue is empty.") }
+        guard loaded?.editions.isEmpty == false else { throw Failure("The embedded catalogue cannot be loaded.") }
         return spent
     }
 

@@ -4,6 +4,7 @@ package import Law
 package import Records
 import Roles
 import Storage
+package import StoreBase
 package import TerritoryShard
 import Uplink
 package import Vault

@@ -3,6 +3,7 @@ import Consensus
 import Law
 import Records
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Uplink

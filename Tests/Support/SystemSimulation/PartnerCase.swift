@@ -1,6 +1,7 @@
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 import Uplink
 import Wire

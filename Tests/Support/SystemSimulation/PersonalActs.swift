@@ -1,6 +1,7 @@
 import Foundation
 import Law
 import Records
+import StoreBase
 import TerritoryShard
 import Vault
 import Wire

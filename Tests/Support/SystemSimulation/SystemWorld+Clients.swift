@@ -4,6 +4,7 @@ import Law
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 import Vault
 

@@ -3,6 +3,7 @@ import Law
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 
 /// Acts of officers and faults of one territory after the system has healed, in seeds from `withLastActs` on. Then the

@@ -3,6 +3,7 @@ import Records
 import Roles
 import Simulation
 import Storage
+import StoreBase
 import TerritoryShard
 import Uplink
 import Vault

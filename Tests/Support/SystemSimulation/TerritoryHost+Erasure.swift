@@ -2,6 +2,7 @@ import NodeBase
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 
 extension TerritoryHost {

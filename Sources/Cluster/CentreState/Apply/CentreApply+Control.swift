@@ -2,7 +2,7 @@ import Consensus
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 
 /// Applies control entries.
 extension CentreApply {

@@ -2,7 +2,7 @@ import Consensus
 package import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 package import Wire
 
 /// Applies raises of the group's level, and handles entries that cannot be decoded.

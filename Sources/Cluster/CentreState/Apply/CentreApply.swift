@@ -4,8 +4,8 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Uplink
 import Vault
 import Wire

@@ -1,7 +1,7 @@
 import Accounts
 import Law
 import Records
-import TerritoryShard
+import StoreBase
 import Uplink
 import Vault
 package import Wire

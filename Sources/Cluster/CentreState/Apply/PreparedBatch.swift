@@ -1,7 +1,7 @@
 import Accounts
 import Law
 package import Records
-package import TerritoryShard
+package import StoreBase
 package import Uplink
 package import Vault
 package import Wire

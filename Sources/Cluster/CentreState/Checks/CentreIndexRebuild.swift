@@ -3,8 +3,8 @@ import Dispatch
 import Law
 import Records
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Vault
 
 /// Indexes the archived entries that the index lacks, because the process was killed before the index was written, or

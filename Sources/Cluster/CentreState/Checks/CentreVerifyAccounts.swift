@@ -3,7 +3,7 @@ import Law
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 import Vault
 import Wire
 

@@ -1,8 +1,8 @@
 import Law
 package import Records
 package import Storage
+package import StoreBase
 import Synchronization
-package import TerritoryShard
 
 /// Records with a block that does not open and that no act has closed, or of a kind that no edition has. Answers about
 /// persons are incomplete while there are any. Cancelled records do not count.

@@ -3,7 +3,7 @@ import Consensus
 package import Law
 import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 package import Vault
 
 /// Facts of all cards in pages, for a database outside the centre.

@@ -1,6 +1,6 @@
 import Law
 import Records
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Parts of the law that derived rows depend on, and that differ between two laws.

@@ -2,7 +2,7 @@ import Accounts
 import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Derives everything again that follows from the stored cards, as voters of release 4 do: at level 4, and for a store

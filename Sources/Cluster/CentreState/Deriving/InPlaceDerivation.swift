@@ -2,8 +2,8 @@ import Accounts
 import Law
 import Records
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Vault
 
 /// Derives the rows again whose inputs a decision or a level has changed, from level 5 on. It writes only rows that

@@ -2,8 +2,8 @@ import Accounts
 import Law
 import Records
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Vault
 
 /// Tests and findings that wait for the end of a proposal, when all its entries are applied.

@@ -1,6 +1,6 @@
 import Law
 import Records
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Editions by which voters decide. Below level 5, voters of earlier releases use the last edition for everything, and

@@ -1,8 +1,8 @@
 import Accounts
 import Law
 import Records
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Wire
 
 /// Law with everything that the centre's store derives from the editions. Computed once for each set of editions.

@@ -1,7 +1,7 @@
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Keeps amendments that arrive before their opening, which is in another log of their territory.

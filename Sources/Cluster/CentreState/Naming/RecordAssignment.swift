@@ -1,7 +1,7 @@
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 import Vault
 import Wire
 

@@ -2,7 +2,7 @@ package import Consensus
 package import Records
 import Roles
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Keys of destroyed blocks, which every node of the centre deletes.
 package struct CentreErasures {

@@ -2,7 +2,7 @@ package import Accounts
 package import Law
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Finds records whose storage term has ended, and what bars the destruction of their personal data.
 package struct CentreExpiredData {

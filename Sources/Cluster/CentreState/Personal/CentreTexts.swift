@@ -1,7 +1,7 @@
 package import Law
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Reads the free texts of all records, blocked ones included. No index has them.
 package struct CentreTexts {

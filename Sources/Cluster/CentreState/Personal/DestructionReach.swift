@@ -1,7 +1,7 @@
 import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Decides whether a destruction reaches a record that its act does not name.

@@ -3,8 +3,8 @@ import Law
 import Records
 import Roles
 package import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Vault
 import Wire
 

@@ -1,6 +1,6 @@
 import Law
 import Records
-import TerritoryShard
+import StoreBase
 
 /// Finds the blocks of one person in a list of persons, such as the suspects of a case.
 ///

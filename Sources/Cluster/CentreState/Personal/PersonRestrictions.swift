@@ -1,7 +1,7 @@
 package import Accounts
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 extension CentrePersonalData {
     /// Returns the blocks in force that hide these persons, ascending. Such a block closes a slot of the person in at

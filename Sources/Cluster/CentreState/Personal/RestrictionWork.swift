@@ -2,7 +2,7 @@ import Accounts
 import Law
 import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Consequences of a block or a destruction for other cards about the person (level 4).
 ///

@@ -2,7 +2,7 @@ import Accounts
 import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Joins the cards of a person again who was destroyed at level 3. Release 4 gave each of these cards its own subject.

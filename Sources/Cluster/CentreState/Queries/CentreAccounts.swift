@@ -2,7 +2,7 @@ package import Accounts
 package import Law
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Account entry as stored in its row.
 package struct StoredAccount: Hashable, Sendable {

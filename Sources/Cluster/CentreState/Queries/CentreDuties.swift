@@ -2,7 +2,7 @@ import Law
 import Records
 package import Reports
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Cards that senders owed, and the ones that are missing (V015).
 package struct CentreDuties {

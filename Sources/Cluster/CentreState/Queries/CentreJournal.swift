@@ -2,7 +2,7 @@ package import Accounts
 package import Law
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Reads the journal of all logs that the centre holds: who did what, to which subject.
 package struct CentreJournal {

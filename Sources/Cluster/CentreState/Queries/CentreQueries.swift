@@ -3,7 +3,7 @@ package import Law
 package import Records
 package import Roles
 package import Storage
-import TerritoryShard
+import StoreBase
 package import Uplink
 package import Vault
 import Wire

@@ -2,7 +2,7 @@ package import Accounts
 package import Law
 package import Records
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Search for a person or an organisation.
 package enum SubjectQuery: Hashable, Sendable {

@@ -2,7 +2,7 @@ import Accounts
 import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Reads records from the archive, on the connection of a transaction or of a reader.

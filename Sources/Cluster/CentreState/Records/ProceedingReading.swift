@@ -2,7 +2,7 @@ import Law
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 import Vault
 
 /// Reads the cards of one proceeding, and computes its state.

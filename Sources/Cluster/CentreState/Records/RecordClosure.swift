@@ -2,8 +2,8 @@ import Accounts
 import Law
 import Records
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 
 /// Destroyed parts of a record, and the facts that followed from them.
 ///

@@ -2,7 +2,7 @@ import Law
 package import Records
 import Roles
 package import Storage
-import TerritoryShard
+import StoreBase
 
 /// Pass of the leader over the decisions that territories have brought back (design, "Centre behind"). It names
 /// each decision that is not in force. The caller commits it before it asks for the next one.

@@ -1,7 +1,7 @@
 package import Law
 package import Records
 package import Storage
-package import TerritoryShard
+package import StoreBase
 import Wire
 
 /// Stores the decisions that territories bring back after the centre has lost them. The leader decides them again

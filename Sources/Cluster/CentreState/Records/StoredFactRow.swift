@@ -2,7 +2,7 @@ import Accounts
 import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 
 /// Row that a record has in the fact table of its kind.
 struct StoredFactRow {

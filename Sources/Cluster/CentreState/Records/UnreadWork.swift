@@ -2,8 +2,8 @@ import Accounts
 import Law
 package import Records
 import Storage
+import StoreBase
 import Synchronization
-import TerritoryShard
 import Vault
 import Wire
 

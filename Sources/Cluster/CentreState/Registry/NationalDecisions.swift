@@ -3,7 +3,7 @@ import Law
 package import Records
 import Roles
 package import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Applies decisions and keys that hold for every node, and sends them to all territories.

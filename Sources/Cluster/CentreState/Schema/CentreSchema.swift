@@ -1,16 +1,16 @@
-import Storage
+package import Storage
 
 /// Tables of the centre's store, an SQLite file that the applier writes (design, "Apply").
 ///
 /// The file contains no personal data in clear. Entries contain sealed blocks, subjects and account entries contain
 /// numbers, and facts name nobody. Numbers of cases and acts are tokens (`NumberTokens.swift`). Merged records are not
 /// stored; they are merged from their entries when needed.
-enum CentreSchema {
+package enum CentreSchema {
     /// Size of a page. Applying changes a few rows on each of many pages, so larger pages would mean more bytes to
     /// write and to sync. A file keeps the size with which it was created.
     static let pageBytes = 4096
 
-    static let schema = Schema(
+    package static let schema = Schema(
         kind: "centre",
         steps: [
             log, nation, derived, judging, members, acts, decided, recovered, bundles, reseated, bodies, former,

@@ -78,7 +78,7 @@ package struct OpenedFiles: Sendable {
         return try NodeError.translating { () throws(StorageError) in
             let keyring = try Keyring(
                 path: directory.keyring, slot: directory.epochSlot, owner: configuration.owner, secret: secret,
-                draw: SystemRandom.bytes)
+                cost: .ofNewKeys, draw: SystemRandom.bytes)
             if let seed {
                 try keyring.store(SystemRandom.secret().bytes, name: blindKeyName)
                 try keyring.plant(author: configuration.author, seed: seed)

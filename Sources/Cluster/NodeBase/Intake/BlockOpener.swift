@@ -1,7 +1,7 @@
 package import Law
 package import Records
+package import StoreBase
 import Synchronization
-package import TerritoryShard
 import Transport
 package import Vault
 package import Wire

@@ -2,7 +2,8 @@ package import Law
 package import Records
 package import Roles
 package import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Vault
 import Wire
 

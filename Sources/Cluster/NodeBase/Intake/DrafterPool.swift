@@ -1,7 +1,7 @@
 package import Law
 package import Records
+package import StoreBase
 import Synchronization
-package import TerritoryShard
 
 /// Pool of unused drafters. Drafters are reused, because each has allocated memory and derived keys.
 package final class DrafterPool: Sendable {

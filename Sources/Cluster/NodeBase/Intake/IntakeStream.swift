@@ -3,7 +3,8 @@ import Contract
 package import Law
 package import Records
 package import Roles
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Node that stores the drafts of an intake.
 package protocol DraftStore: Sendable {

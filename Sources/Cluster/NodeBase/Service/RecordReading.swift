@@ -3,7 +3,7 @@ package import Contract
 import JSON
 package import Law
 package import Records
-package import TerritoryShard
+package import StoreBase
 
 /// Document of a record, decoded and with opened blocks. Views and histories are made of these.
 package struct ReadDocument: OpenedDocument {

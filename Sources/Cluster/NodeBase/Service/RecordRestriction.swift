@@ -1,7 +1,7 @@
 import Contract
 package import Law
 package import Records
-import TerritoryShard
+import StoreBase
 
 extension PersonalRegister {
     /// True if an act has destroyed data of a record. A list must then read the whole record for its numbers.

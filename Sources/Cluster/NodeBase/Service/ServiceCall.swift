@@ -130,3 +130,28 @@ extension ReportPeriod {
         self = period
     }
 }
+
+extension ServiceCall {
+    /// True if documents are only checked and not stored. Throws for an unknown value, because its sender probably does
+    /// not want the documents stored.
+    package func isOnlyChecked() throws(NodeError) -> Bool {
+        guard let text = query["check"] else { return false }
+        guard text == "only" else {
+            throw NodeError(
+                .invalid, "check is \(text). Nothing was stored.",
+                remedy: "Give check=only, or leave it out to store.", field: "check")
+        }
+        return true
+    }
+
+    /// Returns the control totals that the sender declares for a stream of documents.
+    package func control() throws(NodeError) -> ControlTotals? {
+        guard let text = query["control"] else { return nil }
+        guard let control = ControlTotals(text) else {
+            throw NodeError(
+                .invalid, "control is \(text).", remedy: "Give documents=N,persons=N,amount=N.NN, or some of these.",
+                field: "control")
+        }
+        return control
+    }
+}

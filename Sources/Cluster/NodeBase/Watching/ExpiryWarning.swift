@@ -1,7 +1,7 @@
 package import Contract
 package import Law
 package import Records
-package import TerritoryShard
+package import StoreBase
 
 /// Warning about something that ends soon or has ended, with its owner and its last day. The centre makes one list of
 /// them: for `esep cluster check`, and without names for the metrics.

@@ -4,6 +4,7 @@ import Foundation
 import Law
 package import NodeBase
 import Storage
+import StoreBase
 import TerritoryShard
 import Vault
 

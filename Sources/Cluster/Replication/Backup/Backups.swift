@@ -7,6 +7,7 @@ import Law
 package import Logging
 package import NodeBase
 package import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Wire

@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Uplink

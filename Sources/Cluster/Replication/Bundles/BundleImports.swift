@@ -5,7 +5,8 @@ package import NodeBase
 import Records
 package import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Transport
 package import Uplink
 import Vault

@@ -2,8 +2,9 @@ import Consensus
 package import Logging
 package import NodeBase
 package import Records
+package import StoreBase
 import Synchronization
-package import TerritoryShard
+import TerritoryShard
 import Transport
 import Wire
 

@@ -1,7 +1,7 @@
 package import Law
 import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Vault
 
 /// Names of officers' secrets in a keyring. An id is drawn at random and never used again.

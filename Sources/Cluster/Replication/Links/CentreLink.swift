@@ -3,6 +3,7 @@ package import Logging
 package import NodeBase
 import Roles
 package import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Uplink

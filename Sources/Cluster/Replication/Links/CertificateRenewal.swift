@@ -5,6 +5,7 @@ package import NodeBase
 import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 package import Transport
 import Uplink

@@ -3,7 +3,7 @@ package import NodeBase
 import Records
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 package import Transport
 import Vault
 package import Wire

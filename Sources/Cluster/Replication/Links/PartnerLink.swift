@@ -4,6 +4,7 @@ package import NodeBase
 import Records
 package import Roles
 package import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Transport

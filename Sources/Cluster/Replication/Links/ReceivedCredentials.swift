@@ -2,8 +2,8 @@ package import Logging
 import NodeBase
 package import Records
 package import Storage
+package import StoreBase
 import Synchronization
-package import TerritoryShard
 package import Wire
 
 extension KeyringCopy {

@@ -4,7 +4,8 @@ import NodeBase
 import Records
 package import Roles
 package import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Transport
 package import Uplink
 import Vault

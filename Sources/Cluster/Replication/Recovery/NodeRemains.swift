@@ -6,6 +6,7 @@ package import NodeBase
 import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Vault
 import Wire

@@ -4,6 +4,7 @@ package import NodeBase
 package import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Wire
 

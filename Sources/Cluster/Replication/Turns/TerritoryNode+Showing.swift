@@ -2,6 +2,7 @@ import Contract
 package import NodeBase
 package import Records
 import Roles
+import StoreBase
 import TerritoryShard
 
 /// Permission to show numbers that a read has found. A read sees an entry before the partner has it.

@@ -6,6 +6,7 @@ package import NodeBase
 import Records
 package import Roles
 package import Storage
+package import StoreBase
 package import Synchronization
 package import TerritoryShard
 package import Uplink

@@ -3,6 +3,7 @@ import Foundation
 package import Logging
 package import NodeBase
 package import Storage
+import StoreBase
 package import Synchronization
 package import TerritoryShard
 import Transport

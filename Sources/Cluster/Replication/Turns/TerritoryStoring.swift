@@ -4,6 +4,7 @@ package import NodeBase
 package import Records
 package import Roles
 package import Storage
+package import StoreBase
 package import TerritoryShard
 import Uplink
 package import Vault

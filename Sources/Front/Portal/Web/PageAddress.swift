@@ -1,6 +1,6 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Law
 
 /// Address of a page: `/kk/records/2026/00000001?field=x`.

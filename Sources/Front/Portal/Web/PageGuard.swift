@@ -1,6 +1,6 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 
 /// Check that refuses forms of other sites before they are read. Each form also proves its session (`FormSecret`).
 enum PageGuard {

@@ -1,6 +1,6 @@
 import Contract
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Law
 import NodeBase
 import Pages

@@ -1,7 +1,7 @@
 import Contract
 import Foundation
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 import Law
 import NodeBase
 import Pages

@@ -1,5 +1,5 @@
 import HTTPTypes
-import Hummingbird
+import HummingbirdCore
 
 /// Cookie with the session of a browser. `/v1` does not read it, so no page of another site can use the API with it.
 struct SessionCookie: Hashable, Sendable {

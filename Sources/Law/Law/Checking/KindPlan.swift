@@ -111,10 +111,12 @@ final class KindPlan: Sendable {
         exactTexts = exact
         countedNumbers = CountedNumber.all(of: kind, listPosition)
         clearTexts = kind.fields.filter { $0.placement == .clear }.flatMap { field in
-            (Self.isClearText(field) ? [(FieldPath(field: field.number), field.path)] : [])
-                + field.members.filter(Self.isClearText).map {
-                    (FieldPath(field: field.number, member: $0.number), field.path + "." + $0.path)
-                }
+            var texts: [(field: FieldPath, path: String)] = []
+            if Self.isClearText(field) { texts.append((FieldPath(field: field.number), field.path)) }
+            for member in field.members where Self.isClearText(member) {
+                texts.append((FieldPath(field: field.number, member: member.number), "\(field.path).\(member.path)"))
+            }
+            return texts
         }
         writtenTexts = zip(kind.fields, entries).flatMap { field, entry in
             entry.isWritable ? Self.texts(of: field, entry, tables) : []

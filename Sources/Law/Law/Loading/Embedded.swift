@@ -10,10 +10,15 @@ extension EditionSource {
 }
 
 extension Catalogue {
-    /// Returns the editions compiled into the program. All references are resolved.
+    /// Returns the editions compiled into the program. They are read once. All references are resolved.
     ///
     /// - Throws: the first defect.
-    package static func embedded() throws(CatalogueDefect) -> Catalogue {
+    package static func embedded() throws(CatalogueDefect) -> Catalogue { try loaded.get() }
+
+    private static let loaded = Result<Catalogue, CatalogueDefect>(catching: load)
+
+    /// Reads the editions again. Only a benchmark needs this.
+    package static func load() throws(CatalogueDefect) -> Catalogue {
         var files: [String: [String: SourceFile]] = [:]
         for position in 0..<esep_law_file_count() {
             let file = esep_law_file_at(position)

@@ -99,6 +99,8 @@ package enum Identification {
 
     /// True if digits 3 and 4 are a month.
     static func hasMonth(bin bytes: UnsafeBufferPointer<UInt8>) -> Bool {
-        (1...12).contains((bytes[2] - 48) * 10 + bytes[3] - 48)
+        let tens: UInt8 = bytes[2] - 48
+        let month: UInt8 = tens * 10 + bytes[3] - 48
+        return (1...12).contains(month)
     }
 }

@@ -9,7 +9,8 @@ import Records
 package import Replication
 import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Uplink
 import Wire
 

@@ -2,7 +2,8 @@ package import Contract
 import Law
 package import NodeBase
 import Records
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Requests that need a second officer. The first officer's request is stored, and nothing else is done. It is carried
 /// out when a second officer of the same role agrees. `OfficerSecrets.tidy` deletes it when it no longer waits.

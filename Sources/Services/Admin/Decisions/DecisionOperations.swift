@@ -8,7 +8,8 @@ package import Replication
 import Reports
 import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Transport
 import Vault
 import Wire

@@ -3,7 +3,7 @@ import Law
 package import NodeBase
 package import Records
 package import Storage
-package import TerritoryShard
+package import StoreBase
 import Wire
 
 /// Answers of any node about the decisions that it knows.

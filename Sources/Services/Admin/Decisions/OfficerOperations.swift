@@ -5,7 +5,8 @@ package import NodeBase
 import Records
 package import Replication
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 import Transport
 import Vault
 import Wire

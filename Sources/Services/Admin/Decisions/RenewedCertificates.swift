@@ -2,7 +2,7 @@ import Contract
 package import Logging
 import NodeBase
 import Records
-package import TerritoryShard
+package import StoreBase
 package import Transport
 import Vault
 

@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Replication
 import Roles
+import StoreBase
 import TerritoryShard
 import Transport
 import Vault

@@ -8,6 +8,7 @@ import Records
 package import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Wire
 

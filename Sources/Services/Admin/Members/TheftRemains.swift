@@ -6,7 +6,7 @@ import NodeBase
 import Records
 import Replication
 import Roles
-import TerritoryShard
+import StoreBase
 import Vault
 
 /// Steps that are left after a replacement of the authority. Until each is done, the thief of a node of the centre

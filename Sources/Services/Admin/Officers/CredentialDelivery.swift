@@ -2,6 +2,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Transport

@@ -4,7 +4,7 @@ package import NodeBase
 package import Replication
 import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
 
 /// Background tasks of a node of the centre for the sign-in of officers at other nodes.
 package struct OfficerRounds {

@@ -4,7 +4,8 @@ import Law
 import NodeBase
 package import Replication
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 package import Vault
 import Wire
 
@@ -29,7 +30,7 @@ package struct OfficerSecrets: Sendable {
 
     package init(
         keys: CentreKeys, law: LawInForce, node: CentreNode, peers: Peers,
-        cost: EpochSlot.Cost = EpochSlot.Cost.standard
+        cost: EpochSlot.Cost = .ofNewKeys
     ) {
         self.keys = keys
         self.law = law

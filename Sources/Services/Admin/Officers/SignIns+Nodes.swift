@@ -5,8 +5,9 @@ package import NodeBase
 package import Replication
 import Roles
 package import Storage
+package import StoreBase
 import Synchronization
-package import TerritoryShard
+import TerritoryShard
 package import Transport
 import Vault
 import Wire

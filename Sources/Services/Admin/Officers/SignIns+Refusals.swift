@@ -42,13 +42,6 @@ extension NodeError {
             remedy: "An operator gives it a later one: `esep officer reset`.", field: "login")
     }
 
-    /// Refusal of a client certificate after its last day. Only the holder of its key can see it.
-    static func certificateEnded(_ last: Day) -> NodeError {
-        NodeError(
-            .notSignedIn, "The last day of this client certificate was \(last.text). Nothing was done.",
-            remedy: "An operator registers the next one: `esep officer reset --cert`.")
-    }
-
     /// Refusal of a token after its last day. Only its holder can see it.
     static func tokenEnded(_ last: Day) -> NodeError {
         NodeError(

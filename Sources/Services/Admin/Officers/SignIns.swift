@@ -6,6 +6,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Vault
@@ -53,7 +54,7 @@ package final class SignIns: OfficerService {
     private let decoy: PasswordHash
 
     /// - Parameter cost: cost of comparing the password of an unknown login.
-    init(_ parts: Parts, cost: EpochSlot.Cost = .standard) {
+    init(_ parts: Parts, cost: EpochSlot.Cost = .ofNewKeys) {
         self.parts = parts
         decoy = .unmatched(SystemRandom.bytes, cost: cost)
     }

@@ -4,6 +4,7 @@ import Records
 package import Replication
 import Roles
 package import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Uplink

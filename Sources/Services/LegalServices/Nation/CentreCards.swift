@@ -6,7 +6,8 @@ package import Records
 package import Replication
 package import Roles
 package import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Cards as the centre holds them, and the registration of the centre's own documents: steps and amendments.
 package struct CentreCards: DocumentService {

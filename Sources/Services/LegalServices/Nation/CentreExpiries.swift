@@ -6,7 +6,8 @@ package import NodeBase
 import Records
 package import Replication
 import Roles
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 import Transport
 import Wire
 

@@ -5,6 +5,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Reads what account entries are about from the cards on which they rest. No table has copies of these values.

@@ -8,7 +8,8 @@ package import Replication
 import Reports
 import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 import Vault
 
 /// Operations that list findings, missing and overdue cards, and what one territory owes.

@@ -9,7 +9,8 @@ import Records
 package import Replication
 import Roles
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Operations about persons and their special accounts, and decisions of officials about subjects.
 package struct PersonOperations {

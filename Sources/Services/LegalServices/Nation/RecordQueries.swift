@@ -7,7 +7,8 @@ package import NodeBase
 import Records
 package import Replication
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Records and discrepancies, as the centre shows them.
 package struct RecordQueries {

@@ -5,6 +5,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Reads what an officer must know of a search: the measure, the matter, and the body to call.

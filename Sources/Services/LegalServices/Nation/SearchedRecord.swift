@@ -1,7 +1,7 @@
 import Law
 import NodeBase
 import Records
-import TerritoryShard
+import StoreBase
 
 /// Record as an officer with the reach `found` sees it: with the persons of the officer's searches, and no others.
 extension ReadRecord {

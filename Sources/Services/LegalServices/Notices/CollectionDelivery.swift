@@ -5,7 +5,8 @@ package import NodeBase
 import Records
 package import Replication
 import Reports
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Electronic collections for state bodies: who must get how many copies, what has left, and the receipts.
 ///

@@ -2,6 +2,7 @@ import CentreState
 import Law
 import NodeBase
 import Records
+import StoreBase
 import TerritoryShard
 
 extension Outbox {

@@ -2,7 +2,7 @@ import CentreState
 import Law
 import NodeBase
 import Records
-import TerritoryShard
+import StoreBase
 
 extension Outbox {
     /// Beginning of the ids of these warnings.

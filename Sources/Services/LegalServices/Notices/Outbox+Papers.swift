@@ -5,6 +5,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Papers of the messages: notices to persons and bodies, and letters of proceedings.

@@ -5,6 +5,7 @@ package import Law
 package import NodeBase
 import Records
 import Replication
+import StoreBase
 import TerritoryShard
 
 /// Messages of the centre to persons and bodies outside: notices about blocked data, and letters of proceedings.

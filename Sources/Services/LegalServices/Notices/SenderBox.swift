@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Replication
 import Reports
+import StoreBase
 import TerritoryShard
 
 /// Letters of proceedings to a sender, which its program fetches in the order of their numbers.

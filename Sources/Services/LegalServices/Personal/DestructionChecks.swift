@@ -5,6 +5,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Reasons for which blocked data must not be destroyed yet.

@@ -7,7 +7,8 @@ package import NodeBase
 import Records
 package import Replication
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 import Vault
 
 /// Answer to a person who asks for the own data. The journal gets the digest of the sheet before the sheet leaves, so

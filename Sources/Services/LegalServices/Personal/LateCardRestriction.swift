@@ -4,7 +4,7 @@ package import Logging
 import NodeBase
 import Records
 package import Replication
-package import TerritoryShard
+package import StoreBase
 
 /// Background task that blocks late cards of blocked and destroyed persons (`RestrictionWork`).
 package struct LateCardRestriction {

@@ -6,7 +6,7 @@ import Law
 package import NodeBase
 package import Records
 import Storage
-import TerritoryShard
+import StoreBase
 import Wire
 
 /// Acts that begin and continue a matter of personal data. Each is checked, and then committed as a decision.

@@ -5,7 +5,7 @@ package import Law
 package import NodeBase
 package import Records
 import Storage
-import TerritoryShard
+import StoreBase
 
 /// Matters of personal data as officers see them: state, concerned records, and progress of the nodes.
 package struct MatterAnswers {

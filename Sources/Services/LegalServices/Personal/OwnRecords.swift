@@ -4,6 +4,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Data of a person as if the secret cards did not exist (Law 510, Art. 9(2)). Answer sheets and notices take names,

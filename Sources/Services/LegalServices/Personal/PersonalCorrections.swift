@@ -4,6 +4,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Corrections after which older blocks can be destroyed: of wrong values, and of texts that name several persons.

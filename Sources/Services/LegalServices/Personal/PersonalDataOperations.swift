@@ -5,7 +5,8 @@ import Law
 package import NodeBase
 import Records
 package import Replication
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Operations that restrict or destroy personal data (Law 94-V Art. 18, 24, 25). They name persons or records; the
 /// decision in the log names only records and slots.

@@ -6,6 +6,7 @@ import NodeBase
 import Records
 import Replication
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Lists of the data that an act would concern. An officer reads them before the act.

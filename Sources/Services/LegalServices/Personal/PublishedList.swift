@@ -6,8 +6,9 @@ package import NodeBase
 import Records
 package import Replication
 import Storage
+package import StoreBase
 import Synchronization
-package import TerritoryShard
+import TerritoryShard
 
 /// Public list of persons (Law 510, Art. 6(12-2)). It is computed at each request from the proceeding, the verdict and
 /// the special account, so a person leaves it as soon as one of them no longer allows the publication.

@@ -3,6 +3,7 @@ import Contract
 import Law
 import NodeBase
 import Records
+import StoreBase
 import TerritoryShard
 
 /// Correction that writes sealed parts of a record as a whole. The blocks before it hold nothing that the record still

@@ -2,7 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Reports
-import TerritoryShard
+import StoreBase
 
 /// Figure, period and breakdown that a request asks for. People write period and breakdown in their own words.
 struct AskedFigures {

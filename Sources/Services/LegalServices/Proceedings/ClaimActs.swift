@@ -5,6 +5,7 @@ import Law
 import NodeBase
 import Records
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Acts of the centre about the person of a claim. A step can only state one that was carried out, so its letter is

@@ -7,6 +7,7 @@ package import NodeBase
 import Records
 import Replication
 import Storage
+import StoreBase
 import TerritoryShard
 import Vault
 

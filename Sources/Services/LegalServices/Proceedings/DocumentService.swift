@@ -3,7 +3,8 @@ package import NodeBase
 package import Records
 import Roles
 package import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Registration of single documents: check, seal, store, answer. Territories and the centre share it.
 package protocol DocumentService: DraftStore, ProceedingStore {

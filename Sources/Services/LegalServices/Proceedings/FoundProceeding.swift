@@ -3,6 +3,7 @@ package import Law
 package import NodeBase
 package import Records
 import Reports
+import StoreBase
 import TerritoryShard
 
 /// Proceeding as a node reads it: the state, and the records behind it.

@@ -2,6 +2,7 @@ package import Admin
 import Contract
 import Law
 package import NodeBase
+import StoreBase
 import TerritoryShard
 
 /// Steps that officers take in proceedings at the centre, some with the consent of a second officer.

@@ -3,8 +3,8 @@ package import Law
 package import NodeBase
 package import Records
 package import Roles
+import StoreBase
 import Synchronization
-import TerritoryShard
 
 /// List of a territory's open proceedings, in memory. A page of the list then reads only the cards that it shows.
 ///

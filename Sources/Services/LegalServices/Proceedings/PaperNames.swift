@@ -2,7 +2,7 @@ import Law
 import NodeBase
 import Records
 import Reports
-package import TerritoryShard
+package import StoreBase
 
 /// Words that papers show in place of the codes on cards: senders, logins, forms and periods.
 package struct PaperNames: Sendable {

@@ -4,7 +4,8 @@ package import Law
 package import NodeBase
 import Records
 import Storage
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Proceedings of the nation, as the centre shows them. The centre holds every card.
 package struct ProceedingQueries {

@@ -3,6 +3,7 @@ package import Law
 package import NodeBase
 package import Records
 import Reports
+import StoreBase
 import TerritoryShard
 
 /// Answers of the API about proceedings, in the language of the request.

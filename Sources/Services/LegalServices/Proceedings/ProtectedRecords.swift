@@ -2,7 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Records
-import TerritoryShard
+import StoreBase
 
 /// Records that no ordinary amendment may change. The acts of a matter write their own corrections (`RewrittenParts`).
 extension ReadRecord {

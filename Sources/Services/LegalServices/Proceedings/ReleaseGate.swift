@@ -7,7 +7,8 @@ package import Law
 package import NodeBase
 import Records
 package import Replication
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 import Vault
 
 /// Only way by which figures and personal data leave for an outsider. It checks the right and the grounds for a

@@ -2,7 +2,7 @@ import Contract
 import Law
 import NodeBase
 import Records
-import TerritoryShard
+import StoreBase
 
 /// Test of whether the answer of a proceeding may leave now, and to this caller. It reads the cards and the register of
 /// senders only.

@@ -4,7 +4,7 @@ import Contract
 import Law
 import NodeBase
 import Records
-import TerritoryShard
+import StoreBase
 
 /// Facts that a step needs, as the records of the centre show them now.
 struct StepNeeds {

@@ -2,6 +2,7 @@ import Contract
 package import Law
 package import NodeBase
 import Records
+import StoreBase
 import TerritoryShard
 import Vault
 

@@ -4,7 +4,7 @@ import Contract
 import Law
 package import NodeBase
 import Storage
-package import TerritoryShard
+package import StoreBase
 import Vault
 
 /// Operation by which a PostgreSQL database follows the facts of the centre.

@@ -9,7 +9,8 @@ import Records
 package import Replication
 import Reports
 import Roles
-package import TerritoryShard
+package import StoreBase
+import TerritoryShard
 
 /// Operations about reports: forms that are counted from facts, all from one snapshot (`Law/Reports/DESIGN.md`).
 package struct ReportOperations {

@@ -9,6 +9,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Operations of a node of the centre. It has a handler for each operation.

@@ -12,6 +12,7 @@ import Replication
 import Roles
 import ServiceLifecycle
 import Storage
+import StoreBase
 import Synchronization
 import TerritoryShard
 import Transport

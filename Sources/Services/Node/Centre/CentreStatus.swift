@@ -6,7 +6,7 @@ import NodeBase
 import Replication
 import Roles
 import Storage
-import TerritoryShard
+import StoreBase
 import Transport
 import Wire
 

@@ -7,6 +7,7 @@ import NodeBase
 import Records
 import Replication
 import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Vault

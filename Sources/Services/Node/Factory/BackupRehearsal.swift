@@ -6,6 +6,7 @@ package import NodeBase
 package import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Trial of a restore. It restores a backup into a temporary folder, checks the files as `esep node verify` does,

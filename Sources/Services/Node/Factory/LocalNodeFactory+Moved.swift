@@ -4,6 +4,7 @@ package import NodeBase
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 
 extension LocalNodeFactory {

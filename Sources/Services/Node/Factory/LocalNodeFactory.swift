@@ -8,6 +8,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Vault

@@ -1,7 +1,7 @@
-package import Contract
+import Contract
 import Law
 import LegalServices
-package import NodeBase
+import NodeBase
 
 /// Operations about documents, records and discrepancies. A stream of documents does not come here, but to an `Intake`.
 struct RecordOperations {
@@ -133,30 +133,5 @@ extension Answer {
     static func counted(_ outcome: SubmissionOutcome, _ language: Language) -> Answer {
         Instruments.count([outcome])
         return .document(outcome, language)
-    }
-}
-
-extension ServiceCall {
-    /// True if documents are only checked and not stored. Throws for an unknown value, because its sender probably does
-    /// not want the documents stored.
-    package func isOnlyChecked() throws(NodeError) -> Bool {
-        guard let text = query["check"] else { return false }
-        guard text == "only" else {
-            throw NodeError(
-                .invalid, "check is \(text). Nothing was stored.",
-                remedy: "Give check=only, or leave it out to store.", field: "check")
-        }
-        return true
-    }
-
-    /// Returns the control totals that the sender declares for a stream of documents.
-    package func control() throws(NodeError) -> ControlTotals? {
-        guard let text = query["control"] else { return nil }
-        guard let control = ControlTotals(text) else {
-            throw NodeError(
-                .invalid, "control is \(text).", remedy: "Give documents=N,persons=N,amount=N.NN, or some of these.",
-                field: "control")
-        }
-        return control
     }
 }

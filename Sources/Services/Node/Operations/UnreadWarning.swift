@@ -1,4 +1,5 @@
 import Contract
+import StoreBase
 import TerritoryShard
 
 extension UnreadData {

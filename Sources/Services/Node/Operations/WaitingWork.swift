@@ -6,6 +6,7 @@ import Law
 import LegalServices
 import NodeBase
 import Records
+import StoreBase
 import TerritoryShard
 
 /// Counts the work that waits at the centre, for the first page of an officer.

@@ -3,6 +3,7 @@ package import Records
 import Replication
 package import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 package import Uplink
 

@@ -5,6 +5,7 @@ import Records
 package import Replication
 package import Roles
 package import Storage
+package import StoreBase
 import Synchronization
 package import TerritoryShard
 import Uplink

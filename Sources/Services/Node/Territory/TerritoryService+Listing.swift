@@ -6,6 +6,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Lists of the records in a territory's shard, by page.

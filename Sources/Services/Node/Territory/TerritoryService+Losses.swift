@@ -4,6 +4,7 @@ import NodeBase
 import Records
 import Replication
 import Roles
+import StoreBase
 import TerritoryShard
 import Wire
 

@@ -7,6 +7,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Vault
 import Wire

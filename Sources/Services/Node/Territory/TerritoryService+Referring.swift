@@ -6,6 +6,7 @@ import Records
 import Replication
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Check of references against the shard: finds documents that name a record with the wrong kind or state. If the shard

@@ -4,6 +4,7 @@ import NodeBase
 import Records
 import Roles
 import Storage
+import StoreBase
 import TerritoryShard
 import Wire
 

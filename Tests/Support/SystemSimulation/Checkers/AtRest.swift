@@ -5,6 +5,7 @@ import Law
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 import Uplink
 import Wire

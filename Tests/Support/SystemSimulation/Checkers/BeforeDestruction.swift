@@ -4,6 +4,7 @@ import Law
 import Records
 import Reports
 import Simulation
+import StoreBase
 import TerritoryShard
 import Wire
 

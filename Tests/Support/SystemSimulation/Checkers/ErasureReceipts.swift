@@ -2,6 +2,7 @@ import CentreState
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 
 /// Receipts of destructions, given as `PersonalHolders` gives them: once every node of the centre has carried out the

@@ -2,6 +2,7 @@ import CentreState
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 
 /// Checks that each provisional number that a clerk received leads to its document, at the centre and at the territory,

@@ -2,6 +2,7 @@ import CentreState
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 import Vault
 

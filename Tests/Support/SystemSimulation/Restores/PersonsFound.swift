@@ -8,6 +8,7 @@ import Records
 import Roles
 import Simulation
 import Storage
+import StoreBase
 import TerritoryShard
 
 /// Check that every person who was acknowledged and not destroyed is found, and that no destroyed person is shown.

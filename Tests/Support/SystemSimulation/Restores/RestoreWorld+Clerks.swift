@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 
 /// Clerks who register cards about persons. The node's own intake checks and seals the cards.

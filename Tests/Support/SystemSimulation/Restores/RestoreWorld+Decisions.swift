@@ -8,6 +8,7 @@ import Storage
 import Records
 import Roles
 import Simulation
+import StoreBase
 import TerritoryShard
 import Transport
 import Wire

@@ -10,6 +10,7 @@ import Replication
 import Roles
 import Simulation
 import Storage
+import StoreBase
 import TerritoryShard
 import Transport
 import Uplink

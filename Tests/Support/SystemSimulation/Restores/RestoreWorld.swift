@@ -8,6 +8,7 @@ import Replication
 import Roles
 import Simulation
 import Storage
+import StoreBase
 import TerritoryShard
 import Uplink
 import Wire

@@ -1,5 +1,7 @@
+import CentreState
 import Foundation
 package import Storage
+import StoreBase
 import TerritoryShard
 
 /// Schema versions in the databases of a stopped node.

@@ -1,5 +1,5 @@
+import Contract
 import Law
-package import NodeBase
 import Transport
 import Vault
 
@@ -26,5 +26,14 @@ extension OfficerService {
         }
         if last <= Day(milliseconds: now * 1_000).adding(days: ExpiryWarning.days) { known.lastDay = last.text }
         return known
+    }
+}
+
+extension NodeError {
+    /// Refusal of a client certificate after its last day. Only the holder of its key can see it.
+    static func certificateEnded(_ last: Day) -> NodeError {
+        NodeError(
+            .notSignedIn, "The last day of this client certificate was \(last.text). Nothing was done.",
+            remedy: "An operator registers the next one: `esep officer reset --cert`.")
     }
 }
