@@ -266,7 +266,7 @@ struct ClerkPagesTests {
         #expect(places == places.sorted())
         #expect(
             page.contains(">0\u{A0}%</td>") && page.contains(">90\u{A0}%</td>") && page.contains(">100\u{A0}%</td>"))
-        let cells = "<td data-name=\"Cards\">100</td><td data-name=\"Late\">10</td><td data-name=\"Refused\">37</td>"
+        let cells = "<td data-name=\"Cards\">100</td><td data-name=\"Late\">10</td><td data-name=\"Rejected\">37</td>"
         #expect(page.contains(cells), "refused cards are shown, too")
         #expect(["2026-Q1", "2025"].allSatisfy { page.contains("value=\"\($0)\"") }, "quarters and years have leagues")
         #expect(page.contains("href=\"/en/findings?body=POL-KZ-39\""))
@@ -295,7 +295,7 @@ struct ClerkPagesTests {
         ])
         (desk.language, desk.role) = (.en, .supervisor)
         let league = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
-        #expect(league.contains("Cards for a check</a>"))
+        #expect(league.contains("Random sample of cards</a>"))
         let choice = ["period": "2026-02", "sender": "POL-KZ-39"]
         let sample = try await content(SampleOfCards(), desk.visit("punctuality/sample", query: choice))
         #expect(sample.contains("KZ-39/2026/CR-2/000007-P") && sample.contains("Show names in this list"))
@@ -303,7 +303,7 @@ struct ClerkPagesTests {
         #expect(question.names == ["code": "POL-KZ-39"] && question.query == ["period": "2026-02", "limit": "20"])
         desk.role = .registrar
         let own = try await content(DueDates(), desk.visit("due", query: ["period": "2026-02"]))
-        #expect(!own.contains("Cards for a check"), "a body must not choose the cards")
+        #expect(!own.contains("Random sample of cards"), "a body must not choose the cards")
     }
 
     @Test func aRuleWithManyFindingsHasAPageOfItsOwn() async throws {

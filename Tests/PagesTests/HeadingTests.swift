@@ -18,9 +18,9 @@ struct HeadingTests {
         func text() -> String { ProceedingHeading(found: found, visit: visit).text }
         (found.line.stateName, found.line.until, found.line.term) = ("filed", "2026-12-15", "late")
         for place in found.next.indices { found.next[place].roles = ["registrar"] }
-        #expect(text() == "Overdue: the last day was 15.12.2026. Waits for: registrar")
+        #expect(text() == "Overdue: the deadline was 15.12.2026. Waiting for: registrar")
         found.line.term = "open"
-        #expect(text() == "Filed. Waits for: registrar")
+        #expect(text() == "Filed. Waiting for: registrar")
         found.line.until = nil
         #expect(text() == "Filed")
         found.isClosed = true
@@ -50,7 +50,7 @@ struct HeadingTests {
         }
         #expect(try text() == "2026/00000123")
         record.number = nil
-        #expect(try text() == "Waits for the centre: \(record.provisional)")
+        #expect(try text() == "Awaiting confirmation: \(record.provisional)")
         record.state = "cancelled"
         #expect(try text() == "Cancelled: \(record.provisional)")
     }
@@ -60,7 +60,7 @@ struct HeadingTests {
             name: "centre-1", role: "centre", territory: nil, cluster: "0", version: "3.0.0", uptimeSeconds: 7200,
             lineBytesRaw: 0, lineBytesSent: 0, residentBytes: 0, diskFreeBytes: 0, certificateDays: 212)
         let cases: [(String?, Int, String)] = [
-            ("centre-1", 18, "18 of 20 territories without a line."),
+            ("centre-1", 18, "18 of 20 territories offline."),
             ("centre-1", 0, "20 of 20 territories connected."),
             (nil, 18, "The centre has stopped."),
         ]

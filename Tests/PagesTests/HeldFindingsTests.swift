@@ -20,7 +20,7 @@ struct HeldFindingsTests {
 
     @Test func withoutALineATerritoryListsTheFindingsThatItHolds() async throws {
         let (text, held) = try await page(refusedWith: "no-line")
-        #expect(text.contains("2026/00000123") && text.contains("no connection to the centre"))
+        #expect(text.contains("2026/00000123") && text.contains("This node is offline"))
         #expect(held == [nil, "true"])
     }
 

@@ -41,7 +41,7 @@ struct HousePagesTests {
     }
 
     @Test(arguments: [
-        (Language.en, ["one more failure will stop it", "3 days ago", "no connection", "12,528"]),
+        (Language.en, ["one more failure will stop it", "3 days ago", "offline", "12,528"]),
         (.kk, ["тағы бір торап істен шықса, ол тоқтайды", "3 күн бұрын", "байланыс жоқ", "12\u{A0}528"]),
         (.ru, ["ещё один отказ остановит его", "3 дн. назад", "нет связи", "12\u{A0}528"]),
     ])
@@ -60,7 +60,7 @@ struct HousePagesTests {
         #expect(away < connected)
     }
 
-    @Test(arguments: [(Language.en, "Waiting entries"), (.kk, "Күтіп тұрған жазбалар"), (.ru, "Ожидают отправки")])
+    @Test(arguments: [(Language.en, "Pending entries"), (.kk, "Күтіп тұрған жазбалар"), (.ru, "Ожидают отправки")])
     func aTerritoryHasAPageOfItsOwn(language: Language, text: String) async throws {
         let path = "cluster/KZ-62"
         let visit = try Visit.ofOperator(language, path, names: ["territory": "KZ-62"], answers: Self.answers)

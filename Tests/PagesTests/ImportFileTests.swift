@@ -151,7 +151,7 @@ struct ImportFileTests {
             try await ImportPart().show(desk.visit("import/" + run.key, ["part": run.key], query: query))
         }
         let page = try CardDesk.content(try await show([:])).text
-        #expect(page.contains("Line 3 (sheet «Медеу»)") && page.contains("<h1>Refused rows: 1</h1><p role=\"alert\">"))
+        #expect(page.contains("Line 3 (sheet «Медеу»)") && page.contains("<h1>Rejected rows: 1</h1><p role=\"alert\">"))
         #expect(try cells(try await show(["file": "refused"]))[1][0].hasSuffix("Line 3 (sheet «Медеу»)"))
         guard case .file(_, _, let bytes) = try await show(["file": "numbers"]) else {
             Issue.record("There is no list of numbers.")

@@ -291,7 +291,7 @@ struct ImportTests {
         #expect(try await part(run, desk).html.contains("V010") && run.byteCount > 0)
         disk.acts = 1
         let page = try await part(run, desk).html
-        #expect(page.contains("the waiting rows are deleted") && !page.contains("V010"))
+        #expect(page.contains("the pending rows were deleted") && !page.contains("V010"))
         #expect(run.present.refused.isEmpty && run.byteCount == 0 && run.checkedFile.rows.isEmpty)
         #expect(run.present.refusedCount == 1 && run.present.numbers.count == (isCheck ? 0 : 1))
         let again = await desk.run(file)

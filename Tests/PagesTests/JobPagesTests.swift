@@ -88,7 +88,7 @@ struct JobPagesTests {
     @Test func aTextThatFindsNoCardComesIntoNoAddress() async throws {
         let officer = try Officer(.registrar)
         let reply = try await ChooseKind().act(officer.visit("cards", form: [FormField("find", "Ахметов")]))
-        #expect(try CardDesk.content(reply).text.contains("No card of your role"))
+        #expect(try CardDesk.content(reply).text.contains("No card available to your role"))
     }
 
     @Test func theFormOfAStepLeadsToItsProceedingsAndThatOfAnotherRoleIsRefused() async throws {

@@ -62,7 +62,7 @@ struct OfficerPagesTests {
         let session = NationSession(node: node, language: .en, role: .operator, login: "asks")
         let page = try await session.send("officers", Self.ending)
         #expect(page.status == 200 && page.address.isEmpty && page.html.contains("Write down kmn-prs-tuw as"))
-        #expect(page.html.contains("waits for a second officer") && !page.html.contains("was not carried out"))
+        #expect(page.html.contains("The decision needs approval") && !page.html.contains("was not carried out"))
     }
 
     /// The sessions of the officer end with the old password, so a redirect would lose the new one.

@@ -49,7 +49,7 @@ struct PersonalDataPagesTests {
             destroyed.areLooksLeft = areLeft
             let node = PreparedNode([.listPersonal: .values([destroyed])])
             let page = try await NationSession(node: node, language: .en, role: .dpo, login: "looks").open("personal")
-            #expect(page.html.contains("Earlier looks in the journal can still name the person") == areLeft)
+            #expect(page.html.contains("Earlier audit log entries may still name the person") == areLeft)
         }
     }
 
@@ -101,7 +101,7 @@ struct PersonalDataPagesTests {
         let node = PreparedNode([.planPersonal: plan.json, .holdPersonal: Self.matter("held").json])
         let session = NationSession(node: node, language: .en, role: .supervisor, login: "holds-blocked")
         let found = try await session.send("personal/new", PersonPagesTests.asked(["iin": PersonPagesTests.iin]))
-        #expect(found.html.contains("Blocked by act 60-p") && !found.html.contains("<table"))
+        #expect(found.html.contains("Blocked by order 60-p") && !found.html.contains("<table"))
         let key = try #require(found.address.split(separator: "=").last.map(String.init))
         let fields = [
             "answer": key, "part": "data", "decision": "hold", "basis": "order 3", "ground": "510/9/3", "act": "3-c",
@@ -226,11 +226,11 @@ struct PersonalDataPagesTests {
         for text in ["С. Омарова", "бас маман, Комитет", "data-protection officer", "12.01.2026"] {
             #expect(page.html.contains(text), "\(text) is missing")
         }
-        #expect(!page.html.contains("Nobody protects personal data"))
+        #expect(!page.html.contains("No officer is responsible"))
         officer.isDisabled = true
         let alone = NationSession(
             node: PreparedNode([.listOfficers: .values([officer])]), language: .en, role: .auditor, login: "o")
-        #expect(try await alone.open("officers").html.contains("Nobody protects personal data"))
+        #expect(try await alone.open("officers").html.contains("No officer is responsible"))
     }
 
     @Test func aClaimOfThePersonIsBlockedOnlyIfTheOfficerTicksIt() async throws {
@@ -242,7 +242,7 @@ struct PersonalDataPagesTests {
         let found = try await session.send("personal/new", PersonPagesTests.asked(["iin": PersonPagesTests.iin]))
         let boxes = found.html.split(separator: "<input").filter { $0.contains("name=\"record\"") }
         #expect(boxes.map { $0.prefix { $0 != ">" }.contains("checked") } == [true, false])
-        #expect(found.html.contains("tick a claim only after the answer"))
+        #expect(found.html.contains("tick a claim only after it is answered"))
     }
 
     @Test(arguments: Language.allCases)
@@ -338,7 +338,7 @@ struct PersonalDataPagesTests {
         let node = PreparedNode([.showPersonal: Self.matter("destroyed", holders: holders).json])
         let session = NationSession(node: node, language: .en, role: .auditor, login: "holders")
         let page = try await session.open("personal/{matter}", names: ["matter": "12"])
-        #expect(page.html.contains("centre-1") && page.html.contains("can still be opened there"))
+        #expect(page.html.contains("centre-1") && page.html.contains("can still be decrypted there"))
         #expect(!page.html.contains("name=\"verb\""))
     }
 }

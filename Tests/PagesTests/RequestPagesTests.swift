@@ -115,14 +115,14 @@ struct RequestPagesTests {
 
     @Test func theSecondOfficerSeesPersonsChangesAndTheCaseFileAndEachLookHasItsBasis() async throws {
         let expected: [(Contract.Operation, [String])] = [
-            (.decidePersons, ["They are one person", "Ахметов Ержан", "N17", "N256", "the open search holds"]),
-            (.enactEdition, ["Storage terms › ", "(CR-4) › Years", ">75<", ">5<"]),
+            (.decidePersons, ["They are one person", "Ахметов Ержан", "N17", "N256", "the wanted notice applies"]),
+            (.enactEdition, ["Retention periods › ", "(CR-4) › Years", ">75<", ">5<"]),
             (.takeStep, ["263900031000017", "Shredded", "31.01.2026"]),
         ]
         for (operation, texts) in expected {
             let session = session(ApprovalAnswer(operation, try Self.request(of: operation), role: .supervisor))
             let html = try await session.openRequest().html
-            for text in texts + ["<h1>Waits for your consent</h1>"] { #expect(html.contains(text), "\(text)") }
+            for text in texts + ["<h1>Awaiting your approval</h1>"] { #expect(html.contains(text), "\(text)") }
             let looks = session.node.questions.filter { [.listConflicts, .showRecord].contains($0.operation) }
             #expect(looks.map { $0.query["basis"] } == (operation == .enactEdition ? [] : ["Second officer, № 7"]))
         }
@@ -161,7 +161,7 @@ struct RequestPagesTests {
         ] {
             var session = session(approval, answers: [.decideApproval: answer])
             let done = try await session.answerRequest(["verb": "approve"])
-            #expect(done.html.contains("<h1>Carried out</h1>") && !done.html.contains("recorded"))
+            #expect(done.html.contains("<h1>Completed</h1>") && !done.html.contains("recorded"))
             #expect(done.html.contains("only-once") == isSecret && done.html.contains("Passwords") == isSecret)
             session.login = "first"
             #expect(try await !session.openRequest(done.address).html.contains("only-once"))
@@ -189,14 +189,14 @@ struct RequestPagesTests {
         let node = PreparedNode([.listApprovals: .values(all), .showDesk: DeskAnswer(lines: []).json])
         let html = try await NationSession(node: node, language: .en, login: "me").open("").html
         #expect(html.matches(of: /approvals\/(\d)"/).map { String($0.1) } == ["2", "1", "4"])
-        #expect(html.contains("Waits for your consent") && html.contains("Waits for a second officer: supervisor"))
+        #expect(html.contains("Awaiting your approval") && html.contains("Awaiting approval: supervisor"))
         #expect(!html.contains("Nothing needs your attention"))
     }
 
     @Test func aProceedingSaysThatItsStepWaits() async throws {
         let session = session(ApprovalAnswer(.takeStep, Self.step, role: .supervisor))
         let html = try await session.open("proceedings/{number}", names: ["number": "2026/00000123"]).html
-        #expect(html.contains("Waits for a second officer</h1>") && html.contains("/en/approvals/7\""))
+        #expect(html.contains("Awaiting approval by a second officer</h1>") && html.contains("/en/approvals/7\""))
     }
 }
 

@@ -48,7 +48,7 @@ struct WantedPageTests {
 
     @Test func anIncompleteAnswerDoesNotSayThatNobodyWasFound() async throws {
         var answer = PersonFindAnswer(freshness: [], subjects: [])
-        #expect(try await Self.page(answer, .en, "nobody").contains("No open search</h1>"))
+        #expect(try await Self.page(answer, .en, "nobody").contains("Not wanted</h1>"))
         answer.unreadRecords = 2
         let html = try await Self.page(answer, .en, "unread")
         #expect(html.contains("NOT KNOWN WHETHER WANTED") && !html.contains("No person or organisation was found"))

@@ -155,7 +155,7 @@ package struct Frame: Sendable {
 extension Frame {
     private static let product = Labels(en: "Esep", kk: "Есеп", ru: "Есеп")
     private static let skip = Labels(
-        en: "Skip to the page's content", kk: "Беттің мазмұнына өту", ru: "К содержанию страницы")
+        en: "Skip to main content", kk: "Беттің мазмұнына өту", ru: "К содержанию страницы")
     private static let languages = Labels(en: "Language", kk: "Тіл", ru: "Язык")
     private static let mainMenu = Labels(en: "Main menu", kk: "Негізгі мәзір", ru: "Главное меню")
     private static let signOut = Labels(en: "Sign out", kk: "Шығу", ru: "Выйти")
@@ -166,18 +166,19 @@ extension Frame {
         ru: "Через две минуты сеанс завершится.")
     private static let stay = Labels(en: "Stay signed in", kk: "Жұмысты жалғастыру", ru: "Продолжить работу")
     private static let hasEnded = Labels(
-        en: "The session has ended, and the page is covered. What you typed is still here. Go on after you sign in:",
+        en: "The session has ended, and the page is hidden. What you typed is still here. Sign in to continue:",
         kk: "Сеанс аяқталып, бет жабылды. Терген деректеріңіз осында тұр. Жалғастыру үшін кіріңіз:",
         ru: "Сеанс завершился, страница закрыта. Введённое осталось здесь. Чтобы продолжить, войдите:")
     private static let incomplete = Labels(
-        en: "INCOMPLETE. The centre cannot read some records, so entries can be missing or out of date.",
+        en: "INCOMPLETE. The centre cannot read some records, so entries may be missing or out of date.",
         kk: "ТОЛЫҚ ЕМЕС. Орталық кейбір жазбаларды оқи алмайды, сондықтан мәлімет жетіспеуі не ескіруі мүмкін.",
         ru: "НЕПОЛНО. Центр не может прочитать часть записей, поэтому сведения могут отсутствовать или устареть.")
     private static let noLine = Labels(
         en: "No connection to the centre.", kk: "Орталықпен байланыс жоқ.", ru: "Нет связи с центром.")
     private static let lastContact = Labels(en: "Since", kk: "Үзілген уақыты:", ru: "Связь прервалась")
     private static let waiting = Labels(
-        en: "Documents saved here that wait to be sent:", kk: "Осы торапта сақталған, жіберуді күтіп тұрған құжаттар:",
+        en: "Documents saved here and waiting to be sent:",
+        kk: "Осы торапта сақталған, жіберуді күтіп тұрған құжаттар:",
         ru: "Документы, которые сохранены на этом узле и ждут отправки:")
     private static let goOn = Labels(
         en: "They will be sent automatically. You can keep registering: numbers are issued as usual.",

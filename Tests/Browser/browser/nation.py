@@ -91,7 +91,7 @@ def wanted_first(stage):
     first_screen(heads["en"])
     window.open(stage.address("persons", language="en"))
     ask(surname=surname, name="Ерлан", birth="14.02.1971")(stage, window)
-    first_screen("No open search")
+    first_screen("Not wanted")
 
 
 def block_data(stage):

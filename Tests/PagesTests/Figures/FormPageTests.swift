@@ -18,7 +18,7 @@ struct FormPageTests {
     }
 
     @Test(arguments: [
-        (Language.en, "Registered criminal offences", "November 2026", "23,000", "Placed on 04.12.2026"),
+        (Language.en, "Registered criminal offences", "November 2026", "23,000", "Published on 04.12.2026"),
         (.kk, "Тіркелген қылмыстық құқық бұзушылықтар туралы", "2026 жылғы қараша", "23\u{A0}000", "орналастырылған"),
         (
             .ru, "О зарегистрированных уголовных правонарушениях", "Ноябрь 2026", "23\u{A0}000",
@@ -128,10 +128,10 @@ struct FormPageTests {
     @Test func theTrendOfAFormHasTheChosenYearsAndItsReleasedAddress() async throws {
         let node = CountedNode(edition: try Self.edition.get(), counts: [200])
         let usual = try await page(node, .en)
-        #expect(usual.contains("<details><summary>The numbers") && !usual.contains(">2024</th>"))
+        #expect(usual.contains("<details><summary>Data table") && !usual.contains(">2024</th>"))
         #expect(usual.contains("/en/forms/1-M/2026-11?years=10#trend"))
         let longer = try await page(node, .en, query: ["years": "3"])
-        #expect(longer.contains("<details open><summary>The numbers") && longer.contains(">2024</th>"))
+        #expect(longer.contains("<details open><summary>Data table") && longer.contains(">2024</th>"))
         var young = node
         for region in node.edition.regions {
             for month in 1...12 { young.exact["1M.01 \(region.code) 2024-\(month < 10 ? "0" : "")\(month)"] = 0 }
@@ -171,10 +171,10 @@ struct FormPageTests {
             return content.text
         }
         let changed = try await trend("1M.01")
-        #expect(changed.contains("From 01.07.2026 on, this figure is counted by other rules."))
-        #expect(!changed.contains("present borders"))
+        #expect(changed.contains("From 01.07.2026 on, this indicator is calculated by different rules."))
+        #expect(!changed.contains("current borders"))
         let same = try await trend("1M.02", ["territory": "KZ-10"])
-        #expect(same.contains("has its present borders since 08.06.2025.") && !same.contains("other rules"))
+        #expect(same.contains("has had its current borders since 08.06.2025.") && !same.contains("different rules"))
     }
 
     @Test func thePublicPageSaysHowManyTerritoriesItCovers() async throws {
@@ -408,7 +408,7 @@ struct FormPageTests {
             guard case .page(_, let page, 200) = try await DueDates().show(node.visit(language)) else { return "" }
             return page.text
         }
-        let words = ["No registered sender", "тіркелген жіберушілердің ешқайсысы", "ни один зарегистрированный"]
+        let words = ["No cards were due", "тіркелген жіберушілердің ешқайсысы", "ни один зарегистрированный"]
         func saysSo() async throws -> Bool {
             let text = try await page()
             return words.contains { text.contains($0) }
@@ -425,7 +425,7 @@ struct FormPageTests {
         // 5 December is a Saturday.
         for (day, isLate) in [("2026-12-07", false), ("2026-12-08", true)] {
             node.placedOn = day
-            #expect(try await page(node, .en).contains("after its due day, 07.12.2026") == isLate)
+            #expect(try await page(node, .en).contains("after its due date, 07.12.2026") == isLate)
             var row = ReportDueAnswer(form: "1-M", period: "2026-11", due: "2026-12-07", isLate: false, lacks: nil)
             row.placed = day
             node.due = [row]
@@ -433,7 +433,7 @@ struct FormPageTests {
                 Issue.record("the due dates are no page")
                 return
             }
-            #expect(content.text.contains("placed late, on 08.12.2026") == isLate)
+            #expect(content.text.contains("published late, on 08.12.2026") == isLate)
         }
     }
 

@@ -75,12 +75,12 @@ struct FormSheetTests {
         #expect(pair.contains("November 2025</th><td>22,860</td></tr>") && pair.contains("%</th><td>+0.6</td></tr>"))
         let series = try await sheet("2026-01..2026-11", .en).paper.html.text
         #expect(series.contains("January 2026 – November 2026") && series.ranges(of: "scope=\"row\"").count == 11)
-        #expect(!series.contains("Not placed"))
+        #expect(!series.contains("Not published"))
     }
 
     @Test func aFailureOfTheYearBeforeIsNoDash() async throws {
         let lacking = try await sheet("2026-11", .en, from: WithoutPast(node: node, status: 404)).paper.html.text
-        #expect(lacking.contains("cannot be counted for the year before"))
+        #expect(lacking.contains("cannot be calculated for the previous year"))
         await #expect(throws: ProblemAnswer.self) { _ = try await sheet(from: WithoutPast(node: node, status: 503)) }
     }
 }

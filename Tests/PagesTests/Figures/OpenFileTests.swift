@@ -153,10 +153,10 @@ struct OpenFileTests {
             #expect(file.contains(terms.contact) && file.contains(terms.licence), "\(ending)")
         }
         let page = String(decoding: try #require(files["en/1-M/2026-11.html"]), as: UTF8.self)
-        #expect(page.contains("Next figures: December 2026, due on "))
+        #expect(page.contains("Next release: December 2026, due on "))
         let silent = try await Self.site()
         let other = String(decoding: try #require(silent["en/1-M/2026-11.html"]), as: UTF8.self)
-        #expect(!other.contains("Licence") && !other.contains("Questions"))
+        #expect(!other.contains("Licence") && !other.contains("Contact"))
     }
 
     @Test func eachFileNamesWhoseDataAreMissing() async throws {

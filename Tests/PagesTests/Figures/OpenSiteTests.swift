@@ -121,7 +121,7 @@ struct OpenSiteTests {
         #expect(pages.map { $0.contains("19 of 20 territories") } == [lacking == "2025-11", lacking == "2026-11"])
         #expect(pages[0].contains("22,860") && pages[1].contains("23,000"))
         #expect(pages[1].contains("22,860") == (lacking == "2026-11"), "the chart has each complete year")
-        #expect(!pages[1].contains("against a year before"))
+        #expect(!pages[1].contains("year on year") && !pages[1].contains("Year-on-year"))
     }
 
     @Test func eachPublicWorkbookHasTheLetterheadInItsLanguage() async throws {

@@ -39,10 +39,10 @@ struct RecountPageTests {
         (recount.revision, recount.destructions) = (1, 1)
         var node = RecountingNode(
             counted: CountedNode(edition: try FormPageTests.edition.get(), counts: [200]), recount: recount)
-        #expect(try await page(node, [:]).contains("forms/1-M/2026-11?at=77\">Compare with act No. 112-ө"))
+        #expect(try await page(node, [:]).contains("forms/1-M/2026-11?at=77\">Compare with order No. 112-ө"))
         let again = try await page(node, ["at": "77"])
         for text in [
-            "equal those of act No. 112-ө", "<td>23,000</td><td>23,002</td><td>+2</td>", "2026/00000123",
+            "equal those of order No. 112-ө", "<td>23,000</td><td>23,002</td><td>+2</td>", "2026/00000123",
             "arrived later", "count differently today: 2", "only the first cards", "Personal data were destroyed",
         ] {
             #expect(again.contains(text), "\(text) is missing")

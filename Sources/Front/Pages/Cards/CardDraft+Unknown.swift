@@ -26,7 +26,7 @@ extension CardDraft {
     private func contradiction(_ field: Field, at path: String, _ name: String) -> [DocumentProblemAnswer] {
         guard field.unknownAllowed, typed.isUnknown(path), !["", "?"].contains(typed[path]) else { return [] }
         let message = Labels(
-            en: "«\(name)» has an answer, but «not known» is ticked, too",
+            en: "«\(name)» has a value, but «not known» is also ticked",
             kk: "«\(name)» өрісінде жауап бар, бірақ «белгісіз» деген де белгіленген",
             ru: "в поле «\(name)» есть ответ, но отмечено и «неизвестно»")
         return [DocumentProblemAnswer(code: "", field: path, message: visit(message), remedy: visit(Self.keepOne))]

@@ -242,11 +242,11 @@ extension CardForm {
         return "<label class=\"pick\">\(input)\(" checked", if: !typed[name].isEmpty)>\(text)</label>"
     }
 
-    private static let lettersLeft = Labels(en: "Letters left:", kk: "Қалған таңба:", ru: "Осталось знаков:")
+    private static let lettersLeft = Labels(en: "Characters left:", kk: "Қалған таңба:", ru: "Осталось знаков:")
     private static let none = Labels(en: "Not stated", kk: "Көрсетілмеген", ru: "Не указано")
     private static let choose = Labels(en: "Choose", kk: "Таңдаңыз", ru: "Выберите")
-    private static let which = Labels(en: "Which one is meant?", kk: "Қайсысы?", ru: "Что имеется в виду?")
+    private static let which = Labels(en: "Which one do you mean?", kk: "Қайсысы?", ru: "Что имеется в виду?")
     private static let dayHint = Labels(en: "dd.mm.yyyy", kk: "кк.аа.жжжж", ru: "дд.мм.гггг")
     private static let timeHint = Labels(en: "dd.mm.yyyy hh:mm", kk: "кк.аа.жжжж сс:мм", ru: "дд.мм.гггг чч:мм")
-    private static let referenceHint = Labels(en: "number of the record", kk: "жазба нөмірі", ru: "номер записи")
+    private static let referenceHint = Labels(en: "record number", kk: "жазба нөмірі", ru: "номер записи")
 }

@@ -136,9 +136,9 @@ package struct CardForm {
     static let more = Labels(en: "More fields", kk: "Қосымша өрістер", ru: "Ещё поля")
     static let optional = Labels(en: "optional", kk: "міндетті емес", ru: "необязательно")
     private static let byArticle = Labels(
-        en: "if empty, by the article", kk: "бос болса, бап бойынша", ru: "если не указано, по статье")
+        en: "if empty, derived from the article", kk: "бос болса, бап бойынша", ru: "если не указано, по статье")
     private static let optionalInBoth = Labels(
         en: "optional, in both languages", kk: "міндетті емес, екі тілде", ru: "необязательно, на двух языках")
-    private static let parts = Labels(en: "Parts of the card", kk: "Карточка бөлімдері", ru: "Разделы карточки")
+    private static let parts = Labels(en: "Card sections", kk: "Карточка бөлімдері", ru: "Разделы карточки")
     private static let errors = Labels(en: "Errors", kk: "Қателер", ru: "Ошибки")
 }

@@ -75,7 +75,7 @@ package struct CardLayout {
     }
 
     private static let caseAndPlace = Labels(en: "Case and place", kk: "Іс және орын", ru: "Дело и место")
-    private static let card = Labels(en: "Data of the card", kk: "Карточка деректері", ru: "Данные карточки")
+    private static let card = Labels(en: "Card details", kk: "Карточка деректері", ru: "Данные карточки")
     private static let person = Labels(en: "Person", kk: "Адам", ru: "Лицо")
     private static let organisation = Labels(en: "Organisation", kk: "Ұйым", ru: "Организация")
     private static let texts = Labels(en: "Description", kk: "Сипаттама", ru: "Описание")

@@ -15,8 +15,8 @@ struct CardOffer {
         return "\(visit(Self.perhaps)) «\(name)»? \(button)\(visit(Self.take))</button> "
     }
 
-    private static let perhaps = Labels(en: "Perhaps", kk: "Мүмкін,", ru: "Возможно,")
-    private static let take = Labels(en: "Take it", kk: "Осыны алу", ru: "Подставить")
+    private static let perhaps = Labels(en: "Did you mean", kk: "Мүмкін,", ru: "Возможно,")
+    private static let take = Labels(en: "Use this value", kk: "Осыны алу", ru: "Подставить")
 }
 
 extension CardDraft {

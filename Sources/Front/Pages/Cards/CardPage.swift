@@ -114,7 +114,7 @@ struct CardPage {
     }
 
     private static let notKept = Labels(
-        en: "There is no room to keep this card when you leave. Register it now, or delete begun forms on the desk.",
+        en: "There is no room to save this card as a draft. Register it now, or delete drafts on the desk.",
         kk: "Шықсаңыз, бұл карточка сақталмайды. Қазір тіркеңіз не жұмыс үстеліндегі басталған нысандарды өшіріңіз.",
         ru: "Если уйти, карточка не сохранится. Зарегистрируйте её сейчас или удалите начатые формы на рабочем столе.")
     private static let zero = Labels(

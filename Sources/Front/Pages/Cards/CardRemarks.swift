@@ -117,9 +117,9 @@ package struct CardRemarks {
     private static let writeTime = Labels(
         en: "write date and time, such as 25.03.2026 18:40", kk: "күні мен уақытын жазыңыз, мысалы 25.03.2026 18:40",
         ru: "напишите дату и время, например 25.03.2026 18:40")
-    private static let fillIn = Labels(en: "fill it in", kk: "толтырыңыз", ru: "заполните")
+    private static let fillIn = Labels(en: "enter a value", kk: "толтырыңыз", ru: "заполните")
     private static let fillInOrTick = Labels(
-        en: "fill it in, or tick «not known»", kk: "толтырыңыз немесе «белгісіз» дегенді белгілеңіз",
+        en: "enter a value, or tick «not known»", kk: "толтырыңыз немесе «белгісіз» дегенді белгілеңіз",
         ru: "заполните или отметьте «неизвестно»")
     private static let warning = Labels(en: "Note", kk: "Ескерту", ru: "Внимание")
 }

@@ -83,13 +83,13 @@ struct ChooseKind: Page {
     private static let title = Labels(
         en: "Which card do you want to fill in?", kk: "Қай карточканы толтырасыз?", ru: "Какую карточку заполнить?")
     private static let words = Labels(
-        en: "A word of the card's name", kk: "Карточка атауындағы сөз", ru: "Слово из названия карточки")
+        en: "Search by card name", kk: "Карточка атауындағы сөз", ru: "Слово из названия карточки")
     private static let daily = Labels(en: "Daily cards", kk: "Жиі толтырылатын карточкалар", ru: "Частые карточки")
     private static let result = Labels(en: "Found", kk: "Іздеу нәтижесі", ru: "Результат поиска")
     private static let others = Labels(en: "Other cards", kk: "Басқа карточкалар", ru: "Другие карточки")
     private static let all = Labels(en: "All cards", kk: "Барлық карточкалар", ru: "Все карточки")
     private static let none = Labels(
-        en: "No card of your role has these words in its name.",
+        en: "No card available to your role has these words in its name.",
         kk: "Рөліңіздің карточкалары арасында мұндай атау жоқ.",
         ru: "Среди карточек вашей роли нет такого названия.")
     private static let steps = Labels(
@@ -97,7 +97,7 @@ struct ChooseKind: Page {
         kk: "Шешім қабылдау не басқа қадам жасау үшін іс жүргізуді ашыңыз.",
         ru: "Чтобы принять решение или сделать другой шаг, откройте производство.")
     private static let signed = Labels(
-        en: "sent by the program of the body, because it needs a signature",
+        en: "submitted by the agency's API client, because it needs a signature",
         kk: "жіберушінің қолтаңбасы қажет, сондықтан органның бағдарламасы жібереді",
         ru: "нужна подпись отправителя, поэтому отправляет программа органа")
 }

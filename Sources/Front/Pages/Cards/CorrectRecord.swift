@@ -184,7 +184,7 @@ struct CorrectRecord: Page {
     static let title = Labels(en: "Correct the record", kk: "Жазбаны түзету", ru: "Исправить запись")
     private static let save = Labels(en: "Save the correction", kk: "Түзетуді сақтау", ru: "Сохранить исправление")
     private static let nothing = Labels(
-        en: "No field is changed.", kk: "Бірде-бір өріс өзгертілмеген.", ru: "Ни одно поле не изменено.")
+        en: "No field was changed.", kk: "Бірде-бір өріс өзгертілмеген.", ru: "Ни одно поле не изменено.")
     private static let saveNow = Labels(
         en: "Check your entries, then save.", kk: "Енгізгеніңізді тексеріп, сақтаңыз.",
         ru: "Проверьте введённое и сохраните.")

@@ -30,7 +30,7 @@ struct Refusal {
         kk: "Ештеңе тіркелген жоқ. Енгізгеніңіз осында сақталған.",
         ru: "Ничего не зарегистрировано. Введённое сохранено на странице.")
     private static let unclear = Labels(
-        en: "It is not known whether this was done. Send it once more: nothing is registered twice.",
+        en: "It is not known whether this was done. You can safely send it again: nothing is registered twice.",
         kk: "Орындалғаны белгісіз. Қайта жіберіңіз: екі рет тіркелмейді.",
         ru: "Неизвестно, выполнено ли это. Отправьте ещё раз: дважды ничего не регистрируется.")
 }

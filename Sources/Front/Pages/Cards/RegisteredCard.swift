@@ -109,7 +109,7 @@ struct RegisteredCard: Page {
         kk: "Ол қазір жарық өшсе де сақталады. Нөмірді орталық растайды.",
         ru: "Документ сохранён и не пропадёт при отключении электричества. Номер подтвердит центр.")
     private static let oneCopy = Labels(
-        en: "The card has one copy now, because the partner node is away or behind. Keep the paper.",
+        en: "The card has one copy now, because the partner node is offline or behind. Keep the paper original.",
         kk: "Карточканың әзірге бір ғана көшірмесі бар: серіктес торап байланыста емес не артта қалған. "
             + "Қағазын сақтаңыз.",
         ru: "Карточка пока в одном экземпляре: парный узел недоступен или отстаёт. Сохраните бумагу.")

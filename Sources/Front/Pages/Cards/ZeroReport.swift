@@ -104,7 +104,7 @@ struct ZeroReport: Page {
     static let title = Labels(
         en: "Zero report", kk: "Нөлдік есеп", ru: "Нулевой отчёт")
     private static let meaning = Labels(
-        en: "Send this if your body had no such case in the period. Then nobody asks for the missing cards.",
+        en: "Send this if your agency had no such case in the period, so that no cards are reported as missing.",
         kk: "Кезең ішінде органыңызда мұндай оқиға болмаса, осыны жіберіңіз. Сонда карточкалар сұратылмайды.",
         ru: "Отправьте, если за период в вашем органе таких случаев не было. Тогда карточки не будут запрашивать.")
     private static let send = Labels(en: "Send the report", kk: "Есепті жіберу", ru: "Отправить отчёт")

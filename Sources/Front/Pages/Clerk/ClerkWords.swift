@@ -78,7 +78,7 @@ struct ClerkWords {
 
     /// Returns the act that hides data, in words.
     func restriction(act: String, date: String) -> String { "\(visit(Self.act)) \(act), \(day(date))" }
-    private static let act = Labels(en: "act", kk: "акт", ru: "акт")
+    private static let act = Labels(en: "order", kk: "акт", ru: "акт")
 
     func count(_ count: UInt64) -> String { visit.number(Int(clamping: count)) }
 

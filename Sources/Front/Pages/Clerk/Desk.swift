@@ -65,7 +65,7 @@ struct Desk: Page {
     private static let day = Labels(en: "Good afternoon", kk: "Қайырлы күн", ru: "Добрый день")
     private static let evening = Labels(en: "Good evening", kk: "Қайырлы кеш", ru: "Добрый вечер")
     private static let findLabel = Labels(
-        en: "Number of the record, case or document", kk: "Жазбаның, істің не құжаттың нөмірі",
+        en: "Record, case or document number", kk: "Жазбаның, істің не құжаттың нөмірі",
         ru: "Номер записи, дела или документа")
     private static let findPerson = Labels(en: "Find a person", kk: "Адамды іздеу", ru: "Найти лицо или организацию")
 }
@@ -154,17 +154,17 @@ extension DeskPanels {
     private static let connected = Labels(
         en: "connected to the centre", kk: "орталықпен байланыс бар", ru: "связь с центром есть")
     private static let cut = Labels(
-        en: "no connection: registration goes on", kk: "байланыс жоқ: тіркеу жалғаса береді",
+        en: "offline: you can still register cards", kk: "байланыс жоқ: тіркеу жалғаса береді",
         ru: "связи нет: регистрация продолжается")
     private static let owedCards = Labels(
-        en: "Cards that are still owed", kk: "Әлі тапсырылмаған карточкалар", ru: "Ещё не сданные карточки")
+        en: "Outstanding cards", kk: "Әлі тапсырылмаған карточкалар", ru: "Ещё не сданные карточки")
     private static let period = Labels(en: "Period", kk: "Кезең", ru: "Период")
     private static let fillIn = Labels(en: "Fill in", kk: "Толтыру", ru: "Заполнить")
     private static let nothing = Labels(
         en: "send a zero report", kk: "нөлдік есеп", ru: "сдать нулевой отчёт")
     private static let newestRecords = Labels(en: "Latest records", kk: "Соңғы тіркелгендер", ru: "Последние записи")
     private static let unread = Labels(
-        en: "The latest records cannot be read now. Look again in a minute.",
+        en: "The latest records cannot be read now. Try again in a minute.",
         kk: "Соңғы жазбалар қазір оқылмайды. Бір минуттан кейін қайта қараңыз.",
         ru: "Последние записи сейчас не читаются. Посмотрите через минуту.")
     private static let start = Labels(

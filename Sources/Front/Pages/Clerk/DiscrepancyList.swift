@@ -58,11 +58,11 @@ struct DiscrepancyList {
 
     static let title = Labels(en: "Discrepancies", kk: "Сәйкессіздіктер", ru: "Расхождения")
     private static let meaning = Labels(
-        en: "Two documents gave different values. Compare them with the papers and choose the right one.",
+        en: "Two documents gave conflicting values. Check the originals and choose the correct value.",
         kk: "Екі құжатта әртүрлі мән берілген. Оларды қағаздармен салыстырып, дұрысын таңдаңыз.",
         ru: "Два документа дали разные значения. Сверьте их с бумагами и выберите верное.")
     private static let none = Labels(
-        en: "All values agree. There is nothing to decide.", kk: "Барлық мән сәйкес келеді. Шешетін ештеңе жоқ.",
+        en: "There are no conflicting values.", kk: "Барлық мән сәйкес келеді. Шешетін ештеңе жоқ.",
         ru: "Все значения совпадают. Решать нечего.")
     private static let field = Labels(en: "Field", kk: "Өріс", ru: "Поле")
     private static let values = Labels(en: "Values", kk: "Мәндері", ru: "Значения")

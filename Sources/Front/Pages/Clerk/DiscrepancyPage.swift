@@ -58,9 +58,9 @@ struct DiscrepancyPage: Page {
     static let purpose = Labels(
         en: "Decide a discrepancy", kk: "Сәйкессіздікті шешу", ru: "Решение о расхождении")
     private static let isDecided = Labels(
-        en: "This is already decided", kk: "Бұл бұрын шешілген", ru: "Это уже решено")
+        en: "This discrepancy is already resolved", kk: "Бұл бұрын шешілген", ru: "Это уже решено")
     private static let seeHistory = Labels(
-        en: "The values agree now. The history of the record says who decided:",
+        en: "The values agree now. The record history shows who resolved the conflict:",
         kk: "Енді мәндер сәйкес. Кім шешкені жазбаның тарихында көрсетілген:",
         ru: "Теперь значения совпадают. Кто решил, видно в истории записи:")
 }
@@ -180,7 +180,7 @@ extension DiscrepancyForm {
     private static let another = Labels(
         en: "Another value, typed below", kk: "Төменде жазылған басқа мән", ru: "Другое значение, введённое ниже")
     private static let shown = Labels(
-        en: "shown until somebody decides", kk: "шешім қабылданғанша осы мән көрсетіледі",
+        en: "shown until the conflict is resolved", kk: "шешім қабылданғанша осы мән көрсетіледі",
         ru: "показывается, пока нет решения")
     private static let before = Labels(
         en: "value before the corrections", kk: "түзетулерге дейінгі мән", ru: "значение до исправлений")

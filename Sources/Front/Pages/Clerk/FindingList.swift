@@ -90,8 +90,8 @@ struct FindingList: Page {
         ru: "На этот узел открытых замечаний не поступало.")
     private static let noLine = Labels(
         en: """
-            There is no connection to the centre. These are the findings that it has sent before, missing cards \
-            included. Notes about single values are on the pages of their records.
+            This node is offline. These are the findings that the centre sent earlier, including missing cards. \
+            Warnings about individual values are on the page of each record.
             """,
         kk: """
             Орталықпен байланыс жоқ. Мұнда ол бұрын жіберген ескертпелер, оның ішінде жетіспейтін карточкалар \

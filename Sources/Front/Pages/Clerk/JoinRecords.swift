@@ -69,7 +69,7 @@ struct JoinRecords: Page {
     static let title = Labels(
         en: "Join with another record", kk: "Басқа жазбамен біріктіру", ru: "Объединить с другой записью")
     static let meaning = Labels(
-        en: "For two cards about one matter with the same sender and document id. This cannot be undone.",
+        en: "Use this for two cards about one event with the same sender and document id. This cannot be undone.",
         kk: "Жіберушісі мен құжат нөмірі бірдей, бір іс туралы екі карточка үшін. Мұны кері қайтару мүмкін емес.",
         ru: "Для двух карточек об одном деле с тем же отправителем и номером документа. Отменить это нельзя.")
     private static let join = Labels(

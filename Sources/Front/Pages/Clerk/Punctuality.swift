@@ -90,7 +90,7 @@ struct Punctuality {
         return true
     }
 
-    static let title = Labels(en: "Punctuality", kk: "Уақтылы тапсыру", ru: "Своевременность")
+    static let title = Labels(en: "Timeliness", kk: "Уақтылы тапсыру", ru: "Своевременность")
     static let heading = Labels(
         en: "Late and missing cards", kk: "Кеш түскен және түспеген карточкалар",
         ru: "Опоздавшие и недостающие карточки")
@@ -108,8 +108,8 @@ struct Punctuality {
         ru: "Период не закончился, поэтому недостающих карточек пока нет.")
     private static let nothingOwed = Labels(
         en: """
-            No registered sender owed a card for this period, so nothing was compared. A supervisor registers what a \
-            sender owes.
+            No cards were due from any registered sender in this period, so nothing was compared. A supervisor sets \
+            which cards each sender must submit.
             """,
         kk: """
             Бұл кезеңде тіркелген жіберушілердің ешқайсысы карточка тапсыруға міндетті болмаған, сондықтан ештеңе \
@@ -120,19 +120,19 @@ struct Punctuality {
             нечего. Обязанности отправителя регистрирует контролёр.
             """)
     private static let none = Labels(
-        en: "No cards came in this period.", kk: "Бұл кезеңде карточка түспеген.",
+        en: "No cards were received in this period.", kk: "Бұл кезеңде карточка түспеген.",
         ru: "За этот период карточек не поступило.")
     private static let cards = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточек")
     private static let late = Labels(en: "Late", kk: "Кеш түскені", ru: "С опозданием")
-    private static let refused = Labels(en: "Refused", kk: "Қабылданбағаны", ru: "Отклонено")
+    private static let refused = Labels(en: "Rejected", kk: "Қабылданбағаны", ru: "Отклонено")
     private static let ofPrograms = Labels(
-        en: "Refused cards are those that the sender's own program handed in.",
+        en: "Rejected cards are counted only if the sender's own API client submitted them.",
         kk: "Қабылданбағандар — жіберушінің өз бағдарламасы тапсырған карточкалар.",
         ru: "Отклонённые карточки – те, что сдала программа самого отправителя.")
-    private static let missingName = Labels(en: "Not handed in", kk: "Тапсырылмағаны", ru: "Не сдано")
+    private static let missingName = Labels(en: "Not submitted", kk: "Тапсырылмағаны", ru: "Не сдано")
     private static let inTime = Labels(en: "On time", kk: "Мерзімінде", ru: "В срок")
     private static let order = Labels(
-        en: "The lowest share on time is first. Owed cards that are missing count as not on time.",
+        en: "Senders with the lowest on-time share come first. Missing cards count as not on time.",
         kk: "Мерзімінде түскен үлесі ең төмен орган бірінші тұр. Тапсырылмаған карточкалар кеш түскен саналады.",
         ru: "Первым стоит отправитель с наименьшей долей в срок. Несданные обязательные карточки считаются опоздавшими."
     )

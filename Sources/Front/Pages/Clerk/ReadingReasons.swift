@@ -142,17 +142,17 @@ struct ReasonsForm {
     private static let title = Labels(
         en: "Why do you need these records?", kk: "Бұл жазбалар не үшін қажет?", ru: "Зачем вам эти записи?")
     private static let meaning = Labels(
-        en: "Your name and these words are written to the journal. The persons in the records can learn of it.",
+        en: "Your name and these reasons are written to the audit log. The persons in the records can be informed.",
         kk: "Атыңыз бен осы сөздер журналға жазылады. Жазбалардағы адамдар бұл туралы біле алады.",
         ru: "Ваше имя и эти слова заносятся в журнал. Люди, о которых записи, могут об этом узнать.")
     private static let basisLabel = Labels(en: "Basis", kk: "Негізі", ru: "Основание")
     private static let basisHint = Labels(
-        en: "number of the case or letter", kk: "істің не хаттың нөмірі", ru: "номер дела или письма")
+        en: "case or letter number", kk: "істің не хаттың нөмірі", ru: "номер дела или письма")
     private static let purposeLabel = Labels(en: "Purpose", kk: "Мақсаты", ru: "Цель")
     private static let purposeHint = Labels(
         en: "such as: check before a trial", kk: "мысалы: сот алдындағы тексеру", ru: "например: проверка перед судом")
     private static let missing = Labels(
-        en: "Fill this in. Nothing was shown yet.", kk: "Осыны толтырыңыз. Әзірге ештеңе көрсетілген жоқ.",
+        en: "This field is required. No data have been shown.", kk: "Осыны толтырыңыз. Әзірге ештеңе көрсетілген жоқ.",
         ru: "Заполните это поле. Пока ничего не показано.")
     private static let go = Labels(en: "Show", kk: "Көрсету", ru: "Показать")
 }

@@ -84,7 +84,7 @@ struct RecordHistory {
 
     private static let title = Labels(en: "History", kk: "Тарихы", ru: "История")
     private static let time = Labels(en: "Time", kk: "Уақыты", ru: "Время")
-    private static let act = Labels(en: "Act", kk: "Әрекет", ru: "Действие")
+    private static let act = Labels(en: "Action", kk: "Әрекет", ru: "Действие")
     private static let sender = Labels(
         en: "Sender and document", kk: "Жіберуші және құжат", ru: "Отправитель и документ")
     private static let changes = Labels(en: "Changes", kk: "Өзгерістер", ru: "Изменения")

@@ -202,26 +202,26 @@ extension RecordSheet {
         en: "Next card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")
     private static let cancelled = Labels(en: "Cancelled", kk: "Күші жойылған", ru: "Аннулирована")
     private static let disputed = Labels(
-        en: "Waits for a decision on a value", kk: "Мәні бойынша шешім күтуде", ru: "Ждёт решения о значении")
+        en: "Conflicting values", kk: "Мәні бойынша шешім күтуде", ru: "Ждёт решения о значении")
     private static let unsent = Labels(
-        en: "Waits for the centre", kk: "Орталықтың растауын күтуде", ru: "Ждёт подтверждения центра")
+        en: "Awaiting confirmation", kk: "Орталықтың растауын күтуде", ru: "Ждёт подтверждения центра")
     private static let isGone = Labels(
         en: "This record is cancelled. Reports do not count it.",
         kk: "Бұл жазбаның күші жойылған. Ол есептерге кірмейді.",
         ru: "Эта запись аннулирована. Отчёты её не учитывают.")
     private static let confirmed = Labels(en: "Confirmed number", kk: "Расталған нөмірі", ru: "Подтверждённый номер")
     private static let unconfirmed = Labels(
-        en: "not yet: the centre gives it once it has the card",
+        en: "pending: the centre assigns it when it receives the card",
         kk: "әзірге жоқ: карточка орталыққа жеткенде беріледі",
         ru: "пока нет: центр выдаст его, когда получит карточку")
     private static let provisional = Labels(en: "Provisional number", kk: "Уақытша нөмірі", ru: "Временный номер")
     private static let accounted = Labels(
-        en: "Accounted at the centre on", kk: "Орталықта есепке алынған күні", ru: "Учтена в центре")
+        en: "Confirmed by the centre on", kk: "Орталықта есепке алынған күні", ru: "Учтена в центре")
     private static let unregistered = Labels(
-        en: "Sender that the centre has not registered", kk: "Орталықта тіркелмеген жіберуші",
+        en: "Sender not registered at the centre", kk: "Орталықта тіркелмеген жіберуші",
         ru: "Отправитель, не зарегистрированный в центре")
     private static let formerNumbers = Labels(
-        en: "Numbers on earlier papers", kk: "Бұрынғы қағаздардағы нөмірлер", ru: "Номера на прежних бумагах")
+        en: "Numbers on earlier printouts", kk: "Бұрынғы қағаздардағы нөмірлер", ru: "Номера на прежних бумагах")
     private static let otherPersons = Labels(
         en: "Other persons, not shown", kk: "Көрсетілмеген басқа адамдар", ru: "Другие лица, не показаны")
     private static let unread = Labels(
@@ -229,7 +229,7 @@ extension RecordSheet {
         kk: "ТОЛЫҚ ЕМЕС. Дербес деректері не мәтіндері оқылмайтын құжаттар. Операторға хабарлаңыз.",
         ru: "НЕПОЛНО. Документы, персональные данные или тексты которых не читаются. Сообщите оператору.")
     private static let sameNumber = Labels(
-        en: "Other records that were given this number. Compare the card with the paper.",
+        en: "Other records that were given this number. Compare the card with the printout.",
         kk: "Осы нөмір берілген басқа жазбалар. Карточканы қағазбен салыстырыңыз.",
         ru: "Другие записи, которым выдавали этот номер. Сверьте карточку с бумагой.")
     private static let blocked = Labels(
@@ -237,7 +237,7 @@ extension RecordSheet {
         ru: "Персональные данные заблокированы")
     private static let destroyed = Labels(
         en: "Personal data are destroyed", kk: "Дербес деректер жойылған", ru: "Персональные данные уничтожены")
-    private static let byAct = Labels(en: "by an act of the centre", kk: "орталықтың актісімен", ru: "актом центра")
+    private static let byAct = Labels(en: "by order of the centre", kk: "орталықтың актісімен", ru: "актом центра")
     private static let was = Labels(en: "Before", kk: "Бұрын", ru: "Прежде")
     private static let until = Labels(en: "changed", kk: "өзгертілген уақыты:", ru: "изменено")
     static let differ = Labels(

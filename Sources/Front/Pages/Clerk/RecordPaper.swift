@@ -72,7 +72,7 @@ package struct RecordPaper: Sendable {
     }
 
     static let name = Labels(
-        en: "Paper to sign (A4)", kk: "Қол қоюға арналған құжат (A4)", ru: "Документ на подпись (A4)")
+        en: "Printout to sign (A4)", kk: "Қол қоюға арналған құжат (A4)", ru: "Документ на подпись (A4)")
 }
 
 /// Page with the paper of a record, which is printed alone.

@@ -108,11 +108,12 @@ struct RecordSearch {
     }
 
     private static let find = Labels(
-        en: "Number of the record, case or document", kk: "Жазбаның, істің не құжаттың нөмірі",
+        en: "Record, case or document number", kk: "Жазбаның, істің не құжаттың нөмірі",
         ru: "Номер записи, дела или документа")
     private static let day = Labels(en: "Registered on", kk: "Тіркелген күні", ru: "День регистрации")
     private static let any = Labels(en: "All", kk: "Барлығы", ru: "Все")
     private static let wrongDay = Labels(
-        en: "This day cannot be read. Write it as 17.12.2026.", kk: "Бұл күн оқылмады. Оны 17.12.2026 түрінде жазыңыз.",
+        en: "This date is not valid. Use the format 17.12.2026.",
+        kk: "Бұл күн оқылмады. Оны 17.12.2026 түрінде жазыңыз.",
         ru: "Этот день не прочитан. Запишите его как 17.12.2026.")
 }

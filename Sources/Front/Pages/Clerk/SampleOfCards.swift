@@ -26,9 +26,9 @@ struct SampleOfCards: Page {
 
     func act(_ visit: Visit) async throws(ProblemAnswer) -> PageReply { ReasonsForm(visit: visit).take() }
 
-    static let title = Labels(en: "Cards for a check", kk: "Тексерілетін карточкалар", ru: "Карточки для проверки")
+    static let title = Labels(en: "Random sample of cards", kk: "Тексерілетін карточкалар", ru: "Карточки для проверки")
     private static let meaning = Labels(
-        en: "These cards were drawn by lot. Print them now: if you open the page again, it draws others.",
+        en: "These cards were selected at random. Print them now: reopening the page selects a new sample.",
         kk: "Бұл карточкалар жеребемен таңдалды. Бетті басып шығарыңыз: келесі жолы басқалары шығады.",
         ru: "Эти карточки выбраны случайно. Распечатайте страницу: в следующий раз карточки будут другими.")
     private static let none = Labels(

@@ -74,20 +74,20 @@ extension TransferRecords {
     static let title = Labels(
         en: "Transfer to another territory", kk: "Басқа аумаққа беру", ru: "Передать другой территории")
     private static let meaning = Labels(
-        en: "The territory gets the whole history of the records, and all that is written about them later.",
+        en: "The territory receives the full history of the records and all later changes.",
         kk: "Аумақ жазбалардың бүкіл тарихын және олар туралы кейін жазылатынның бәрін алады.",
         ru: "Территория получит всю историю записей и всё, что будет внесено в них позже.")
     private static let numbers = Labels(
-        en: "Numbers of the records", kk: "Жазбалардың нөмірлері", ru: "Номера записей")
+        en: "Record numbers", kk: "Жазбалардың нөмірлері", ru: "Номера записей")
     private static let numbersHint = Labels(
-        en: "Up to a thousand, with spaces between them", kk: "Мыңға дейін, арасына бос орын қойыңыз",
+        en: "Up to 1,000, separated by spaces", kk: "Мыңға дейін, арасына бос орын қойыңыз",
         ru: "До тысячи, через пробел")
     private static let receiver = Labels(en: "To the territory", kk: "Қай аумаққа", ru: "Какой территории")
     private static let noReceiver = Labels(
-        en: "Choose the territory that gets the records.", kk: "Жазбаларды алатын аумақты таңдаңыз.",
+        en: "Choose the territory that receives the records.", kk: "Жазбаларды алатын аумақты таңдаңыз.",
         ru: "Выберите территорию, которая получит записи.")
     private static let present = Labels(
-        en: "New entries for the present holders", kk: "Қазіргі аумақтарға жаңа жазбалар",
+        en: "New entries for the current holders", kk: "Қазіргі аумақтарға жаңа жазбалар",
         ru: "Новые данные нынешним держателям")
     private static let goesOn = Labels(
         en: "are sent as before", kk: "бұрынғыдай жіберіледі", ru: "отправляются, как прежде")

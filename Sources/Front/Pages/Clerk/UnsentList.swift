@@ -63,26 +63,26 @@ struct UnsentList {
     }
 
     private static let title = Labels(
-        en: "Begun and not sent", kk: "Басталған, бірақ жіберілмеген", ru: "Начатые, но не отправленные")
+        en: "Drafts", kk: "Басталған, бірақ жіберілмеген", ru: "Начатые, но не отправленные")
     private static let form = Labels(en: "Form", kk: "Нысан", ru: "Форма")
     private static let changed = Labels(en: "Last change", kk: "Соңғы өзгеріс", ru: "Последнее изменение")
     private static let until = Labels(en: "Kept until", kk: "Сақталу мерзімі", ru: "Хранится до")
     private static let delete = Labels(en: "Delete", kk: "Өшіру", ru: "Удалить")
     private static let full = Labels(
-        en: "No further form is kept before you send or delete one of these. The limit is",
+        en: "No more drafts can be saved until you submit or delete one of these. The limit is",
         kk: "Біреуін жібермейінше не өшірмейінше, жаңа нысан сақталмайды. Шегі:",
         ru: "Новые формы не сохраняются, пока вы не отправите или не удалите одну из этих. Предел:")
     private static let untilStop = Labels(en: "the node stops", kk: "торап тоқтағанша", ru: "остановки узла")
     private static let unread = Labels(
-        en: "Forms that were begun before the node's last start cannot be read. Ask its operator to check the disk.",
+        en: "Drafts from before the node's last start cannot be read. Ask the operator to check the disk.",
         kk: "Торап соңғы рет қосылғанға дейін басталған нысандар оқылмайды. Оператордан дискіні тексеруді сұраңыз.",
         ru: "Формы, начатые до последнего запуска узла, не читаются. Попросите оператора проверить диск.")
     static let unwritten = Labels(
-        en: "The disk did not store what you typed, so it is lost if the node stops. Tell the node's operator.",
+        en: "Your draft could not be saved to disk and will be lost if the node stops. Tell the node's operator.",
         kk: "Енгізгеніңіз дискіге жазылмады, торап тоқтаса, ол жоғалады. Торап операторына хабарлаңыз.",
         ru: "Введённое не записано на диск и пропадёт при остановке узла. Сообщите оператору узла.")
     private static let deleted = Labels(
-        en: "Persons and free texts were removed from begun forms, because somebody's data were blocked or destroyed:",
+        en: "Personal details and texts were removed from drafts, because a person's data were blocked or destroyed:",
         kk: "Біреудің деректері бұғатталды не жойылды, сондықтан басталған нысандардан адамдар мен мәтіндер өшірілді:",
         ru: "Чьи-то данные заблокированы или уничтожены, поэтому из начатых форм удалены лица и свободные тексты:")
 }

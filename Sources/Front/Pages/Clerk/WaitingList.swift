@@ -40,14 +40,14 @@ struct WaitingList {
     private static let noDay = "9999"
     private static let title = Labels(
         en: "Needs your attention", kk: "Назар аударуыңызды қажет етеді", ru: "Требует вашего внимания")
-    private static let work = Labels(en: "What", kk: "Жұмыс", ru: "Что")
-    private static let number = Labels(en: "Number", kk: "Саны", ru: "Количество")
+    private static let work = Labels(en: "Task", kk: "Жұмыс", ru: "Что")
+    private static let number = Labels(en: "Count", kk: "Саны", ru: "Количество")
     private static let since = Labels(en: "Oldest", kk: "Ең ескісі", ru: "Самое давнее")
     private static let nothing = Labels(
         en: "Nothing needs your attention now.", kk: "Қазір назар аударуыңызды қажет ететін ештеңе жоқ.",
         ru: "Сейчас ничего не требует вашего внимания.")
     private static let unknown = Labels(
-        en: "What needs your attention cannot be counted now. Look again in a minute.",
+        en: "Your pending tasks cannot be counted now. Try again in a minute.",
         kk: "Назар аударуыңызды қажет ететін істерді қазір санау мүмкін емес. Бір минуттан кейін қайта қараңыз.",
         ru: "Сейчас нельзя подсчитать, что требует вашего внимания. Посмотрите снова через минуту.")
     private static let withoutCentre = Labels(
@@ -93,7 +93,7 @@ extension DeskAnswer.Work {
         switch self {
         case .approvals:
             Labels(
-                en: "Requests that need your consent", kk: "Келісіміңізді күтіп тұрған өтінімдер",
+                en: "Requests awaiting your approval", kk: "Келісіміңізді күтіп тұрған өтінімдер",
                 ru: "Запросы, которые ждут вашего согласия")
         case .lateProceedings:
             Labels(en: "Overdue proceedings", kk: "Мерзімі өткен іс жүргізулер", ru: "Просроченные производства")
@@ -107,21 +107,21 @@ extension DeskAnswer.Work {
                 en: "Discrepancies to resolve", kk: "Шешілмеген сәйкессіздіктер", ru: "Нерешённые расхождения")
         case .persons:
             Labels(
-                en: "Records about one person or two", kk: "Бір адам не екі адам туралы жазбалар",
+                en: "Possible duplicates to review", kk: "Бір адам не екі адам туралы жазбалар",
                 ru: "Записи об одном лице или о двух")
         case .searchPairs:
             Labels(
-                en: "Persons with an open search who may be somebody else on record",
+                en: "Wanted persons with a possible match",
                 kk: "Есептегі басқа адаммен бір адам болуы мүмкін іздеудегілер",
                 ru: "Разыскиваемые, которые могут совпадать с другим лицом")
         case .dividedPersons:
             Labels(
-                en: "Persons who were one before the upgrade", kk: "Жаңартуға дейін бір адам болып есептелгендер",
+                en: "Persons split by the upgrade", kk: "Жаңартуға дейін бір адам болып есептелгендер",
                 ru: "Лица, которые до обновления считались одним")
         case .changedAccounts: AccountListPage.changedEntries
         case .lateBlocks:
             Labels(
-                en: "Blocked data without a decision in time",
+                en: "Blocked data with an overdue decision",
                 kk: "Мерзімінде шешім қабылданбаған бұғатталған деректер",
                 ru: "Заблокированные данные без решения в срок")
         case .findings: Labels(en: "Findings of the centre", kk: "Орталықтың ескертпелері", ru: "Замечания центра")
@@ -138,7 +138,7 @@ extension DeskAnswer.Work {
                 ru: "Годовые ставки, которые пора обновить, например месячный расчётный показатель")
         case .senderCertificates:
             Labels(
-                en: "Certificates of senders to replace", kk: "Ауыстырылуы керек жіберуші сертификаттары",
+                en: "Sender certificates to replace", kk: "Ауыстырылуы керек жіберуші сертификаттары",
                 ru: "Сертификаты отправителей, которые пора заменить")
         case .collections:
             Labels(
@@ -146,15 +146,15 @@ extension DeskAnswer.Work {
                 ru: "Электронные сборники к передаче")
         case .territories:
             Labels(
-                en: "Territories without a connection", kk: "Орталықпен байланысы жоқ аумақтар",
+                en: "Offline territories", kk: "Орталықпен байланысы жоқ аумақтар",
                 ru: "Территории без связи с центром")
         case .members:
             Labels(
-                en: "Nodes of the centre with a fault", kk: "Орталықтың ақаулы тораптары", ru: "Неисправные узлы центра"
+                en: "Centre nodes with a fault", kk: "Орталықтың ақаулы тораптары", ru: "Неисправные узлы центра"
             )
         case .warnings:
             Labels(
-                en: "Warnings, such as certificates that end soon",
+                en: "Warnings, such as certificates that expire soon",
                 kk: "Ескертулер, мысалы, мерзімі жақында бітетін сертификаттар",
                 ru: "Предупреждения, например о сертификатах, срок которых скоро закончится")
         }

@@ -130,7 +130,7 @@ private struct FiledForm {
     private static let filed = Labels(en: "Filed", kk: "Орналастырылды", ru: "Размещено")
     private static let preliminary = Labels(en: "Preliminary", kk: "Алдын ала дерек", ru: "Предварительные данные")
     private static let incomplete = Labels(
-        en: "Data can be missing", kk: "Дерегі толық болмауы мүмкін", ru: "Данные могут быть неполными")
+        en: "Data may be missing", kk: "Дерегі толық болмауы мүмкін", ru: "Данные могут быть неполными")
 
     /// Returns the row of a figure, and a row for each part of its breakdowns.
     func lines(of figure: ElectronicCollection.Figure) -> [[PaperTable.Cell]] {

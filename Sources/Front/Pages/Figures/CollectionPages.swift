@@ -52,7 +52,7 @@ extension CollectionsAnswer.State {
         case .due: Labels(en: "Waiting", kk: "Күтеді", ru: "Ждёт")
         case .taken: Labels(en: "Handed over", kk: "Берілді", ru: "Передан")
         case .received: Labels(en: "Received", kk: "Алынды", ru: "Получен")
-        case .unclear: Labels(en: "Needs an act", kk: "Акт қажет", ru: "Нужен акт")
+        case .unclear: Labels(en: "Needs an order", kk: "Акт қажет", ru: "Нужен акт")
         }
     }
 }
@@ -169,11 +169,11 @@ struct CollectionOfPeriod: Page {
     private static let receipt = Labels(en: "Receipt", kk: "Алынғаны туралы белгі", ru: "Отметка о получении")
     fileprivate static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
     private static let make = Labels(
-        en: "Make the file (.xlsx)", kk: "Файлды жасау (.xlsx)", ru: "Составить файл (.xlsx)")
+        en: "Create the file (.xlsx)", kk: "Файлды жасау (.xlsx)", ru: "Составить файл (.xlsx)")
     private static let meaning = Labels(
         en: """
-            The file is for everybody who waits, or for the recipients that you mark. It has the language of this \
-            page. The journal notes that it was handed over.
+            The file is for all waiting recipients, or for those that you select. It is in the language of this page. \
+            The handover is recorded in the audit log.
             """,
         kk: """
             Файл күтіп отырғандардың бәріне не белгіленген алушыларға арналған. Ол осы беттің тілінде жасалады. Оның \
@@ -184,11 +184,11 @@ struct CollectionOfPeriod: Page {
             страницы. Передача записывается в журнал.
             """)
     private static let proof = Labels(
-        en: "Proof of the receipt", kk: "Алынғанын растайтын құжат", ru: "Подтверждение получения")
+        en: "Proof of receipt", kk: "Алынғанын растайтын құжат", ru: "Подтверждение получения")
     private static let naming = Labels(
         en: """
-            No act is known yet that names all recipients. Mark one recipient for each copy of a row, as the act names \
-            them. They get the collection from this period on.
+            No order that names all recipients is recorded yet. For each copy in a row, select the recipient that the \
+            order names. These recipients get the collection from this period on.
             """,
         kk: """
             Барлық алушыны атайтын акт әлі белгісіз. Актіде аталғандай, жолдағы әр данаға бір алушыны белгілеңіз. Олар \
@@ -199,8 +199,8 @@ struct CollectionOfPeriod: Page {
             строки, как они названы в акте. Они получают сборник начиная с этого периода.
             """)
     private static let assignMarked = Labels(
-        en: "The act names the marked recipients", kk: "Акт белгіленген алушыларды атайды",
+        en: "Assign the selected recipients", kk: "Акт белгіленген алушыларды атайды",
         ru: "Акт называет отмеченных получателей")
     private static let confirm = Labels(
-        en: "The marked recipients have it", kk: "Белгіленген алушылар алды", ru: "Отмеченные получили")
+        en: "Confirm receipt", kk: "Белгіленген алушылар алды", ru: "Отмеченные получили")
 }

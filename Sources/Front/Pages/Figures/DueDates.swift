@@ -41,7 +41,7 @@ struct DueDates: Page {
             let period = visit.period(row.period).replacing(" ", with: "\u{A0}")
             let placed = visit.day(row.placed ?? "")
             let words = Labels(
-                en: "placed late, on \(placed)", kk: "кеш орналастырылған: \(placed)",
+                en: "published late, on \(placed)", kk: "кеш орналастырылған: \(placed)",
                 ru: "размещено с опозданием: \(placed)")
             let mark: HTML = "<br><span class=\"hint\">\(visit(words))</span>"
             let form: HTML = "<td>\(link)\(mark, if: row.isPlacedLate)</td>"
@@ -51,13 +51,13 @@ struct DueDates: Page {
     }
 
     private static let title = Labels(en: "Due dates", kk: "Мерзімдер", ru: "Сроки")
-    private static let lateForms = Labels(en: "Late forms", kk: "Мерзімі өткен нысандар", ru: "Просрочено форм")
+    private static let lateForms = Labels(en: "Overdue reports", kk: "Мерзімі өткен нысандар", ru: "Просрочено форм")
     private static let due = Labels(en: "Due", kk: "Мерзімі", ru: "Срок")
     private static let late = Labels(en: "Late", kk: "Мерзімі өткен", ru: "Просрочено")
-    private static let coming = Labels(en: "Coming", kk: "Алдағы", ru: "Предстоит")
-    private static let placed = Labels(en: "Placed", kk: "Орналастырылған", ru: "Размещено")
+    private static let coming = Labels(en: "Upcoming", kk: "Алдағы", ru: "Предстоит")
+    private static let placed = Labels(en: "Published", kk: "Орналастырылған", ru: "Размещено")
     private static let nothing = Labels(
-        en: "No form is due from the last month to the next.",
+        en: "No report is due last month, this month or next month.",
         kk: "Өткен айдан келесі айға дейін тапсырылатын нысан жоқ.",
         ru: "С прошлого по следующий месяц нет форм со сроком сдачи.")
 }

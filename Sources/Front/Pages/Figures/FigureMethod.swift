@@ -206,9 +206,9 @@ struct FigureMethod {
 
 extension FigureMethod {
     private static let plus = Labels(en: "Plus", kk: "Қосылады", ru: "Прибавляется")
-    private static let less = Labels(en: "Less", kk: "Шегеріледі", ru: "Вычитается")
+    private static let less = Labels(en: "Minus", kk: "Шегеріледі", ru: "Вычитается")
     private static let allCards = Labels(
-        en: "all that bodies hand in", kk: "органдар тапсыратын барлық карточка", ru: "все, которые сдают органы")
+        en: "all that agencies submit", kk: "органдар тапсыратын барлық карточка", ru: "все, которые сдают органы")
     private static let counted = Labels(en: "Counted", kk: "Саналады", ru: "Считается")
     private static let eachCard = Labels(en: "each card", kk: "әр карточка", ru: "каждая карточка")
     private static let eachPerson = Labels(
@@ -216,9 +216,9 @@ extension FigureMethod {
     private static let share = Labels(
         en: "the share of those with, %", kk: "мына шарты барлардың үлесі, %", ru: "доля тех, у которых, %")
     private static let shareInTerm = Labels(
-        en: "the share that came on time, %", kk: "мерзімінде түскендердің үлесі, %", ru: "доля поступивших в срок, %")
+        en: "the share received on time, %", kk: "мерзімінде түскендердің үлесі, %", ru: "доля поступивших в срок, %")
     private static let shareHandedIn = Labels(
-        en: "the share of owed cards that were handed in, %", kk: "міндетті карточкалардың тапсырылған үлесі, %",
+        en: "the share of required cards that were submitted, %", kk: "міндетті карточкалардың тапсырылған үлесі, %",
         ru: "доля сданных из обязательных карточек, %")
     private static let accountingDay = Labels(en: "Accounting date", kk: "Есепке алу күні", ru: "Дата учёта")
     private static let within = Labels(en: "in the period", kk: "кезең ішінде", ru: "в периоде")
@@ -231,7 +231,7 @@ extension FigureMethod {
     private static let same = Labels(en: "Same", kk: "Бірдей", ru: "Совпадает")
     private static let samePerson = Labels(en: "About the same person", kk: "Сол адам туралы", ru: "О том же лице")
     private static let refers = Labels(
-        en: "Names this card in", kk: "Осы карточка көрсетілген өріс", ru: "Называет эту карточку в поле")
+        en: "Refers to this card in", kk: "Осы карточка көрсетілген өріс", ru: "Называет эту карточку в поле")
     private static let later = Labels(en: "Later", kk: "Кейінірек", ru: "Позже")
     private static let and = Labels(en: "and", kk: "және", ru: "и")
     private static let or = Labels(en: "or", kk: "немесе", ru: "или")
@@ -241,7 +241,7 @@ extension FigureMethod {
 
     private static func ended(term days: Int) -> Labels {
         Labels(
-            en: "Its term of \(days) working days has ended", kk: "Оның \(days) жұмыс күндік мерзімі өтті",
+            en: "Its deadline of \(days) working days has passed", kk: "Оның \(days) жұмыс күндік мерзімі өтті",
             ru: "Её срок истёк, рабочих дней: \(days)")
     }
 }

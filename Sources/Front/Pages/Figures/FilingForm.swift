@@ -37,7 +37,7 @@ struct FilingForm: Page {
         let figures = await counted(visit)
         let form = visit.catalogue.find(on: visit.today) { $0.form(key) }
         let name = form.map { FormTexts.name(of: $0, visit.language) } ?? key
-        let title = visit(Labels(en: "Place the form", kk: "Нысанды орналастыру", ru: "Разместить форму"))
+        let title = visit(Labels(en: "Publish the report", kk: "Нысанды орналастыру", ru: "Разместить форму"))
         let date = visit.form.isEmpty ? visit.day(visit.today) : visit.field("date")
         let remark = visit.form.isEmpty ? proposedNote(figures, visit) : visit.field("note")
         let rows: [HTML] = [
@@ -109,15 +109,15 @@ struct FilingForm: Page {
     }
 
     private static let official = Labels(
-        en: "Act that makes the figures official", kk: "Сандарды ресми ететін акт",
+        en: "Order that makes the figures official", kk: "Сандарды ресми ететін акт",
         ru: "Акт, который делает цифры официальными")
-    private static let actNumber = Labels(en: "Number of the act", kk: "Акт нөмірі", ru: "Номер акта")
-    private static let actDate = Labels(en: "Date of the act", kk: "Акт күні", ru: "Дата акта")
+    private static let actNumber = Labels(en: "Order number", kk: "Акт нөмірі", ru: "Номер акта")
+    private static let actDate = Labels(en: "Order date", kk: "Акт күні", ru: "Дата акта")
     private static let basis = Labels(en: "Basis", kk: "Негізі", ru: "Основание")
     private static let note = Labels(
-        en: "Reason for a revision, or codes of territories that are missing (everybody can read this)",
+        en: "Reason for a revision, or codes of missing territories (this text is public)",
         kk: "Түзету себебі не дерегі жоқ аумақтардың кодтары (мұны кез келген адам оқи алады)",
         ru: "Причина пересмотра или коды недостающих территорий (это может прочитать каждый)")
     private static let notPlaced = Labels(
-        en: "The form was not placed.", kk: "Нысан орналастырылмады.", ru: "Форма не размещена.")
+        en: "The report was not published.", kk: "Нысан орналастырылмады.", ru: "Форма не размещена.")
 }

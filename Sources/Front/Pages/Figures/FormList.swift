@@ -43,7 +43,7 @@ struct FormList: Page {
     }
 
     private static func lacking(_ forms: [ReportFormAnswer], _ visit: Visit) -> HTML {
-        let title = visit(Labels(en: "Not counted yet", kk: "Әзірге есептелмейді", ru: "Пока не считаются"))
+        let title = visit(Labels(en: "Not calculated yet", kk: "Әзірге есептелмейді", ru: "Пока не считаются"))
         let rows: [HTML] = forms.map { answer in
             let form = visit.catalogue.find(on: visit.today) { $0.form(answer.form) }
             let name = form.map { FormTexts.subject($0.labels, visit.language) } ?? answer.name
@@ -55,8 +55,8 @@ struct FormList: Page {
     }
 
     private static let subject = Labels(en: "Subject", kk: "Тақырыбы", ru: "О чём")
-    private static let newest = Labels(en: "Newest period", kk: "Соңғы кезең", ru: "Последний период")
-    private static let every = Labels(en: "Every", kk: "Жиілігі", ru: "Частота")
+    private static let newest = Labels(en: "Latest period", kk: "Соңғы кезең", ru: "Последний период")
+    private static let every = Labels(en: "Frequency", kk: "Жиілігі", ru: "Частота")
     private static let due = Labels(
         en: "Due on day", kk: "Мерзімі, айдың күні", ru: "Срок, число месяца")
     private static let monthly = Labels(en: "month", kk: "ай сайын", ru: "ежемесячно")

@@ -45,7 +45,7 @@ struct FormOfPeriod: Page {
         let title = FormTexts.subject(form.labels, visit.language)
         let reason = form.lacks.map { visit($0).capitalizedFirst } ?? ""
         let words = Labels(
-            en: "This form cannot be counted yet, so it has no figures.",
+            en: "This report cannot be calculated yet.",
             kk: "Бұл нысан әзірге есептелмейді, сондықтан оның сандары жоқ.",
             ru: "Эта форма пока не считается, поэтому цифр нет.")
         let all: HTML = "<a href=\"\(visit.link("forms"))\">\(visit(FormList.title))</a>"
@@ -56,9 +56,10 @@ struct FormOfPeriod: Page {
     }
 
     private static let noPeriod = Labels(
-        en: "The address names no period.", kk: "Мекенжайда кезең көрсетілмеген.", ru: "В адресе не указан период.")
+        en: "The URL does not specify a period.", kk: "Мекенжайда кезең көрсетілмеген.",
+        ru: "В адресе не указан период.")
     private static let choosePeriod = Labels(
-        en: "Choose a period on the page of the form.", kk: "Кезеңді нысан бетінен таңдаңыз.",
+        en: "Choose a period on the report's page.", kk: "Кезеңді нысан бетінен таңдаңыз.",
         ru: "Выберите период на странице формы.")
 }
 

@@ -105,7 +105,7 @@ package struct FormSheet {
         let errors = Set(figures.report.checks.filter { $0.severity == "E" }.map(\.message)).sorted()
         let (position, moment) = (figures.report.position, visit.moment(figures.report.moment))
         let again = Labels(
-            en: "Counted again with the data of \(moment), log position \(position).",
+            en: "Recalculated with the data of \(moment), log position \(position).",
             kk: "\(moment) кезіндегі деректер бойынша қайта есептелді, журналдағы орны: \(position).",
             ru: "Пересчитано по данным на \(moment), позиция журнала \(position).")
         let plain =
@@ -128,12 +128,12 @@ package struct FormSheet {
     }
 
     static let name = Labels(en: "Form to sign (A4)", kk: "Қол қоюға арналған нысан (A4)", ru: "Форма на подпись (A4)")
-    static let workbookName = Labels(en: "Workbook for Excel", kk: "Excel кітабы", ru: "Книга Excel")
+    static let workbookName = Labels(en: "Excel workbook", kk: "Excel кітабы", ru: "Книга Excel")
     static let row = Labels(en: "Row", kk: "Жол", ru: "Строка")
     private static let notApproved = Labels(
         en: "Layout not approved", kk: "Нысанның макеті бекітілмеген", ru: "Макет формы не утверждён")
     private static let noYearBefore = Labels(
-        en: "This form cannot be counted for the year before.", kk: "Бұл нысан алдыңғы жыл үшін есептелмейді.",
+        en: "This report cannot be calculated for the previous year.", kk: "Бұл нысан алдыңғы жыл үшін есептелмейді.",
         ru: "За предыдущий год эта форма не считается.")
 }
 

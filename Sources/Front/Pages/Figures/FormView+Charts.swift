@@ -45,11 +45,12 @@ extension FormView {
 
     private static let yearsShown = Labels(en: "Years in the chart", kk: "Графиктегі жыл саны", ru: "Лет на графике")
     private static let emptyYears = Labels(
-        en: "Earlier years have no records for this figure.", kk: "Бұрынғы жылдарда бұл көрсеткіш бойынша жазба жоқ.",
+        en: "Earlier years have no records for this indicator.",
+        kk: "Бұрынғы жылдарда бұл көрсеткіш бойынша жазба жоқ.",
         ru: "За более ранние годы записей по этому показателю нет.")
-    private static let inNumbers = Labels(en: "The numbers", kk: "Сандары", ru: "В цифрах")
+    private static let inNumbers = Labels(en: "Data table", kk: "Сандары", ru: "В цифрах")
     private static let noTrend = Labels(
-        en: "The earlier periods could not be counted. Choose fewer years, or open the page again.",
+        en: "The earlier periods could not be calculated. Choose fewer years, or reload the page.",
         kk: "Бұрынғы кезеңдер есептелмеді. Жыл санын азайтыңыз не бетті қайта ашыңыз.",
         ru: "Прежние периоды посчитать не удалось. Выберите меньше лет или откройте страницу снова.")
     private static let byPeriod = Labels(en: "By period", kk: "Кезеңдер бойынша", ru: "По периодам")
@@ -194,7 +195,7 @@ extension FormView {
     }
 
     private static let changed = Labels(
-        en: "Change against a year before, %", kk: "Алдыңғы жылмен салыстырғандағы өзгеріс, %",
+        en: "Year-on-year change, %", kk: "Алдыңғы жылмен салыстырғандағы өзгеріс, %",
         ru: "Изменение к предыдущему году, %")
     private static let growing = Labels(en: "may still grow", kk: "өсуі мүмкін", ru: "может вырасти")
     private static let notBoundaries = Labels(

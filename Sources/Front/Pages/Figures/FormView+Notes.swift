@@ -55,13 +55,13 @@ extension FormView {
         let note = lateness + words
         guard newest.revision > 1 else {
             let placed = Labels(
-                en: "Placed on \(day) by act No. \(newest.act). No revisions since.",
+                en: "Published on \(day) by order No. \(newest.act). No revisions since.",
                 kk: "\(day) күні № \(newest.act) актімен орналастырылған. Содан бері түзету жоқ.",
                 ru: "Размещено \(day) актом № \(newest.act). С тех пор не пересматривалось.")
             return visit(placed) + note
         }
         let revised = Labels(
-            en: "Revision \(newest.revision) of \(day), act No. \(newest.act).",
+            en: "Revision \(newest.revision) of \(day), order No. \(newest.act).",
             kk: "\(day) күнгі \(newest.revision)-редакция, № \(newest.act) акт.",
             ru: "Редакция \(newest.revision) от \(day), акт № \(newest.act).")
         return visit(revised) + note
@@ -76,7 +76,7 @@ extension FormView {
         guard let due = dueDay, let first = figures.report.placed.first, first.date > due.text else { return "" }
         let day = visit.day(due)
         let words = Labels(
-            en: "The form was first placed after its due day, \(day).",
+            en: "The report was first published after its due date, \(day).",
             kk: "Нысан алғаш рет мерзімінен (\(day)) кеш орналастырылған.",
             ru: "Впервые форма размещена позже срока (\(day)).")
         return " " + visit(words)
@@ -87,7 +87,7 @@ extension FormView {
         guard visit.today > figures.period.lastDay else { return "" }
         guard let day = dueDay.map(visit.day) else { return visit(Self.isNotPlaced) }
         let words = Labels(
-            en: "Not placed yet. Due on \(day).", kk: "Әлі орналастырылмаған. Мерзімі: \(day).",
+            en: "Not published. Due on \(day).", kk: "Әлі орналастырылмаған. Мерзімі: \(day).",
             ru: "Ещё не размещено. Срок: \(day).")
         return visit(words)
     }
@@ -97,7 +97,7 @@ extension FormView {
         kk: "Кезең әлі аяқталған жоқ. Бұл — осы уақытқа дейінгі сандар.",
         ru: "Период ещё не закончился. Это цифры на данный момент.")
     private static let isNotPlaced = Labels(
-        en: "Not placed yet.", kk: "Әлі орналастырылмаған.", ru: "Ещё не размещено.")
+        en: "Not published.", kk: "Әлі орналастырылмаған.", ru: "Ещё не размещено.")
 
     private var publicRule: HTML {
         "\(Self.note("", "\(visit(PublicRule.words))"), if: figures.rules.values.contains { $0 != .exact })"
@@ -111,7 +111,7 @@ extension FormView {
     var undecided: String {
         guard let open = figures.report.openQuestions else { return "" }
         let words = Labels(
-            en: "Persons: at most \(open) fewer. Officials have not decided yet who is who (\(open) questions).",
+            en: "Counts of persons may fall by up to \(open). Possible duplicates awaiting review: \(open).",
             kk: "Адамдар: ең көбі \(open) кем болуы мүмкін. Кімнің кім екені әлі шешілмеген (\(open) сұрақ).",
             ru: "Лиц может быть меньше, не более чем на \(open): ещё не решено, кто есть кто (вопросов: \(open)).")
         return visit(words)
@@ -186,7 +186,7 @@ extension FormView {
         kk: "Сандар әлі өсуі мүмкін. Мына аумақтардың деректері жоқ немесе толық емес:",
         ru: "Цифры ещё могут вырасти. По этим территориям данных нет или они неполные:")
     private static let bodiesOwe = Labels(
-        en: "These bodies have not submitted all their cards or zero reports:",
+        en: "These agencies have not submitted all their cards or zero reports:",
         kk: "Мына органдар барлық карточкалары мен нөлдік есептерін тапсырмаған:",
         ru: "Эти органы сдали не все карточки и нулевые отчёты:")
     private static let notSubmitted = Labels(

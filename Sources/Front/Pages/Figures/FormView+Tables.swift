@@ -28,7 +28,7 @@ extension FormView {
             let cells: HTML = "<td>\(unit)</td><td>\(now)</td>\(compared, if: isCompared)"
             return "<tr><th scope=\"row\" class=\"long\">\(linked)</th>\(cells)</tr>"
         }
-        let caption = visit(Labels(en: "All figures", kk: "Барлық көрсеткіштер", ru: "Все показатели"))
+        let caption = visit(Labels(en: "All indicators", kk: "Барлық көрсеткіштер", ru: "Все показатели"))
         let table = FigureTable(caption: caption, heads: FigureTable.heads(names), rows: rows)
         return "<div class=\"panel after\">\(table.html)</div>"
     }
@@ -185,7 +185,7 @@ extension FormView {
     }
 
     var method: HTML {
-        let title = visit(Labels(en: "How it is counted", kk: "Қалай есептелген", ru: "Как посчитано"))
+        let title = visit(Labels(en: "How it is calculated", kk: "Қалай есептелген", ru: "Как посчитано"))
         let moment = visit.moment(figures.report.moment)
         let position = visit.number(Int(clamping: figures.report.position))
         let read = Labels(

@@ -87,7 +87,7 @@ struct FormView {
     private var placeLink: HTML {
         guard visit.may(.placeReport), !isPublic, visit.today > figures.period.lastDay else { return .empty }
         let path = "forms/\(PercentCoding.encode(figures.form.key))/\(figures.period.text)/place"
-        let words = Labels(en: "Place this form", kk: "Осы нысанды орналастыру", ru: "Разместить эту форму")
+        let words = Labels(en: "Publish this report", kk: "Осы нысанды орналастыру", ru: "Разместить эту форму")
         return "<p class=\"act\"><a href=\"\(visit.link(path))\">\(visit(words))</a></p>"
     }
 
@@ -122,7 +122,7 @@ struct FormView {
     }
 
     static let against = Labels(
-        en: "against a year before", kk: "алдыңғы жылдың осы кезеңімен салыстырғанда",
+        en: "year on year", kk: "алдыңғы жылдың осы кезеңімен салыстырғанда",
         ru: "к тому же периоду предыдущего года")
 }
 

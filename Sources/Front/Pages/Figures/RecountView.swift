@@ -34,7 +34,7 @@ struct RecountView {
         let links: [HTML] = report.placed.compactMap { placing in
             guard let position = placing.position else { return nil }
             let words = Labels(
-                en: "Compare with act No. \(placing.act)", kk: "№ \(placing.act) актімен салыстыру",
+                en: "Compare with order No. \(placing.act)", kk: "№ \(placing.act) актімен салыстыру",
                 ru: "Сравнить с актом № \(placing.act)")
             let address = address(of: report, ["at": String(position)], visit)
             return "<p class=\"act\"><a href=\"\(address)\">\(visit(words))</a></p>"
@@ -80,11 +80,14 @@ struct RecountView {
         if let act = report.placed.first(where: { $0.revision == recount.revision })?.act {
             let differs = report.checks.contains { $0.code == "V906" }
             let same = Labels(
-                en: "Counted again, the figures equal those of act No. \(act).",
+                en: "The recalculated figures equal those of order No. \(act).",
                 kk: "Қайта есептелген сандар № \(act) актідегі сандарға тең.",
                 ru: "Пересчитанные цифры совпадают с актом № \(act).")
             let other = Labels(
-                en: "Counted again, the figures differ from those of act No. \(act). The act's figures are official.",
+                en: """
+                    The recalculated figures differ from those of order No. \(act). The figures in the order are \
+                    official.
+                    """,
                 kk: "Қайта есептелген сандар № \(act) актідегі сандардан өзгеше. Ресми сандар – актідегі сандар.",
                 ru: "Пересчитанные цифры отличаются от акта № \(act). Официальными остаются цифры акта.")
             notes.append("<p\(" class=\"bad\"", if: differs)>\(visit(differs ? other : same))</p>")
@@ -169,7 +172,7 @@ struct RecountView {
         case .cancelled: Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулирована")
         case .person:
             Labels(
-                en: "its person was joined or split", kk: "адам біріктірілді не бөлінді",
+                en: "its person was merged or split", kk: "адам біріктірілді не бөлінді",
                 ru: "лицо объединено или разделено")
         case .related:
             Labels(
@@ -182,7 +185,7 @@ struct RecountView {
     private static let today = Labels(en: "Today", kk: "Бүгін", ru: "Сегодня")
     private static let difference = Labels(en: "Difference", kk: "Айырма", ru: "Разница")
     private static let cause = Labels(en: "What happened", kk: "Не болды", ru: "Что произошло")
-    private static let todaysForm = Labels(en: "The form today", kk: "Бүгінгі нысан", ru: "Форма на сегодня")
+    private static let todaysForm = Labels(en: "Current report", kk: "Бүгінгі нысан", ru: "Форма на сегодня")
     private static let behind = Labels(
         en: "Cards that count differently today", kk: "Бүгін басқаша есептелетін карточкалар",
         ru: "Карточки, которые сегодня считаются иначе")
@@ -192,8 +195,8 @@ struct RecountView {
         ru: "С тех пор ни одна карточка не изменила эти цифры.")
     private static let notAll = Labels(
         en: """
-            The list has only the first cards, and none about persons whose data are blocked or destroyed. Choose a \
-            figure for its own list.
+            The list has only the first cards, and none about persons whose data are blocked or destroyed. Choose an \
+            indicator to list its cards.
             """,
         kk: """
             Тізімде алғашқы карточкалар ғана бар; деректері бұғатталған не жойылған адамдар туралы карточкалар жоқ. \

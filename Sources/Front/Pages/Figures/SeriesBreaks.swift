@@ -31,14 +31,17 @@ struct SeriesBreaks {
 
     private static func otherRules(from day: String) -> Labels {
         Labels(
-            en: "From \(day) on, this figure is counted by other rules. Do not compare it with earlier periods.",
+            en: """
+                From \(day) on, this indicator is calculated by different rules. Do not compare it with earlier \
+                periods.
+                """,
             kk: "\(day) бастап бұл көрсеткіш басқа ережелермен есептеледі. Оны бұрынғы кезеңдермен салыстырмаңыз.",
             ru: "С \(day) этот показатель считается по другим правилам. Не сравнивайте его с прежними периодами.")
     }
 
     private static func otherBorders(from day: String) -> Labels {
         Labels(
-            en: "This territory has its present borders since \(day). Do not compare it with earlier periods.",
+            en: "This territory has had its current borders since \(day). Do not compare it with earlier periods.",
             kk: "Бұл аумақ қазіргі шекарасында \(day) бастап бар. Оны бұрынғы кезеңдермен салыстырмаңыз.",
             ru: "Территория существует в нынешних границах с \(day). Не сравнивайте её с прежними периодами.")
     }

@@ -73,7 +73,7 @@ struct AccountListPage: LookPage {
     /// Name in the address of the list of all accounts. It has only entries that new rules have changed.
     static let allChanged = "changed"
     static let changedEntries = Labels(
-        en: "Account entries changed by new rules", kk: "Жаңа қағидалар өзгерткен есепке алу жазбалары",
+        en: "Register entries changed by new rules", kk: "Жаңа қағидалар өзгерткен есепке алу жазбалары",
         ru: "Записи учётов, изменённые новыми правилами")
     /// Choice that is no state: entries whose state the last change of the rules has changed.
     private static let changedByRules = "~changed"
@@ -134,7 +134,7 @@ struct AccountEntryPage: LookPage {
             """
     }
 
-    private static let entry = Labels(en: "Account entry", kk: "Есепке алу жазбасы", ru: "Запись учёта")
+    private static let entry = Labels(en: "Register entry", kk: "Есепке алу жазбасы", ru: "Запись учёта")
     private static let ended = Labels(en: "Ended", kk: "Жазба жабылды", ru: "Запись закрыта")
     private static let history = Labels(en: "History", kk: "Тарихы", ru: "История")
 }
@@ -168,7 +168,7 @@ enum AccountView {
     }
 
     private static let disagrees = Labels(
-        en: "A card disagrees with this state: compare the documents.",
+        en: "A card contradicts this state: compare the documents.",
         kk: "Бір карточка бұл жай-күймен сәйкес келмейді: құжаттарды салыстырыңыз.",
         ru: "Одна из карточек противоречит этому состоянию: сверьте документы.")
     private static let basis = Labels(en: "record", kk: "жазба", ru: "запись")

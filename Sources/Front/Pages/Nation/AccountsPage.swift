@@ -47,11 +47,11 @@ struct AccountsPage: Page {
             """
     }
 
-    private static let name = Labels(en: "Special accounts", kk: "Арнайы есепке алу", ru: "Специальные учёты")
+    private static let name = Labels(en: "Registers", kk: "Арнайы есепке алу", ru: "Специальные учёты")
     private static let intro = Labels(
-        en: "Open entries of the whole country. Only the centre holds them.",
+        en: "Open entries in the national registers. Only the centre holds them.",
         kk: "Бүкіл ел бойынша қолданыстағы жазбалар. Олар тек орталықта сақталады.",
         ru: "Открытые записи по всей стране. Они хранятся только в центре.")
-    private static let account = Labels(en: "Account", kk: "Есепке алу түрі", ru: "Учёт")
+    private static let account = Labels(en: "Register", kk: "Есепке алу түрі", ru: "Учёт")
     private static let open = Labels(en: "Open entries", kk: "Қолданыстағы жазбалар", ru: "Открытые записи")
 }

@@ -101,7 +101,7 @@ enum ApprovalWords {
     }
 
     private static let yourConsent = Labels(
-        en: "Waits for your consent", kk: "Сіздің келісіміңізді күтуде", ru: "Ждёт вашего согласия")
+        en: "Awaiting your approval", kk: "Сіздің келісіміңізді күтуде", ru: "Ждёт вашего согласия")
 }
 
 extension LookWords {

@@ -105,13 +105,14 @@ struct ApprovalsPage: Page {
         let approve: HTML = """
             <button class="button first" name="verb" value="approve">\(visit(Self.approve))</button>
             """
+        let decline = approval.isOwn(visit) ? Self.withdraw : Self.reject
         let own: HTML = "<p class=\"remark\" role=\"status\">\(visit(DecisionForm.waits))</p>"
         let lasting: HTML = "<p class=\"remark\">\(visit(Self.forEver))</p>"
         let content: HTML = """
             \(own, if: approval.isOwn(visit))\(lasting, if: approval.request["act"] != nil)\
             \(password, if: mayAgree && approval.known?.changesOfficers == true)\
             <p class="take">\(approve, if: mayAgree) \
-            <button class="button" name="verb" value="withdraw">\(visit(Self.withdraw))</button></p>
+            <button class="button" name="verb" value="withdraw">\(visit(decline))</button></p>
             """
         return "<div class=\"panel\">\(visit.form(to: LookText.path(visit), content))</div>"
     }
@@ -120,27 +121,28 @@ struct ApprovalsPage: Page {
 
     static let name = Labels(en: "Second officer", kk: "Екінші қызметкер", ru: "Второй сотрудник")
     static let show = Labels(en: "Show the request", kk: "Өтінімді көрсету", ru: "Показать запрос")
-    static let carriedOut = Labels(en: "Carried out", kk: "Орындалды", ru: "Выполнено")
+    static let carriedOut = Labels(en: "Completed", kk: "Орындалды", ru: "Выполнено")
     static let askedBy = Labels(en: "Requested by", kk: "Өтінімді берген:", ru: "Автор запроса:")
-    private static let notCarriedOut = Labels(en: "Not carried out", kk: "Орындалған жоқ", ru: "Не выполнено")
-    private static let toDesk = Labels(en: "To the desk", kk: "Жұмыс үстеліне", ru: "На рабочий стол")
+    private static let notCarriedOut = Labels(en: "Not completed", kk: "Орындалған жоқ", ru: "Не выполнено")
+    private static let toDesk = Labels(en: "Back to the desk", kk: "Жұмыс үстеліне", ru: "На рабочий стол")
     private static let onlyToAgree = Labels(
-        en: "Needed to agree, not to withdraw", kk: "Келісу үшін керек, қайтарып алу үшін керек емес",
+        en: "Required only to approve", kk: "Келісу үшін керек, қайтарып алу үшін керек емес",
         ru: "Нужен для согласия, но не для отзыва")
     private static let notShown = Labels(
         en: "Only officers of the same role see the content.", kk: "Мазмұнын тек сол рөлдегі қызметкерлер көреді.",
         ru: "Содержание видят только сотрудники той же роли.")
     private static let blind = Labels(
-        en: "This page cannot show what the request does, so it offers no consent.",
+        en: "This page cannot show what the request does, so you cannot approve it here.",
         kk: "Бұл бет өтінімнің мазмұнын көрсете алмайды, сондықтан келісуді ұсынбайды.",
         ru: "Страница не может показать, что сделает запрос, поэтому согласиться здесь нельзя.")
     private static let forEver = Labels(
-        en: "Every node shows number and basis of the act for ever. Withdraw the request if they name a person.",
+        en: "All nodes show the order's number and basis permanently. Do not proceed if they name a person.",
         kk: "Актінің нөмірі мен негізі ешбір тораптан өшірілмейді. Оларда адам аталса, өтінімді қайтарып алыңыз.",
         ru: "Номер и основание акта навсегда видны на всех узлах. Если в них назван человек, отзовите запрос.")
     private static let until = Labels(en: "expires after", kk: "жарамды мерзімі:", ru: "действует до")
-    private static let approve = Labels(en: "Agree", kk: "Келісу", ru: "Согласиться")
+    private static let approve = Labels(en: "Approve", kk: "Келісу", ru: "Согласиться")
     private static let withdraw = Labels(en: "Withdraw", kk: "Қайтарып алу", ru: "Отозвать")
+    private static let reject = Labels(en: "Reject", kk: "Қайтарып алу", ru: "Отозвать")
 }
 
 extension ApprovalAnswer {

@@ -10,7 +10,7 @@ enum CardDecision {
     static let restore = DecisionForm.Choice(
         "restore",
         Labels(
-            en: "They are about the person whom they name (takes a decision back)",
+            en: "They are about the person whom they name (reverses a decision)",
             kk: "Олар аталған адамның өзі туралы (шешім қайтарып алынады)",
             ru: "Они о том, кого называют (решение отменяется)"))
     private static let mark = "cards"
@@ -47,10 +47,10 @@ enum CardDecision {
         en: "confirmed numbers, such as 2026/00000123", kk: "расталған нөмірлер, мысалы 2026/00000123",
         ru: "подтверждённые номера, например 2026/00000123")
     private static let about = Labels(
-        en: "Subject whom they are about", kk: "Олар шын мәнінде кім туралы: субъект",
+        en: "Subject that the cards are about", kk: "Олар шын мәнінде кім туралы: субъект",
         ru: "О ком они на самом деле: субъект")
     private static let unknown = Labels(
-        en: "empty if nobody knows", kk: "белгісіз болса, бос қалдырыңыз", ru: "пусто, если неизвестно")
+        en: "leave empty if unknown", kk: "белгісіз болса, бос қалдырыңыз", ru: "пусто, если неизвестно")
     private static let parted = Labels(
         en: "Decided: the cards are no longer about this person. Correct them, because they still state the data.",
         kk: "Шешім қабылданды: карточкалар енді бұл адам туралы емес. Деректері әлі сонда, сондықтан оларды түзетіңіз.",

@@ -8,7 +8,7 @@ struct CertificatePage: LookPage {
     let menu: MenuEntry? = MenuEntry(
         Labels(en: "Certificate of convictions", kk: "Соттылық туралы анықтама", ru: "Справка о судимости"),
         place: 104)
-    let button = Labels(en: "Write the certificate", kk: "Анықтама жасау", ru: "Составить справку")
+    let button = Labels(en: "Create the certificate", kk: "Анықтама жасау", ru: "Составить справку")
 
     func title(_ visit: Visit) -> String {
         visit(
@@ -61,14 +61,14 @@ struct CertificatePage: LookPage {
     }
 
     private static let meaning = Labels(
-        en: "Write name and birth date as in the identity document. Sign the certificate before you hand it over.",
+        en: "Enter the name and birth date as in the identity document. Sign the certificate before you hand it over.",
         kk: "Адамның деректерін жеке басын куәландыратын құжаттағыдай жазыңыз. Анықтаманы берер алдында қол қойыңыз.",
         ru: "Укажите данные лица, как в документе, удостоверяющем личность. Перед выдачей подпишите справку.")
     private static let onlyName = Labels(
-        en: "If the document has only one name, write “-” in the other field",
+        en: "If the document has only one name, enter “-” in the other field",
         kk: "Құжатта бір ғана ат болса, екінші өріске «-» жазыңыз",
         ru: "Если в документе только одно имя, в другом поле поставьте «-»")
     private static let noName = Labels(
-        en: "Write it as in the identity document.", kk: "Жеке басын куәландыратын құжаттағыдай жазыңыз.",
+        en: "Enter it as in the identity document.", kk: "Жеке басын куәландыратын құжаттағыдай жазыңыз.",
         ru: "Укажите, как в документе, удостоверяющем личность.")
 }

@@ -99,24 +99,24 @@ struct ComparePage: LookPage {
 
     static let compare = Labels(en: "Compare", kk: "Салыстыру", ru: "Сравнить")
     static let compared = Labels(
-        en: "An official has compared the papers.", kk: "Қызметкер құжаттарды салыстырды.",
+        en: "An official has compared the documents.", kk: "Қызметкер құжаттарды салыстырды.",
         ru: "Сотрудник сверил документы.")
     private static let subjectNumbers = Labels(
-        en: "Numbers of subjects", kk: "Субъектілердің нөмірлері", ru: "Номера субъектов")
+        en: "Subject numbers", kk: "Субъектілердің нөмірлері", ru: "Номера субъектов")
     private static let example = Labels(en: "For example 17, 204", kk: "Мысалы, 17, 204", ru: "Например, 17, 204")
     private static let orRecords = Labels(en: "Or two records", kk: "Немесе екі жазба", ru: "Или две записи")
     private static let noPair = Labels(
-        en: "Give the numbers of two or more subjects, or of two records.",
+        en: "Enter the numbers of two or more subjects, or of two records.",
         kk: "Кемінде екі субъектінің немесе екі жазбаның нөмірін көрсетіңіз.",
         ru: "Укажите номера двух или более субъектов либо двух записей.")
     private static let reviewed = DecisionForm.Choice(
         "reviewed",
         Labels(
-            en: "Compared: may be one person", kk: "Салыстырылды: бір адам болуы мүмкін",
+            en: "Reviewed: possible match", kk: "Салыстырылды: бір адам болуы мүмкін",
             ru: "Сверено: возможно, одно лицо"))
     private static let rejected = DecisionForm.Choice("rejected", SubjectDecision.two.label)
     private static let removed = Labels(
-        en: "Decided: two different persons. The pair leaves the list.",
+        en: "Decided: two different persons. The pair is removed from the list.",
         kk: "Шешім қабылданды: екі бөлек адам. Жұп тізімнен алынады.",
         ru: "Решено: два разных лица. Пара убрана из списка.")
 }

@@ -8,7 +8,7 @@ struct ConflictsPage: LookPage {
     let look = Contract.Operation.listConflicts
     let operations: [Contract.Operation] = [.listConflicts, .listCandidates]
     let menu: MenuEntry? = MenuEntry(
-        Labels(en: "One person or two", kk: "Бір адам ба, екеу ме", ru: "Одно лицо или два"), place: 120)
+        Labels(en: "Possible duplicates", kk: "Бір адам ба, екеу ме", ru: "Одно лицо или два"), place: 120)
 
     func title(_ visit: Visit) -> String { visit(Self.question) }
 
@@ -94,18 +94,18 @@ struct ConflictsPage: LookPage {
             """
     }
 
-    static let question = Labels(en: "One person or two?", kk: "Бір адам ба, әлде екеу ме?", ru: "Одно лицо или два?")
+    static let question = Labels(en: "Possible duplicates", kk: "Бір адам ба, әлде екеу ме?", ru: "Одно лицо или два?")
     private static let meaning = Labels(
-        en: "The program joins no doubtful pair by itself. Compare the papers and decide.",
+        en: "Uncertain matches are never merged automatically. Compare the documents and decide.",
         kk: "Бағдарлама күмәнді жұптарды өзі біріктірмейді. Құжаттарды салыстырып, шешім қабылдаңыз.",
         ru: "Программа сама не объединяет сомнительные пары. Сверьте документы и примите решение.")
     private static let none = Labels(
-        en: "No pair waits for a decision", kk: "Шешім күтетін жұп жоқ", ru: "Нет пар, ожидающих решения")
+        en: "No possible duplicates to review", kk: "Шешім күтетін жұп жоқ", ru: "Нет пар, ожидающих решения")
     private static let which = Labels(en: "Which persons", kk: "Қандай адамдар", ru: "Какие лица")
     private static let all = Labels(
-        en: "All who wait for a decision", kk: "Шешім күтіп тұрғандардың бәрі", ru: "Все, кто ждёт решения")
+        en: "All awaiting a decision", kk: "Шешім күтіп тұрғандардың бәрі", ru: "Все, кто ждёт решения")
     private static let divided = Labels(
-        en: "They were one person before the upgrade", kk: "Жаңартуға дейін бір адам болып есептелген",
+        en: "Persons split by the upgrade", kk: "Жаңартуға дейін бір адам болып есептелген",
         ru: "До обновления считались одним лицом")
     private static let number = Labels(
         en: "Only records like this one", kk: "Тек осы жазбаға ұқсастары", ru: "Только записи, похожие на эту")
@@ -113,7 +113,7 @@ struct ConflictsPage: LookPage {
     private static let why = Labels(en: "Why", kk: "Себебі", ru: "Причина")
     private static let since = Labels(en: "Since", kk: "Қай күннен бері", ru: "С какого дня")
     private static let likeness = Labels(
-        en: "Similar records of missing or unnamed persons",
+        en: "Similar records of missing or unidentified persons",
         kk: "Хабарсыз кеткен не аты белгісіз адамдардың ұқсас жазбалары",
         ru: "Похожие записи о пропавших или безымянных лицах")
 }

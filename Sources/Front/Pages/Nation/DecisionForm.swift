@@ -74,7 +74,7 @@ enum DecisionForm {
     }
 
     static let waits = Labels(
-        en: "The decision waits for a second officer of your role. Nothing was changed yet.",
+        en: "The decision needs approval by a second officer of your role. Nothing has changed yet.",
         kk: "Шешім рөлі сіздікімен бірдей екінші қызметкердің келісімін күтеді. Әзірге ештеңе өзгерген жоқ.",
         ru: "Решение ожидает согласия второго сотрудника с вашей ролью. Пока ничего не изменено.")
     private static let decide = Labels(en: "Decide", kk: "Шешім қабылдау", ru: "Принять решение")

@@ -7,7 +7,7 @@ struct DisclosurePage: LookPage {
     let look = Contract.Operation.disclosePerson
     let menu: MenuEntry? = MenuEntry(
         Labels(en: "Answer sheet", kk: "Адамға анықтама", ru: "Справка лицу"), place: 105)
-    let button = Labels(en: "Write the sheet", kk: "Анықтама жасау", ru: "Составить справку")
+    let button = Labels(en: "Create the sheet", kk: "Анықтама жасау", ru: "Составить справку")
 
     func title(_ visit: Visit) -> String {
         visit(
@@ -76,7 +76,7 @@ struct DisclosurePage: LookPage {
         kk: "Анықтамада бұл субъектілердің деректері жоқ. Алдымен «Адамдар» бетінде шешім қабылдауға болады.",
         ru: "В справке нет данных этих субъектов. Сначала можно принять решение на странице «Лица».")
     static let notStored = Labels(
-        en: "The sheet is stored nowhere: print it now. The journal has only its digest.",
+        en: "The sheet is not stored: print it now. The audit log keeps only its digest.",
         kk: "Анықтама еш жерде сақталмайды: оны қазір басып шығарыңыз. Журналда тек оның бақылау сомасы бар.",
         ru: "Справка нигде не хранится: распечатайте её сейчас. В журнале есть только её хеш.")
 }

@@ -51,10 +51,10 @@ struct EvidencePage: LookPage {
     }
 
     static let name = Labels(
-        en: "Evidence for an authority", kk: "Тексеруші органға арналған мәліметтер",
+        en: "Compliance evidence", kk: "Тексеруші органға арналған мәліметтер",
         ru: "Сведения для проверяющего органа")
     private static let meaning = Labels(
-        en: "Settings, officers, policies and journal on one page to print (Law 94-V, Art. 25).",
+        en: "Settings, officers, policies and audit log on one printable page (Law 94-V, Art. 25).",
         kk: "Баптаулар, қызметкерлер, саясаттар мен журнал басып шығаруға арналған бір бетте (№ 94-V Заң, 25-бап).",
         ru: "Настройки, сотрудники, политики и журнал на одной странице для печати (Закон № 94-V, ст. 25).")
     private static let policies = Labels(en: "Policies", kk: "Саясаттар", ru: "Политики")

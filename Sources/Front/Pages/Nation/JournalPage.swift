@@ -145,9 +145,9 @@ struct JournalPage: LookPage {
             """
     }
 
-    static let name = Labels(en: "Who looked", kk: "Кім қарады", ru: "Кто смотрел")
+    static let name = Labels(en: "Audit log", kk: "Кім қарады", ru: "Кто смотрел")
     private static let meaning = Labels(
-        en: "The journal says who did what, to whom, and on what basis. Nobody can change it.",
+        en: "The audit log records who did what, to whose data, and on what basis. It cannot be changed.",
         kk:
             "Журналда кімнің не істегені, кімге қатысты және қандай негізде екені жазылған. Оны ешкім өзгерте алмайды.",
         ru: "В журнале записано, кто, что, в отношении кого и на каком основании делал. Изменить его нельзя.")
@@ -169,7 +169,7 @@ struct JournalPage: LookPage {
     private static let looksByPurpose = Labels(
         en: "Views by purpose", kk: "Қараулар мақсаты бойынша", ru: "Просмотры по целям")
     private static let otherPurpose = Labels(en: "another purpose", kk: "басқа мақсат", ru: "другая цель")
-    private static let none = Labels(en: "No such lines", kk: "Мұндай жолдар жоқ", ru: "Таких строк нет")
+    private static let none = Labels(en: "No matching entries", kk: "Мұндай жолдар жоқ", ru: "Таких строк нет")
     private static let unusual = Labels(
         en: "unusually many views on this day", kk: "бұл күні қарау саны әдеттегіден көп",
         ru: "в этот день необычно много просмотров")

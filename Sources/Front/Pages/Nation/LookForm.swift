@@ -152,7 +152,7 @@ extension LookForm {
     static let basis = Labels(en: "Legal basis", kk: "Құқықтық негізі", ru: "Правовое основание")
     static let purpose = Labels(en: "Purpose", kk: "Мақсаты", ru: "Цель")
     static let noBasis = Labels(
-        en: "Give the number of the case, request or letter.",
+        en: "Enter the number of the case, request or letter.",
         kk: "Істің, сұрау салудың немесе хаттың нөмірін көрсетіңіз.",
         ru: "Укажите номер дела, запроса или письма.")
 
@@ -165,7 +165,10 @@ extension LookForm {
     static let purposes = LookGround.all.map(\.labels)
     private static let why = Labels(en: "Why", kk: "Не үшін", ru: "Основание и цель")
     private static let journaled = Labels(
-        en: "The query is written to the journal with your name before you see an answer. The person can learn of it.",
+        en: """
+            The query is written to the audit log with your name before you see the result. The person can be \
+            informed.
+            """,
         kk:
             "Жауап көрсетілмей тұрып, сұрау журналға сіздің атыңызбен жазылады. Адам бұл туралы біле алады.",
         ru: "Запрос записывается в журнал с вашим именем до показа ответа. Лицо может узнать о нём.")

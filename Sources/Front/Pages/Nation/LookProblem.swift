@@ -33,12 +33,12 @@ struct LookProblem: Hashable, Sendable {
 
     private static let known: [String: Labels] = [
         "no-line": Labels(
-            en: "There is no connection to the centre, and only the centre can answer. Try again when it is back.",
+            en: "This node is offline, and only the centre can run this query. Try again when the connection is back.",
             kk: "Орталықпен байланыс жоқ, ал бұған тек орталық жауап бере алады. Байланыс қалпына келгенде қайталаңыз.",
             ru: "Нет связи с центром, а ответить может только он. Повторите, когда связь восстановится."),
         "no-leader": slow, "timed-out": slow, "busy": slow, "starting": slow, "stopping": slow,
         "not-signed-in": Labels(
-            en: "The centre does not know your sign-in. Sign out, and sign in while there is a connection.",
+            en: "The centre does not recognise your session. Sign out, and sign in again while the node is online.",
             kk: "Орталық сіздің кіргеніңізді білмейді. Шығып, байланыс бар кезде қайта кіріңіз.",
             ru: "Центр не знает о вашем входе. Выйдите и войдите снова, когда есть связь."),
         "forbidden": Labels(
@@ -46,24 +46,24 @@ struct LookProblem: Hashable, Sendable {
             kk: "Рөліңіз бұған рұқсат бермейді немесе негізі не мақсаты көрсетілмеген.",
             ru: "Ваша роль этого не позволяет, либо не указаны основание или цель."),
         "needs-second-officer": Labels(
-            en: "This needs a second officer of your role. The request is stored; nothing else was done.",
+            en: "This needs approval by a second officer of your role. The request is stored; nothing else was done.",
             kk:
                 "Рөлі сіздікімен бірдей екінші қызметкердің келісімі керек. Өтінім сақталды, басқа ештеңе жасалмады.",
             ru: "Нужно согласие второго сотрудника с вашей ролью. Запрос сохранён, больше ничего не сделано."),
         "read-only": Labels(
-            en: "The node only reads at present. Nothing was changed. Inform the operator.",
+            en: "The node is currently read-only. Nothing was changed. Inform the operator.",
             kk: "Торап қазір тек оқу режимінде. Ештеңе өзгертілген жоқ. Операторға хабарлаңыз.",
             ru: "Узел сейчас работает только на чтение. Ничего не изменено. Сообщите оператору."),
     ]
 
     private static let slow = Labels(
-        en: "The centre cannot answer at the moment. Try again in a minute.",
+        en: "The centre is temporarily unavailable. Try again in a minute.",
         kk: "Орталық қазір жауап бере алмайды. Бір минуттан кейін қайталаңыз.",
         ru: "Центр сейчас не может ответить. Повторите через минуту.")
     private static let refused = Labels(
         en: "The request was refused.", kk: "Сұрау қабылданбады.", ru: "Запрос отклонён.")
     private static let unknownResult = Labels(
-        en: "It is not known whether it was carried out: look into the journal before you repeat it.",
+        en: "It is not known whether the request was carried out. Check the audit log before you retry.",
         kk: "Оның орындалғаны белгісіз: қайталамас бұрын журналды қараңыз.",
         ru: "Неизвестно, выполнен ли он: прежде чем повторять, посмотрите журнал.")
 }

@@ -25,9 +25,9 @@ enum LineLimit {
         return "<p class=\"remark warn\">\(visit(cut)) \(visit.number(count)).</p>"
     }
 
-    private static let most = Labels(en: "Lines at most", kk: "Жолдар саны, ең көбі", ru: "Строк не более")
+    private static let most = Labels(en: "Maximum rows", kk: "Жолдар саны, ең көбі", ru: "Строк не более")
     private static let cut = Labels(
-        en: "There can be more lines. Ask for more, or narrow the query. Shown:",
+        en: "There may be more rows. Raise the limit, or narrow the query. Shown:",
         kk: "Жолдар бұдан көп болуы мүмкін. Санын көбейтіңіз немесе сұрауды нақтылаңыз. Көрсетілгені:",
         ru: "Строк может быть больше. Увеличьте число или уточните запрос. Показано:")
 }

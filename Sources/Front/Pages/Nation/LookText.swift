@@ -41,8 +41,8 @@ enum LookText {
     static let show = Labels(en: "Show", kk: "Көрсету", ru: "Показать")
     static let gone = Labels(
         en: """
-            This answer is no longer kept. No new query was sent. Answers about persons are kept for ten minutes, or \
-            until somebody's data are blocked or destroyed.
+            This result has expired. No new query was sent. Results about persons are kept for ten minutes, or until \
+            any person's data are blocked or destroyed.
             """,
         kk: """
             Бұл жауап енді сақталмайды. Қайта сұрау жіберілген жоқ. Адамдар туралы жауаптар он минут немесе біреудің \
@@ -52,7 +52,7 @@ enum LookText {
             Этот ответ больше не хранится. Повторный запрос не отправлен. Ответы о лицах хранятся десять минут или до \
             тех пор, пока чьи-либо данные не заблокируют или не уничтожат.
             """)
-    private static let answeredAt = Labels(en: "Answered on", kk: "Жауап уақыты:", ru: "Ответ от")
+    private static let answeredAt = Labels(en: "Retrieved on", kk: "Жауап уақыты:", ru: "Ответ от")
     private static let keptUntil = Labels(en: "Kept until", kk: "Сақталу мерзімі:", ru: "Хранится до")
     private static let noSecondLook = Labels(
         en: "Reloading this page sends no new query.", kk: "Бетті жаңарту қайта сұрау жібермейді.",

@@ -30,7 +30,7 @@ struct LookWords {
 
     /// Account of the machine of a node, such as `system:root`.
     private static let systemAccount = Labels(
-        en: "system account", kk: "жүйелік тіркелгі", ru: "системная учётная запись")
+        en: "OS user", kk: "жүйелік тіркелгі", ru: "системная учётная запись")
 
     /// Returns the account type in force today, or else the newest one with this code.
     func accountType(_ code: String) -> AccountType? {
@@ -76,7 +76,7 @@ struct LookWords {
         let numbers = acts.map(\.act).joined(separator: ", ")
         return visit(
             Labels(
-                en: "Blocked by act \(numbers)", kk: "№ \(numbers) актімен бұғатталған",
+                en: "Blocked by order \(numbers)", kk: "№ \(numbers) актімен бұғатталған",
                 ru: "Заблокировано актом № \(numbers)"))
     }
 
@@ -103,7 +103,7 @@ struct LookWords {
 
     private static let due = Labels(en: "Due", kk: "Берешек", ru: "Причитается")
     private static let paid = Labels(en: "Paid", kk: "Төленді", ru: "Уплачено")
-    private static let left = Labels(en: "Left", kk: "Қалды", ru: "Осталось")
+    private static let left = Labels(en: "Outstanding", kk: "Қалды", ru: "Осталось")
 
     /// Returns `31.03.2026` for `2026-03-31`.
     func day(_ text: String) -> String { visit.day(text) }
@@ -151,20 +151,20 @@ struct LookWords {
     }
 
     private static let deriving = Labels(
-        en: "The centre derives the special accounts again by new rules. Until the end, entries can be missing.",
+        en: "The centre is rebuilding the registers under new rules. Entries may be missing until it finishes.",
         kk: "Орталық арнайы есепке алуды жаңа қағидалар бойынша қайта құрып жатыр. Аяқталғанша кейбір жазбалар болмауы "
             + "мүмкін.",
         ru: "Центр заново формирует специальные учёты по новым правилам. До окончания некоторых записей может не быть.")
 
     static let wrongDay = Labels(
-        en: "Write the day as 31.05.1985.", kk: "Күнді 31.05.1985 түрінде жазыңыз.",
+        en: "Enter the date in the format 31.05.1985.", kk: "Күнді 31.05.1985 түрінде жазыңыз.",
         ru: "Напишите день так: 31.05.1985.")
     private static let cancelled = Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулировано")
     private static let fresh = Labels(
-        en: "Territories with data of the last hour", kk: "Соңғы сағатта дерек жіберген аумақтар",
+        en: "Territories that sent data in the last hour", kk: "Соңғы сағатта дерек жіберген аумақтар",
         ru: "Территории, приславшие данные за последний час")
     private static let late = Labels(
-        en: "Later cards of these territories can be missing:",
+        en: "Recent cards from these territories may be missing:",
         kk: "Мына аумақтардың кейінгі карточкалары болмауы мүмкін:",
         ru: "Более поздних карточек этих территорий может не быть:")
     private static let never = Labels(en: "no data yet", kk: "әзірге дерек жоқ", ru: "данных ещё нет")

@@ -88,14 +88,14 @@ enum OfficerForm {
         case .add: Labels(en: "Add an officer", kk: "Қызметкер қосу", ru: "Добавить сотрудника")
         case .reset:
             Labels(
-                en: "Issue a new password, or enable again", kk: "Жаңа құпиясөз беру немесе қайта қосу",
+                en: "Reset a password or re-enable an officer", kk: "Жаңа құпиясөз беру немесе қайта қосу",
                 ru: "Выдать новый пароль или включить снова")
         case .disable:
             Labels(
-                en: "End an officer's access", kk: "Қызметкердің рұқсатын тоқтату", ru: "Прекратить доступ сотрудника")
+                en: "Disable an officer", kk: "Қызметкердің рұқсатын тоқтату", ru: "Прекратить доступ сотрудника")
         case .token:
             Labels(
-                en: "Issue a token to a body's program", kk: "Органның бағдарламасына токен беру",
+                en: "Issue an API token to an agency", kk: "Органның бағдарламасына токен беру",
                 ru: "Выдать токен программе органа")
         }
     }
@@ -106,7 +106,7 @@ enum OfficerForm {
         kk: "Латын әріптері, цифрлар, нүкте мен сызықша: a.serikova",
         ru: "Латинские буквы, цифры, точки и дефисы: a.serikova")
     private static let name = Labels(en: "Full name", kk: "Аты-жөні", ru: "ФИО")
-    private static let body = Labels(en: "Office or body", kk: "Мекеме немесе орган", ru: "Учреждение или орган")
+    private static let body = Labels(en: "Office or agency", kk: "Мекеме немесе орган", ru: "Учреждение или орган")
     private static let replaced = Labels(
         en: "Login of the officer who is on leave", kk: "Демалыстағы қызметкердің логині",
         ru: "Логин сотрудника, который в отпуске")
@@ -114,10 +114,10 @@ enum OfficerForm {
     private static let lastDay = Labels(en: "Last day", kk: "Соңғы күні", ru: "Последний день")
     private static let person = Labels(en: "IIN of the officer", kk: "Қызметкердің ЖСН-і", ru: "ИИН сотрудника")
     private static let personHint = Labels(
-        en: "Shows that two officers are two persons. Nodes do not store it in clear",
+        en: "Used to check that two officers are different persons. Nodes do not store it in plain text",
         kk: "Екі қызметкердің екі бөлек адам екенін көрсетеді. Тораптар оны ашық сақтамайды",
         ru: "Показывает, что два сотрудника – разные лица. Узлы не хранят его открыто")
     private static let certificate = Labels(
-        en: "Certificate for the sign-in", kk: "Кіруге арналған сертификат", ru: "Сертификат для входа")
-    private static let sender = Labels(en: "Code of the sender", kk: "Жіберушінің коды", ru: "Код отправителя")
+        en: "Sign-in certificate", kk: "Кіруге арналған сертификат", ru: "Сертификат для входа")
+    private static let sender = Labels(en: "Sender code", kk: "Жіберушінің коды", ru: "Код отправителя")
 }

@@ -81,11 +81,14 @@ struct OfficersPage: Page {
 
     static let name = Labels(en: "Officers", kk: "Қызметкерлер", ru: "Сотрудники")
     private static let meaning = Labels(
-        en: "Who may use the system. The data-protection officer is responsible for personal data.",
+        en: "These officers may use the system. The data-protection officer is responsible for personal data.",
         kk: "Жүйені кім пайдалана алады. Дербес деректерге оларды қорғауға жауапты қызметкер жауап береді.",
         ru: "Кто вправе пользоваться системой и кто отвечает за защиту персональных данных.")
     private static let nobody = Labels(
-        en: "Nobody protects personal data yet. Name this officer before cards are handed in (Law 94-V, Art. 25).",
+        en: """
+            No officer is responsible for personal data yet. Appoint one before cards are submitted (Law 94-V, Art. \
+            25).
+            """,
         kk:
             "Дербес деректерді қорғауға жауапты адам жоқ. Карточка тапсырылғанша тағайындаңыз (№ 94-V Заң, 25-бап).",
         ru: "Ответственного за защиту персональных данных нет. Назначьте его до сдачи карточек (Закон № 94-V, ст. 25).")

@@ -128,19 +128,19 @@ extension OutboxPage {
     private static let (take, confirm, release, identify) = ("take", "confirm", "release", "identify")
     private static let name = Labels(en: "Outbox", kk: "Шығыс хабарламалар", ru: "Исходящие")
     private static let meaning = Labels(
-        en: "Notices and letters to persons and bodies. Print them, deliver them, and confirm the delivery.",
+        en: "Notices and letters to persons and agencies. Print them, deliver them, and confirm the delivery.",
         kk: "Адамдар мен органдарға арналған хабарламалар мен хаттар. Басып шығарып, жеткізіп, жеткізілгенін растаңыз.",
         ru: "Уведомления и письма лицам и органам. Распечатайте их, доставьте и подтвердите доставку.")
     private static let none = Labels(en: "The outbox is empty.", kk: "Хабарлама жоқ.", ru: "Сообщений нет.")
     private static let nothingDue = Labels(
         en: "No new letter is due.", kk: "Жөнелтілетін жаңа хат жоқ.", ru: "Новых писем к отправке нет.")
     private static let gone = Labels(
-        en: "The letters are no longer kept here. Mark their messages and print them again.",
+        en: "The letters are no longer available here. Select their messages and print them again.",
         kk: "Хаттар мұнда енді сақталмайды. Хабарламаларын белгілеп, қайта басып шығарыңыз.",
         ru: "Письма здесь больше не хранятся. Отметьте их сообщения и распечатайте снова.")
     private static let message = Labels(en: "Message", kk: "Хабарлама", ru: "Сообщение")
-    private static let day = Labels(en: "Day", kk: "Күні", ru: "Дата")
-    private static let until = Labels(en: "Deliver until", kk: "Жеткізу мерзімі", ru: "Доставить до")
+    private static let day = Labels(en: "Date", kk: "Күні", ru: "Дата")
+    private static let until = Labels(en: "Deliver by", kk: "Жеткізу мерзімі", ru: "Доставить до")
     private static let late = Labels(en: "late", kk: "мерзімі өткен", ru: "просрочено")
     private static let withheld = Labels(en: "Withheld", kk: "Кідіртілді", ru: "Задержано")
     private static let states = [
@@ -157,12 +157,13 @@ extension OutboxPage {
         "corrected": Labels(
             en: "Personal data corrected", kk: "Дербес деректер түзетілді", ru: "Персональные данные исправлены"),
         "recall": Labels(
-            en: "Block of data about which a body has asked", kk: "Орган сұраған деректердің бұғатталуы",
+            en: "Blocking of data that an agency has queried", kk: "Орган сұраған деректердің бұғатталуы",
             ru: "Блокирование данных, о которых спрашивал орган"),
         "asked": Labels(
-            en: "Questions of a body in a week", kk: "Органның бір аптадағы сұраулары", ru: "Запросы органа за неделю"),
+            en: "Weekly list of an agency's queries", kk: "Органның бір аптадағы сұраулары",
+            ru: "Запросы органа за неделю"),
         "ending": Labels(
-            en: "End of a right to ask", kk: "Сұрау құқығының аяқталуы", ru: "Окончание права на запросы"),
+            en: "End of a right to query", kk: "Сұрау құқығының аяқталуы", ru: "Окончание права на запросы"),
     ]
     private static let write = Labels(
         en: "Print the new letters", kk: "Жаңа хаттарды басып шығару", ru: "Распечатать новые письма")
@@ -170,14 +171,14 @@ extension OutboxPage {
         en: "Show addressees of printed letters", kk: "Басылған хаттардың алушыларын көрсету",
         ru: "Показать адресатов распечатанных писем")
     private static let marked = Labels(
-        en: "Marked messages", kk: "Белгіленген хабарламалар", ru: "Отмеченные сообщения")
+        en: "Selected messages", kk: "Белгіленген хабарламалар", ru: "Отмеченные сообщения")
     private static let proof = Labels(
         en: "Proof or decision", kk: "Растайтын құжат не шешім", ru: "Подтверждение или решение")
     private static let proofHint = Labels(
         en: "Number of the receipt, or of the decision to tell the person",
         kk: "Қолхаттың немесе адамға хабарлау туралы шешімнің нөмірі",
         ru: "Номер расписки или решения сообщить лицу")
-    private static let delivered = Labels(en: "They are delivered", kk: "Олар жеткізілді", ru: "Они доставлены")
+    private static let delivered = Labels(en: "Confirm delivery", kk: "Олар жеткізілді", ru: "Они доставлены")
     private static let again = Labels(en: "Print them again", kk: "Қайта басып шығару", ru: "Распечатать снова")
     private static let permitted = Labels(
         en: "Release them by a decision", kk: "Шешім бойынша рұқсат беру", ru: "Разрешить по решению")

@@ -64,14 +64,14 @@ extension PersonPage {
     }
 
     private static let hasPerhaps = Labels(
-        en: "perhaps the same as another person", kk: "басқа деректермен де есепте тұруы мүмкін",
+        en: "possible match with another person", kk: "басқа деректермен де есепте тұруы мүмкін",
         ru: "возможно, учтён и под другими данными")
     private static let nobody = Labels(
         en: "No person or organisation was found", kk: "Адам да, ұйым да табылмады", ru: "Никто не найден")
     private static let choose = Labels(
-        en: "Several were found. Choose one to see the details",
+        en: "There are several matches. Choose one to see the details",
         kk: "Бірнешеуі табылды. Толығырақ көру үшін біреуін таңдаңыз",
         ru: "Найдено несколько. Выберите, чтобы увидеть подробности")
     private static let places = Labels(en: "Territories of records", kk: "Жазбалар аумақтары", ru: "Территории записей")
-    private static let allFound = Labels(en: "← All found", kk: "← Барлық табылғандар", ru: "← Все найденные")
+    private static let allFound = Labels(en: "← All results", kk: "← Барлық табылғандар", ru: "← Все найденные")
 }

@@ -84,17 +84,17 @@ extension PersonPage {
         ru: "Лиц с таким именем больше, чем показано. Повторите поиск с датой рождения или ИИН.")
     static let noName = Labels(en: "no name", kk: "аты-жөні жоқ", ru: "без имени")
     static let otherSpelling = Labels(
-        en: "found by another spelling of the name, or without a birth date: compare the papers",
+        en: "found by another spelling of the name, or without a birth date: compare the identity documents",
         kk: "аты-жөнінің басқа жазылуы бойынша немесе туған күнінсіз табылды: құжаттарды салыстырыңыз",
         ru: "найдено по другому написанию имени или без даты рождения: сверьте документы")
     static let wrongNumber = Labels(
-        en: "The number has a typing error: twelve digits, the last a check digit. Compare it with the document.",
+        en: "The number has a typing error. It must have twelve digits and a valid check digit. Check the document.",
         kk: "Нөмірде қате бар: он екі цифр, соңғысы – бақылау цифры. Құжатпен салыстырыңыз.",
         ru: "В номере опечатка: должно быть двенадцать цифр, последняя – контрольная. Сверьте с документом.")
 
     private static let who = Labels(en: "Who", kk: "Кімді", ru: "Кого найти")
     private static let together = Labels(
-        en: "Fill in all that the document shows. The IIN alone or any two facts are enough",
+        en: "Enter everything that the document shows. The IIN alone or any two details are enough",
         kk: "Құжаттағы деректердің бәрін жазыңыз. Бір ЖСН немесе кез келген екі дерек жеткілікті",
         ru: "Укажите всё, что есть в документе. Достаточно одного ИИН или любых двух признаков")
     private static let orInitial = Labels(en: "Or its first letter", kk: "Немесе бірінші әрпі", ru: "Или первая буква")
@@ -109,7 +109,7 @@ extension PersonPage {
         kk: "Қазақша, орысша немесе латын әріптерімен, бұрынғысы да болады",
         ru: "Казахскими, русскими или латинскими буквами, можно прежнюю")
     private static let nothing = Labels(
-        en: "Give an IIN, a BIN, or two facts about the person.",
+        en: "Enter an IIN, a BIN, or two details about the person.",
         kk: "ЖСН-ді, БСН-ді немесе адам туралы екі деректі жазыңыз.",
         ru: "Укажите ИИН, БИН или два признака лица.")
     private static let several = Labels(
@@ -123,10 +123,10 @@ extension PersonPage {
         en: "You can search by this number alone", kk: "Нөмірі аты-жөнісіз де табады",
         ru: "По номеру можно найти и без имени")
     private static let noNameGiven = Labels(
-        en: "Give a surname or a first name, too.", kk: "Тегін немесе атын да жазыңыз.",
+        en: "Also enter a surname or a first name.", kk: "Тегін немесе атын да жазыңыз.",
         ru: "Укажите также фамилию или имя.")
     private static let oneFact = Labels(
-        en: "Add the birth date, the father's name or a paper.",
+        en: "Add the birth date, the father's name or an identity document.",
         kk: "Туған күнін, әкесінің атын немесе құжатын қосыңыз.", ru: "Добавьте дату рождения, отчество или документ.")
     static let fullName = Labels(en: "Name", kk: "Аты-жөні", ru: "Имя")
 }

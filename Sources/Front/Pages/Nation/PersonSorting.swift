@@ -40,11 +40,11 @@ enum PersonSorting {
 
     static let person = Labels(en: "Person", kk: "Адам", ru: "Лицо")
     private static let meaning = Labels(
-        en: "Give the same person to subjects that are one person.",
+        en: "Choose the same person for all subjects that are one person.",
         kk: "Бір адам болып табылатын субъектілерге бірдей адамды таңдаңыз.",
         ru: "Субъектам, которые являются одним лицом, укажите одно и то же лицо.")
     private static let done = Labels(
-        en: "Decided for all subjects of this question.",
+        en: "Decided for all subjects in this group.",
         kk: "Осы сұрақтың барлық субъектісі бойынша шешім қабылданды.",
         ru: "Решено по всем субъектам этого вопроса.")
 }

@@ -68,7 +68,9 @@ extension ProofsPage {
     static let title = Labels(
         en: "Proofs for auditors", kk: "Аудиторларға арналған дәлелдер", ru: "Доказательства для аудитора")
     private static let meaning = Labels(
-        en: "Every hour the centre signs a head of all logs. Keep one outside: it shows if they were changed later.",
+        en: """
+            Every hour the centre signs a Merkle tree head over all logs. Store one elsewhere to detect later changes.
+            """,
         kk:
             "Орталық сағат сайын журналдар қорытындысына қол қояды. Біреуін бөлек сақтаңыз: ол өзгерісті көрсетеді.",
         ru: "Центр каждый час подписывает итог журналов. Сохраните один вне системы: он покажет, меняли ли журналы.")
@@ -77,11 +79,11 @@ extension ProofsPage {
         ru: "Доказать, что запись есть в журналах")
     private static let entry = Labels(en: "Entry", kk: "Жазба", ru: "Запись")
     private static let entryHint = Labels(
-        en: "Number of a document, or log and number of a line of the journal: KZ-75/12",
+        en: "Document number, or the log and index of an audit log entry: KZ-75/12",
         kk: "Құжаттың нөмірі немесе журнал мен жолдың нөмірі: KZ-75/12",
         ru: "Номер документа либо журнал и номер строки: KZ-75/12")
     private static let since = Labels(
-        en: "Entries in the head that you kept", kk: "Сақталған қорытындыдағы жазбалар саны",
+        en: "Entries in your saved tree head", kk: "Сақталған қорытындыдағы жазбалар саны",
         ru: "Число записей в сохранённом итоге")
     private static let sinceHint = Labels(
         en: "Then the proof also shows that nothing was changed since",
@@ -94,7 +96,7 @@ extension ProofsPage {
     private static let signed = Labels(en: "Countersigned by", kk: "Растаған аумақтар", ru: "Подтвердили")
     private static let refused = Labels(en: "Refused by", kk: "Қабылдамаған аумақтар", ru: "Отклонили")
     private static let noHead = Labels(
-        en: "The centre has signed no head yet. The first one comes within minutes.",
+        en: "The centre has not signed a tree head yet. The first one appears within minutes.",
         kk: "Орталық әзірге қорытындыға қол қойған жоқ. Біріншісі бірнеше минутта шығады.",
         ru: "Центр ещё не подписал ни одного итога. Первый появится через несколько минут.")
 }

@@ -176,7 +176,7 @@ extension PublicList {
             номер записи. Регулярно сверяйте копии с этим списком.
             """)
     private static let nobody = Labels(
-        en: "Nobody is published.", kk: "Жарияланған мәлімет жоқ.", ru: "Опубликованных сведений нет.")
+        en: "The list is empty.", kk: "Жарияланған мәлімет жоқ.", ru: "Опубликованных сведений нет.")
     private static let number = Labels(en: "Entry", kk: "Жазба №", ru: "Запись №")
     private static let name = Labels(en: "Name", kk: "Аты-жөні", ru: "Фамилия, имя, отчество")
     private static let birthYear = Labels(en: "Year of birth", kk: "Туған жылы", ru: "Год рождения")

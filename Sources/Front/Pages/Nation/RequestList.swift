@@ -47,7 +47,7 @@ struct RequestList {
     }
 
     private static let title = Labels(
-        en: "Requests that need two officers", kk: "Екі қызметкер шешетін өтінімдер",
+        en: "Requests for two-person approval", kk: "Екі қызметкер шешетін өтінімдер",
         ru: "Запросы, для которых нужны два сотрудника")
     private static let ended = Labels(en: "Earlier requests", kk: "Бұрынғы өтінімдер", ru: "Прежние запросы")
     private static let request = Labels(en: "Request", kk: "Өтінім", ru: "Запрос")

@@ -193,7 +193,7 @@ struct RequestView {
 }
 
 extension RequestView {
-    private static let present = Labels(en: "At present", kk: "Қазір", ru: "Сейчас")
+    private static let present = Labels(en: "Current state", kk: "Қазір", ru: "Сейчас")
     private static let final = Labels(
         en: "Destroyed data cannot be restored.", kk: "Жойылған деректерді қалпына келтіру мүмкін емес.",
         ru: "Уничтоженные данные восстановить нельзя.")
@@ -202,14 +202,14 @@ extension RequestView {
         kk: "Орталық өтінімді сипаттап бермеді. Бетті кейінірек қайта ашыңыз.",
         ru: "Центр не описал запрос. Откройте страницу позже.")
     private static let moved = Labels(
-        en: "The proceeding or its cards have changed since the request. Withdraw it, and decide again.",
+        en: "The proceeding or its cards have changed since the request. Reject or withdraw it, and decide again.",
         kk: "Өтінімнен бері іс жүргізу не оның карточкалары өзгерді. Өтінімді қайтарып алып, қайта шешіңіз.",
         ru: "После запроса производство или его карточки изменились. Отзовите запрос и примите решение заново.")
     private static let place = Labels(en: "What changes", kk: "Не өзгереді", ru: "Что меняется")
     private static let before = Labels(en: "Before", kk: "Бұрын", ru: "Было")
     private static let after = Labels(en: "In the new edition", kk: "Жаңа редакцияда", ru: "В новой редакции")
     private static let same = Labels(
-        en: "No value differs from the edition before.", kk: "Бұрынғы редакциядан ешбір мән өзгеше емес.",
+        en: "No value differs from the previous edition.", kk: "Бұрынғы редакциядан ешбір мән өзгеше емес.",
         ru: "Ни одно значение не отличается от прежней редакции.")
     private static let cut = Labels(
         en: "Only the first changes are shown. Ask the first officer for the changed files, and read them.",

@@ -96,16 +96,16 @@ extension SendersPage {
     private static let everyQuarter = Labels(en: "/quarter", kk: "/тоқсан", ru: "/квартал")
     private static let name = Labels(en: "Senders", kk: "Жіберушілер", ru: "Отправители")
     private static let meaning = Labels(
-        en: "Bodies that hand in cards, what each must hand in every month, and the certificates for their signatures.",
+        en: "Agencies that submit cards, the cards that each must submit every month, and their signing certificates.",
         kk: "Карточка тапсыратын органдар, олар ай сайын тапсыратын карточкалар және қолтаңба сертификаттары.",
         ru: "Органы, которые сдают карточки, их ежемесячные обязанности и сертификаты для подписи.")
     private static let none = Labels(
         en: "No sender is registered.", kk: "Тіркелген жіберуші жоқ.", ru: "Отправителей нет.")
     private static let certificates = Labels(en: "Certificates", kk: "Сертификаттар", ru: "Сертификаты")
-    private static let revokedBy = Labels(en: "revoked by act", kk: "қайтарып алынды, акт", ru: "отозван актом")
-    private static let owed = Labels(en: "Cards it owes", kk: "Міндетті карточкалары", ru: "Обязательные карточки")
+    private static let revokedBy = Labels(en: "revoked by order", kk: "қайтарып алынды, акт", ru: "отозван актом")
+    private static let owed = Labels(en: "Required cards", kk: "Міндетті карточкалары", ru: "Обязательные карточки")
     private static let owedHint = Labels(
-        en: "Codes of cards. Add /quarter to a card that is due every quarter. A dash ends the duty",
+        en: "Card codes. Add /quarter to a card that is due every quarter. Enter a dash to require none",
         kk: "Карточка кодтары. Тоқсан сайын болса, /тоқсан қосыңыз. Сызықша міндетті тоқтатады",
         ru: "Коды карточек. Если карточка ежеквартальная, добавьте /квартал. Дефис прекращает обязанность")
     private static let change = Labels(
@@ -113,13 +113,13 @@ extension SendersPage {
         ru: "Зарегистрировать или изменить отправителя")
     private static let nameOfBody = Labels(en: "Name", kk: "Атауы", ru: "Наименование")
     private static let certificate = Labels(
-        en: "Certificate, if it signs", kk: "Қол қойса, сертификаты", ru: "Сертификат, если подписывает")
+        en: "Signing certificate, if any", kk: "Қол қойса, сертификаты", ru: "Сертификат, если подписывает")
     private static let lastDay = Labels(
         en: "Last day of its use, such as the end of the agreement",
         kk: "Оны қолданудың соңғы күні, мысалы, келісімнің аяқталуы",
         ru: "Последний день его использования, например конец соглашения")
     private static let noCertificate = Labels(
-        en: "Choose the certificate that ends on this day.", kk: "Осы күні аяқталатын сертификатты таңдаңыз.",
+        en: "Choose the certificate that expires on this date.", kk: "Осы күні аяқталатын сертификатты таңдаңыз.",
         ru: "Выберите сертификат, который заканчивается в этот день.")
     private static let register = Labels(en: "Register", kk: "Тіркеу", ru: "Зарегистрировать")
     private static let revokeAll = Labels(

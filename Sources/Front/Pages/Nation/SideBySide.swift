@@ -24,7 +24,7 @@ struct SideBySide {
     }
 
     static let differs = Labels(en: "differs", kk: "әртүрлі", ru: "различается")
-    static let agrees = Labels(en: "agrees", kk: "сәйкес", ru: "совпадает")
+    static let agrees = Labels(en: "matches", kk: "сәйкес", ru: "совпадает")
     static let name = Labels(en: "Comparison", kk: "Салыстыру", ru: "Сравнение")
-    private static let fact = Labels(en: "Feature", kk: "Белгі", ru: "Признак")
+    private static let fact = Labels(en: "Attribute", kk: "Белгі", ru: "Признак")
 }

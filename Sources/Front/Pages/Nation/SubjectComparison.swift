@@ -84,20 +84,20 @@ struct SubjectComparison {
     static let subject = Labels(en: "Subject", kk: "Субъект", ru: "Субъект")
     private static let papers = Labels(en: "Identity documents", kk: "Жеке құжаттары", ru: "Документы")
     private static let entries = Labels(
-        en: "Open account entries", kk: "Есепке алудағы ашық жазбалар", ru: "Открытые записи учётов")
+        en: "Open register entries", kk: "Есепке алудағы ашық жазбалар", ru: "Открытые записи учётов")
     private static let cards = Labels(
         en: "Newest cards that differ", kk: "Деректері әртүрлі соңғы карточкалар",
         ru: "Последние карточки с разными данными")
     private static let joined = Labels(
-        en: "They count as one person now, so both show the same account entries",
+        en: "They count as one person now, so both show the same register entries",
         kk: "Қазір олар бір адам болып саналады, сондықтан есепке алу жазбалары ортақ",
         ru: "Сейчас они считаются одним лицом, поэтому записи учётов у них общие")
     private static let spreads = Labels(
-        en: "If they are one person, the open search holds for the other one, too.",
+        en: "If they are one person, the wanted notice applies to both.",
         kk: "Егер бұл бір адам болса, іздеу екіншісіне де қатысты болады.",
         ru: "Если это одно лицо, розыск распространится и на второго.")
     private static let oldLeader = Labels(
-        en: "The centre can compare persons only after its upgrade has ended.",
+        en: "The centre can compare persons only after its upgrade is finalised.",
         kk: "Орталық адамдарды жаңартылып болған соң ғана салыстыра алады.",
         ru: "Центр сможет сравнить лиц только после окончания обновления.")
 }

@@ -23,7 +23,7 @@ enum SubjectDecision {
     }
 
     private static let joined = Labels(
-        en: "Decided: one person. Their accounts are shown together now.",
+        en: "Decided: one person. Their register entries are now shown together.",
         kk: "Шешім қабылданды: бір адам. Есепке алу жазбалары енді бірге көрсетіледі.",
         ru: "Решено: одно лицо. Записи учётов теперь показываются вместе.")
     static let stillJoined = Labels(

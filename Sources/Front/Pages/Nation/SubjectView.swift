@@ -163,18 +163,18 @@ struct SubjectView {
     static let number = Labels(en: "Subject number", kk: "Субъект нөмірі", ru: "Номер субъекта")
     private static let subjectWord = Labels(en: "subject", kk: "субъект", ru: "субъект")
     private static let whoElse = Labels(
-        en: "Who is perhaps the same person", kk: "Сол адам болуы мүмкін кісілер",
+        en: "Possible matches", kk: "Сол адам болуы мүмкін кісілер",
         ru: "Кто может быть тем же лицом")
     private static let joined = Labels(
-        en: "A decision has joined the subjects", kk: "Шешім бойынша біріктірілген субъектілер:",
+        en: "Subjects merged by a decision", kk: "Шешім бойынша біріктірілген субъектілер:",
         ru: "Решением объединены субъекты")
     private static let looked = Labels(
-        en: "Who looked at these data", kk: "Бұл деректерді кім қарады", ru: "Кто смотрел эти данные")
-    private static let accountsTitle = Labels(en: "Special accounts", kk: "Арнайы есепке алу", ru: "Специальные учёты")
+        en: "Audit log for these data", kk: "Бұл деректерді кім қарады", ru: "Кто смотрел эти данные")
+    private static let accountsTitle = Labels(en: "Registers", kk: "Арнайы есепке алу", ru: "Специальные учёты")
     private static let noAccounts = Labels(
-        en: "No entry in the special accounts", kk: "Арнайы есепке алуда жазба жоқ",
+        en: "No register entries", kk: "Арнайы есепке алуда жазба жоқ",
         ru: "В специальных учётах не состоит")
-    private static let account = Labels(en: "Account", kk: "Есепке алу түрі", ru: "Учёт")
+    private static let account = Labels(en: "Register", kk: "Есепке алу түрі", ru: "Учёт")
     private static let state = Labels(en: "State", kk: "Жай-күйі", ru: "Состояние")
     private static let open = Labels(en: "Open", kk: "Ашу", ru: "Открыть")
     private static let recordsTitle = Labels(en: "Records", kk: "Жазбалар", ru: "Записи")

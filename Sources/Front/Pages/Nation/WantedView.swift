@@ -14,6 +14,7 @@ struct WantedView {
     /// Returns the first line, and a line for each further search.
     func banner(_ wanted: WantedAnswer) -> HTML {
         let first = words.line(wanted)
+        let head = wanted.state == .noOpenSearch ? visit(Self.notWanted) : first.head
         let further: [HTML] = wanted.searches.dropFirst().map { search in
             let line = words.line(search)
             return "<li><b>\(line.head)</b> · \(line.parts.joined(separator: " · "))</li>"
@@ -21,7 +22,7 @@ struct WantedView {
         let parts: [HTML] = first.parts.map { "<li>\($0.capitalizedFirst)</li>" }
         return """
             <section class="wanted \(wanted.state.rawValue)" id="wanted" aria-labelledby="wanted-head">\
-            <h1 id="wanted-head">\(first.head)</h1>\("<ul>\(parts)</ul>", if: !parts.isEmpty)\
+            <h1 id="wanted-head">\(head)</h1>\("<ul>\(parts)</ul>", if: !parts.isEmpty)\
             \("<ol start=\"2\">\(further)</ol>", if: !further.isEmpty)</section>
             """
     }
@@ -41,4 +42,7 @@ struct WantedView {
             \("<span class=\"remark warn block\">\(reservation.capitalizedFirst)</span>", if: !reservation.isEmpty)
             """
     }
+
+    /// Heading on pages. The API keeps its own English text.
+    private static let notWanted = Labels(en: "Not wanted", kk: "Іздеуде жоқ", ru: "В розыске не значится")
 }

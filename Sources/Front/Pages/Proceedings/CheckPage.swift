@@ -97,19 +97,19 @@ package struct CheckPage {
 
 extension CheckPage {
     private static let meaning = Labels(
-        en: "See whether an inspection is registered: for which body, on what ground and for which days.",
+        en: "See whether an inspection is registered: for which agency, on what ground and for which dates.",
         kk: "Тексерудің тіркелгенін көріңіз: қай органға, қандай негізбен және қай күндерге.",
         ru: "Узнайте, зарегистрирована ли проверка: за каким органом, на каком основании и на какие дни.")
     private static let numberOnPaper = Labels(
-        en: "Registration number on the paper", kk: "Қағаздағы тіркеу нөмірі", ru: "Номер регистрации на бумаге")
+        en: "Registration number on the document", kk: "Қағаздағы тіркеу нөмірі", ru: "Номер регистрации на бумаге")
     private static let check = Labels(en: "Check", kk: "Тексеру", ru: "Проверить")
     private static let binOfFirm = Labels(
         en: "BIN of your firm (optional)", kk: "Ұйымыңыздың БСН-і (міндетті емес)",
         ru: "БИН вашей организации (необязательно)")
     private static let since = Labels(en: "Since", kk: "Қай күннен", ru: "С какого дня")
-    private static let entry = Labels(en: "Number of the record", kk: "Жазба нөмірі", ru: "Номер записи")
+    private static let entry = Labels(en: "Record number", kk: "Жазба нөмірі", ru: "Номер записи")
     private static let notInForce = Labels(
-        en: "A paper with this number gives no right to act today.",
+        en: "A document with this number gives no right to act today.",
         kk: "Осы нөмірлі құжат бүгін әрекет етуге құқық бермейді.",
         ru: "Документ с этим номером сегодня не даёт права действовать.")
     private static let ofOtherFirm = Labels(
@@ -131,7 +131,7 @@ extension CheckPage {
         kk: "Акт сіздің ұйымыңызға қатысты екенін білу үшін БСН-ді енгізіңіз.",
         ru: "Введите свой БИН, чтобы узнать, относится ли акт к вашей организации.")
     private static let noBIN = Labels(
-        en: "Write the twelve digits of a firm's BIN. The IIN of a person is never compared.",
+        en: "Enter the twelve digits of a firm's BIN. The IIN of a person is never compared.",
         kk: "Ұйым БСН-інің он екі цифрын жазыңыз. Адамның ЖСН-і салыстырылмайды.",
         ru: "Напишите двенадцать цифр БИН организации. ИИН человека не сверяется.")
     private static let unknown = Labels(
@@ -139,8 +139,8 @@ extension CheckPage {
         ru: "Под этим номером ничего не зарегистрировано")
     private static let compare = Labels(
         en: """
-            Compare the number with the paper: it is the number of the registration, not that of the act. If it is \
-            right, ask the authorised body: a registration of today may still be on its way.
+            Compare the number with the document: use the registration number, not the number of the act. If it is \
+            correct, ask the authorised body: a registration made today may not have arrived yet.
             """,
         kk: """
             Нөмірді қағазбен салыстырыңыз: актінің емес, тіркеудің нөмірі қажет. Дұрыс болса, уәкілетті органнан \

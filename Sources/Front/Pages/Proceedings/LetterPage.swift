@@ -66,13 +66,13 @@ struct ReleasePage: LookPage {
     }
 
     private static let meaning = Labels(
-        en: "The centre checks the right to the answer and writes the journal before it computes anything.",
+        en: "The centre checks the requester's rights and writes to the audit log before it computes the answer.",
         kk: "Орталық алдымен жауап алу құқығын тексеріп, журналға жазады, содан кейін ғана есептейді.",
         ru: "Центр сначала проверяет право на ответ и делает запись в журнале, и только потом вычисляет.")
     private static let position = Labels(
         en: "Computed at log position", kk: "Есептелген кездегі журнал орны:", ru: "Вычислено на позиции журнала")
     private static let notStored = Labels(
-        en: "The answer is stored nowhere. Print it or copy it now.",
+        en: "The answer is not stored. Print it or copy it now.",
         kk: "Жауап еш жерде сақталмайды. Оны қазір басып шығарыңыз немесе көшіріп алыңыз.",
         ru: "Ответ нигде не хранится. Распечатайте или скопируйте его сейчас.")
 }
@@ -121,5 +121,5 @@ enum PaperText {
         Labels(en: "English", kk: "Қазақша", ru: "Русский")[language]
     }
 
-    static let language = Labels(en: "Language of the paper", kk: "Құжат тілі", ru: "Язык документа")
+    static let language = Labels(en: "Document language", kk: "Құжат тілі", ru: "Язык документа")
 }

@@ -95,7 +95,7 @@ struct OpeningCard {
     private static let id = "card"
     private static let title = Labels(en: "Opening card", kk: "Істі ашқан карточка", ru: "Исходная карточка")
     private static let withoutNames = Labels(
-        en: "Names and texts of the card are hidden, because your role works without names.",
+        en: "Names and texts of the card are hidden, because your role has no access to names.",
         kk: "Рөліңізге аты-жөндерді көруге рұқсат жоқ, сондықтан карточкадағы аттар мен мәтіндер көрсетілмейді.",
         ru: "Имена и тексты карточки скрыты, потому что ваша роль работает без имён.")
     static let purpose = Labels(

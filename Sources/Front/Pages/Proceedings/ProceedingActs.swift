@@ -60,5 +60,5 @@ struct ProceedingActs {
     }
 
     private static let sheet = Labels(
-        en: "Write the answer sheet", kk: "Адамға анықтама жасау", ru: "Составить справку лицу")
+        en: "Create the answer sheet", kk: "Адамға анықтама жасау", ru: "Составить справку лицу")
 }

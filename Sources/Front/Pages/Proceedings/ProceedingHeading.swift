@@ -41,10 +41,10 @@ struct ProceedingHeading {
     }
 
     private static let second = Labels(
-        en: "Waits for a second officer", kk: "Екінші қызметкерді күтуде", ru: "Ждёт второго сотрудника")
+        en: "Awaiting approval by a second officer", kk: "Екінші қызметкерді күтуде", ru: "Ждёт второго сотрудника")
     private static let ended = Labels(
         en: "The proceeding has ended", kk: "Іс жүргізу аяқталды", ru: "Производство окончено")
     private static let late = Labels(
-        en: "Overdue: the last day was", kk: "Мерзімі өтті, соңғы күні:", ru: "Просрочено: последний день был")
-    private static let waits = Labels(en: "Waits for:", kk: "Келесі қадамды жасайтын:", ru: "Следующий шаг делает:")
+        en: "Overdue: the deadline was", kk: "Мерзімі өтті, соңғы күні:", ru: "Просрочено: последний день был")
+    private static let waits = Labels(en: "Waiting for:", kk: "Келесі қадамды жасайтын:", ru: "Следующий шаг делает:")
 }

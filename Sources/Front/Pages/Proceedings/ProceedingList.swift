@@ -90,16 +90,16 @@ struct ProceedingList: Page {
 
     private static let title = Labels(en: "Proceedings", kk: "Іс жүргізулер", ru: "Производства")
     private static let meaning = Labels(
-        en: "Matters that wait for a decision. The most urgent are first.",
+        en: "Proceedings awaiting a decision, with the most urgent first.",
         kk: "Шешімді күтіп тұрған істер. Ең шұғылдары бірінші тұрады.",
         ru: "Дела, которые ждут решения. Самые срочные – первыми.")
     private static let all = Labels(en: "All", kk: "Барлығы", ru: "Все")
     private static let own = Labels(
-        en: "Those that your role decides", kk: "Рөліңіз шешетіндер", ru: "Те, которые решает ваша роль")
+        en: "Assigned to your role", kk: "Рөліңіз шешетіндер", ru: "Те, которые решает ваша роль")
     private static let onlyLate = Labels(en: "only overdue", kk: "тек мерзімі өткендер", ru: "только просроченные")
     private static let more = Labels(en: "More proceedings", kk: "Келесі іс жүргізулер", ru: "Следующие производства")
     private static let withDecided = Labels(
-        en: "All cards of this kind, also decided ones", kk: "Осы түрдегі барлық карточкалар, шешілгендерін қоса",
+        en: "All cards of this kind, including decided ones", kk: "Осы түрдегі барлық карточкалар, шешілгендерін қоса",
         ru: "Все карточки этого вида, включая решённые")
     private static let none = Labels(
         en: "No proceeding is open here.", kk: "Мұнда ашық іс жүргізу жоқ.", ru: "Открытых производств здесь нет.")

@@ -167,7 +167,7 @@ extension ProceedingView {
         kk: "Қадам тіркелген жоқ. Енгізгеніңіз осында сақталған.",
         ru: "Шаг не зарегистрирован. Введённое сохранено на странице.")
     private static let unclear = Labels(
-        en: "It is not known whether the step was registered. Look at the steps below before you repeat it.",
+        en: "It is not known whether the step was registered. Check the steps below before you retry.",
         kk: "Қадамның тіркелгені белгісіз. Қайталамас бұрын төмендегі қадамдарды қараңыз.",
         ru: "Неизвестно, зарегистрирован ли шаг. Прежде чем повторять, посмотрите шаги ниже.")
     private static let moved = Labels(
@@ -179,11 +179,11 @@ extension ProceedingView {
     private static let grounds = Labels(
         en: "Reasons to refuse", kk: "Бас тарту негіздері", ru: "Основания для отказа")
     private static let groundsMeaning = Labels(
-        en: "They follow from the opening card. Name them in a refusal, or say why they do not count.",
+        en: "These follow from the opening card. Cite them in a refusal, or explain why they do not apply.",
         kk: "Олар істі ашқан карточкадан туындайды. Бас тартқанда көрсетіңіз не неге ескерілмейтінін жазыңыз.",
         ru: "Они следуют из карточки. Укажите их в отказе или напишите, почему они не учитываются.")
     private static let history = Labels(en: "Steps so far", kk: "Жасалған қадамдар", ru: "Сделанные шаги")
-    private static let day = Labels(en: "Day", kk: "Күні", ru: "День")
+    private static let day = Labels(en: "Date", kk: "Күні", ru: "День")
 
     private static let fork = Labels(
         en: "Two steps were taken at the same time", kk: "Қатар екі қадам жасалған", ru: "Сделаны два шага сразу")

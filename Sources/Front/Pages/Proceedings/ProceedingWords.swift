@@ -64,9 +64,9 @@ struct ProceedingWords {
     static let state = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     static let number = Labels(en: "Number", kk: "Нөмірі", ru: "Номер")
     static let until = Labels(
-        en: "Last day for the next step", kk: "Келесі қадамның соңғы күні", ru: "Последний день следующего шага")
+        en: "Deadline for the next step", kk: "Келесі қадамның соңғы күні", ru: "Последний день следующего шага")
     static let forked = Labels(
-        en: "two steps at once: one must be cancelled", kk: "қатар екі қадам жасалған: біреуінің күшін жою керек",
+        en: "two concurrent steps: one must be cancelled", kk: "қатар екі қадам жасалған: біреуінің күшін жою керек",
         ru: "два шага сразу: один нужно аннулировать")
 }
 

@@ -150,7 +150,7 @@ struct StepForm {
         en: "The form names no step. Nothing was registered.", kk: "Нысанда қадам көрсетілмеген. Ештеңе тіркелген жоқ.",
         ru: "В форме не указан шаг. Ничего не зарегистрировано.")
     static let second = Labels(
-        en: "A second officer must agree.", kk: "Екінші қызметкер келісуі керек.",
+        en: "A second officer must approve.", kk: "Екінші қызметкер келісуі керек.",
         ru: "Требуется согласие второго сотрудника.")
 }
 

@@ -69,23 +69,23 @@ struct CloseTerritory: Page {
 }
 
 extension CloseTerritory {
-    static let title = Labels(en: "Close the body", kk: "Органды жабу", ru: "Закрыть орган")
+    static let title = Labels(en: "Close the office", kk: "Органды жабу", ru: "Закрыть орган")
     private static let meaning = Labels(
-        en: "Its nodes can then only read, its officers lose their access, and entries that it has not sent are lost.",
+        en: "Its nodes become read-only, its officers lose their access, and its unsent entries are lost.",
         kk:
             "Содан кейін оның тораптары тек оқиды, қызметкерлері кіре алмайды, ал жіберілмеген жазбалары жоғалады.",
         ru: "После этого его узлы только читают, сотрудники отключены, а неотправленные записи потеряны.")
     private static let successor = Labels(
-        en: "Who gets its records", kk: "Жазбаларын кім алады", ru: "Кто получит его записи")
+        en: "Successor for its records", kk: "Жазбаларын кім алады", ru: "Кто получит его записи")
     private static let nobody = Labels(
         en: "only the centre keeps them", kk: "олар тек орталықта қалады", ru: "они остаются только в центре")
     private static let closedNode = Labels(en: "Closed node", kk: "Жабылатын торап", ru: "Закрываемый узел")
     private static let lost = Labels(
-        en: "Entries that it has not sent", kk: "Жіберілмеген жазбалары", ru: "Неотправленные записи")
+        en: "Unsent entries", kk: "Жіберілмеген жазбалары", ru: "Неотправленные записи")
     private static let unknown = Labels(
-        en: "unknown: it is not connected", kk: "белгісіз: байланыс жоқ", ru: "неизвестно: нет связи")
+        en: "unknown: the node is offline", kk: "белгісіз: байланыс жоқ", ru: "неизвестно: нет связи")
     private static let records = Labels(
         en: "Records for the successor, at most", kk: "Құқықтық мирасқорға берілетін жазбалар, ең көбі",
         ru: "Записей для преемника, не более")
-    private static let done = Labels(en: "The body is closed", kk: "Орган жабылды", ru: "Орган закрыт")
+    private static let done = Labels(en: "The office is closed", kk: "Орган жабылды", ru: "Орган закрыт")
 }

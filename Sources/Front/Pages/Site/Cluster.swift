@@ -134,20 +134,20 @@ struct Cluster: Page {
 
     private static let unreachable = "unreachable"
     private static let forWall = Labels(
-        en: "For a wall screen: without a menu, refreshed every minute",
+        en: "Wall display: no menu, refreshed every minute",
         kk: "Қабырғадағы экранға: мәзірсіз, минут сайын жаңарады",
         ru: "Для экрана на стене: без меню, обновляется каждую минуту")
     private static let withMenu = Labels(en: "With the menu", kk: "Мәзірмен", ru: "С меню")
     private static let healthy = Labels(
-        en: "Healthy: the centre works also if a node fails.",
+        en: "Healthy: the centre can tolerate a node failure.",
         kk: "Бәрі дұрыс: бір торап істен шықса да, орталық жұмыс істейді.",
         ru: "Всё в порядке: центр работает и при отказе узла.")
     private static let noSpare = Labels(
-        en: "The centre works, but one more failure will stop it.",
+        en: "The centre is available, but one more failure will stop it.",
         kk: "Орталық жұмыс істеп тұр, бірақ тағы бір торап істен шықса, ол тоқтайды.",
         ru: "Центр работает, но ещё один отказ остановит его.")
     private static let stopped = Labels(
-        en: "The centre has stopped: start the unreachable nodes. Territories go on registering.",
+        en: "The centre has stopped: start the unreachable nodes. Territories can still register cards.",
         kk: "Орталық тоқтап тұр: қолжетімсіз тораптарды іске қосыңыз. Аумақтар тіркей береді.",
         ru: "Центр остановился: запустите недоступные узлы. Территории продолжают регистрацию.")
     private static let hasStopped = Labels(
@@ -158,15 +158,16 @@ struct Cluster: Page {
     private static let applied = Labels(en: "Log position", kk: "Журналдағы орны", ru: "Позиция журнала")
     private static let territories = Labels(en: "Territories", kk: "Аумақтар", ru: "Территории")
     private static let contact = Labels(en: "Last contact", kk: "Соңғы байланыс", ru: "Последняя связь")
-    static let waiting = Labels(en: "Waiting entries", kk: "Күтіп тұрған жазбалар", ru: "Ожидают отправки")
+    static let waiting = Labels(en: "Pending entries", kk: "Күтіп тұрған жазбалар", ru: "Ожидают отправки")
     private static let hasLine = Labels(
         en: "Connected to the centre.", kk: "Орталықпен байланыс бар.", ru: "Связь с центром есть.")
     private static let stalledLine = Labels(
-        en: "Connected to the centre, but the waiting cards do not arrive.",
+        en: "Connected to the centre, but replication is stalled.",
         kk: "Орталықпен байланыс бар, бірақ күтіп тұрған карточкалар жетпей тұр.",
         ru: "Связь с центром есть, но ожидающие карточки не доходят.")
     private static let hasNoLine = Labels(
-        en: "No connection to the centre. Registration goes on.", kk: "Орталықпен байланыс жоқ. Тіркеу жалғасуда.",
+        en: "No connection to the centre. You can still register cards.",
+        kk: "Орталықпен байланыс жоқ. Тіркеу жалғасуда.",
         ru: "Нет связи с центром. Регистрация продолжается.")
     private static let lastEntry = Labels(en: "Last entry", kk: "Соңғы жазба", ru: "Последняя запись")
     private static let address = Labels(en: "Address of the centre", kk: "Орталықтың мекенжайы", ru: "Адрес центра")

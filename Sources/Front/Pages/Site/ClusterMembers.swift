@@ -45,13 +45,13 @@ struct ClusterMembers: Page {
     private static let behind = Labels(en: "Entries behind", kk: "Әлі алмаған жазбалары", ru: "Отставание, записей")
     private static let restart = Labels(en: "Restart now?", kk: "Қайта іске қосу?", ru: "Перезапустить?")
     private static let quorum = Labels(
-        en: "Voters that must be connected:", kk: "Байланыста болуы тиіс дауыс беруші тораптар:",
+        en: "Voters needed for a quorum:", kk: "Байланыста болуы тиіс дауыс беруші тораптар:",
         ru: "Должно быть на связи голосующих узлов:")
     private static let live = Labels(en: "Connected now:", kk: "Қазір байланыста:", ru: "Сейчас на связи:")
     private static let how = Labels(
         en: """
-            No page restarts a node. On the machine of the node, this command stops the node in order and starts it \
-            again. NAME is the name of the node:
+            You cannot restart a node from the web UI. For a graceful restart, run this command on the node's machine. \
+            NAME is the name of the node:
             """,
         kk: """
             Тораптар беттен қайта іске қосылмайды. Тораптың машинасында мына команда оны дұрыс тоқтатып, қайта іске \

@@ -70,7 +70,7 @@ struct ClusterSettings: Page {
     private static let officers = "requires_officers"
     static let title = Labels(en: "Settings", kk: "Баптаулар", ru: "Настройки")
     private static let meaning = Labels(
-        en: "Rules of access that hold on all nodes.", kk: "Барлық торапта қолданылатын рұқсат тәртібі.",
+        en: "Access rules that apply on all nodes.", kk: "Барлық торапта қолданылатын рұқсат тәртібі.",
         ru: "Правила доступа, которые действуют на всех узлах.")
     private static let change = Labels(
         en: "Change the settings", kk: "Баптауларды өзгерту", ru: "Изменить настройки")

@@ -61,10 +61,10 @@ struct ClusterTerritory: Page {
     private static let contact = Labels(en: "Last contact", kk: "Соңғы байланыс", ru: "Последняя связь")
     private static let received = Labels(
         en: "Entries at the centre", kk: "Орталыққа жеткен жазбалар", ru: "Записей в центре")
-    private static let cap = Labels(en: "Limit of the line", kk: "Желі шегі", ru: "Ограничение линии")
+    private static let cap = Labels(en: "Bandwidth limit", kk: "Желі шегі", ru: "Ограничение линии")
     private static let rate = Labels(en: "B/s", kk: "байт/с", ru: "байт/с")
     private static let open = Labels(
-        en: "data is sent now", kk: "дерек қазір жіберіледі", ru: "данные сейчас передаются")
+        en: "transfer window is open", kk: "дерек қазір жіберіледі", ru: "данные сейчас передаются")
     private static let closed = Labels(
-        en: "data waits for its hours", kk: "дерек өз уақытын күтуде", ru: "данные ждут своего времени")
+        en: "waiting for the transfer window", kk: "дерек өз уақытын күтуде", ru: "данные ждут своего времени")
 }

@@ -32,11 +32,11 @@ enum ClusterWords {
     static func heading(_ arrivals: Arrivals) -> [Labels] {
         let (total, away, stalled) = (arrivals.total, arrivals.withoutLine, arrivals.stalled)
         let withoutLine = Labels(
-            en: "\(away) of \(total) territories without a line.",
+            en: "\(away) of \(total) territories offline.",
             kk: "\(total) аумақтың ішінде байланысы жоғы: \(away).",
             ru: "Без связи территорий: \(away) из \(total).")
         let notArriving = Labels(
-            en: "\(stalled) of \(total) territories with cards that do not arrive.",
+            en: "\(stalled) of \(total) territories with stalled replication.",
             kk: "\(total) аумақтың ішінде карточкалары жетпей тұрғаны: \(stalled).",
             ru: "Карточки не доходят от территорий: \(stalled) из \(total).")
         let fine = Labels(
@@ -91,7 +91,7 @@ enum ClusterWords {
     }
 
     private static let stalled = Labels(
-        en: "cards do not arrive", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")
+        en: "replication stalled", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")
     private static let megabytes = Labels(en: "MB", kk: "МБ", ru: "МБ")
     private static let gigabytes = Labels(en: "GB", kk: "ГБ", ru: "ГБ")
     private static let minutes = Labels(en: "min", kk: "мин", ru: "мин")

@@ -101,14 +101,14 @@ struct EditionsPage: Page {
 extension EditionsPage {
     static let title = Labels(en: "Editions of the rules", kk: "Қағидалар редакциялары", ru: "Редакции правил")
     private static let meaning = Labels(
-        en: "A document is checked by the edition of its own day. An edition in force is never changed.",
+        en: "A document is validated against the edition in force on its date. An edition in force never changes.",
         kk: "Құжат өз күніндегі редакция бойынша тексеріледі. Қолданыстағы редакция ешқашан өзгермейді.",
         ru: "Документ проверяется по редакции, действовавшей на его дату. Введённая редакция не меняется.")
     private static let from = Labels(en: "In force from", kk: "Қолданыла бастайтын күні", ru: "Действует с")
-    private static let enactedBy = Labels(en: "Act", kk: "Акт", ru: "Акт")
+    private static let enactedBy = Labels(en: "Order", kk: "Акт", ru: "Акт")
     private static let files = Labels(en: "Files", kk: "Файлдары", ru: "Файлы")
     private static let ofProgram = Labels(
-        en: "supplied with the program", kk: "бағдарламамен бірге келген", ru: "поставлена с программой")
+        en: "built in", kk: "бағдарламамен бірге келген", ru: "поставлена с программой")
     private static let enact = Labels(
         en: "Enact a new edition", kk: "Жаңа редакцияны қолданысқа енгізу", ru: "Ввести новую редакцию")
     private static let changed = Labels(

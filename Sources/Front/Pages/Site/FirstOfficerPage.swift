@@ -21,8 +21,8 @@ package enum FirstOfficerPage {
 
     private static let why = Labels(
         en: """
-            These pages are for officers who have signed in, and the nation has none yet. Run this command on the \
-            machine of a node of the centre. DIR is the node's directory:
+            The web UI requires an officer's account, and this cluster has none yet. Run this command on the machine \
+            of a centre node. DIR is the node's directory:
             """,
         kk: """
             Бұл беттер жүйеге кірген қызметкерлерге арналған, ал елде әзірге бірде-бір қызметкер жоқ. Осы команданы \

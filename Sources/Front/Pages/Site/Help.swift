@@ -40,9 +40,12 @@ struct Help: Page {
         en: "What to do when…", kk: "Мынадай жағдайда не істеу керек", ru: "Что делать, если…")
     private static let cases: [(name: Labels, text: Labels)] = [
         (
-            Labels(en: "There is no connection", kk: "Байланыс жоқ болса", ru: "Нет связи"),
+            Labels(en: "The node is offline", kk: "Байланыс жоқ болса", ru: "Нет связи"),
             Labels(
-                en: "Keep registering. A document is safe as soon as you see its number. It is sent later by itself.",
+                en: """
+                    Keep registering. A document is safe as soon as you see its number. It is sent automatically \
+                    later.
+                    """,
                 kk: "Тіркей беріңіз. Нөмірі көрінген құжат сенімді сақталған. Ол кейін өзі жіберіледі.",
                 ru: "Продолжайте регистрировать. Документ сохранён, как только виден его номер. Позже он уйдёт сам.")
         ),
@@ -57,16 +60,19 @@ struct Help: Page {
         (
             Labels(en: "You sent a card twice", kk: "Карточка екі рет жіберілсе", ru: "Карточка отправлена дважды"),
             Labels(
-                en: "Nothing bad happens: the second time you see the same number.",
+                en: "No duplicate is created: the second time you see the same number.",
                 kk: "Қауіп жоқ: екінші рет сол нөмірдің өзі көрсетіледі.",
                 ru: "Ничего страшного: во второй раз вы увидите тот же номер.")
         ),
         (
             Labels(
-                en: "A person has no IIN, or a day is unknown", kk: "Адамның ЖСН-і жоқ не күні белгісіз болса",
+                en: "A person has no IIN, or a date is unknown", kk: "Адамның ЖСН-і жоқ не күні белгісіз болса",
                 ru: "У лица нет ИИН или дата неизвестна"),
             Labels(
-                en: "Choose the reason beside the IIN, or tick “not known” beside the day.",
+                en: """
+                    Choose the reason next to the IIN (individual identification number), or tick “not known” next to \
+                    the date.
+                    """,
                 kk: "ЖСН жанынан себебін таңдаңыз немесе күннің жанындағы «белгісіз» белгісін қойыңыз.",
                 ru: "Выберите причину рядом с ИИН или отметьте «неизвестно» рядом с датой.")
         ),
@@ -76,38 +82,44 @@ struct Help: Page {
                 ru: "Правило не подходит"
             ),
             Labels(
-                en: "Each remark has a code. Open its rule in the list below, and tell the centre the code.",
+                en: """
+                    Each validation message has a code. Open its rule in the list below, and report the code to the \
+                    centre.
+                    """,
                 kk: "Әр ескертпенің коды бар. Қағиданы коды бойынша ашып, сол кодты орталыққа жазыңыз.",
                 ru: "У каждого замечания есть код. Откройте правило по коду и сообщите код в центр.")
         ),
     ]
 
-    private static let wordsTitle = Labels(en: "Terms", kk: "Терминдер", ru: "Слова")
+    private static let wordsTitle = Labels(en: "Glossary", kk: "Терминдер", ru: "Слова")
     private static let words: [(name: Labels, text: Labels)] = [
         (
             Labels(en: "Number with -P", kk: "-P белгісі бар нөмір", ru: "Номер с -P"),
             Labels(
-                en: "Provisional number, given at once. The centre adds a confirmed one later. Both find the record.",
+                en: """
+                    A provisional number, assigned immediately. The centre adds a confirmed one later. Both find the \
+                    record.
+                    """,
                 kk: "Осы жерде бірден беріледі. Орталық кейін өз нөмірін қосады. Жазбаны екеуімен де табуға болады.",
                 ru: "Выдаётся здесь сразу. Центр позже добавит свой номер. Запись находится по обоим.")
         ),
         (
             Labels(en: "Discrepancy", kk: "Сәйкессіздік", ru: "Расхождение"),
             Labels(
-                en: "Two bodies wrote different values into one field. Somebody must choose one of them.",
+                en: "Two offices entered conflicting values in one field. An officer must choose one of them.",
                 kk: "Екі орган бір өріске әртүрлі мән жазған. Біреуін таңдау керек.",
                 ru: "Два органа записали в одно поле разные значения. Нужно выбрать одно.")
         ),
         (
             Labels(en: "Basis and purpose", kk: "Негіз және мақсат", ru: "Основание и цель"),
             Labels(
-                en: "Why you look at personal data. The journal keeps both with your name.",
+                en: "Your reasons for viewing personal data. The audit log records both with your name.",
                 kk: "Дербес деректерді не үшін қарайтыныңыз. Журнал екеуін де атыңызбен бірге сақтайды.",
                 ru: "Зачем вы смотрите персональные данные. Журнал хранит их вместе с вашим именем.")
         ),
     ]
 
-    private static let keysTitle = Labels(en: "Keys", kk: "Пернелер", ru: "Клавиши")
+    private static let keysTitle = Labels(en: "Keyboard shortcuts", kk: "Пернелер", ru: "Клавиши")
     private static let keys: [(name: Labels, text: Labels)] = [
         (
             Labels(en: "Tab, Shift + Tab", kk: "Tab, Shift + Tab", ru: "Tab, Shift + Tab"),

@@ -69,7 +69,7 @@ struct HelpOnRule: Page {
         kk: "Қате: түзетілмейінше құжат тіркелмейді.",
         ru: "Ошибка: документ не регистрируется, пока она не исправлена.")
     private static let warns = Labels(
-        en: "Note: the document is registered, and somebody should check the value.",
+        en: "Note: the document is registered, but the value should be checked.",
         kk: "Ескерту: құжат тіркеледі, бірақ мәнді тексеру керек.",
         ru: "Внимание: документ регистрируется, но значение стоит проверить.")
     private static let law = Labels(en: "Law", kk: "Құқықтық негізі", ru: "Норма")

@@ -17,9 +17,9 @@ enum MenuGroup: Hashable, Sendable, CaseIterable {
     var labels: Labels {
         switch self {
         case .persons:
-            Labels(en: "Persons and accounts", kk: "Адамдар және есепке алу", ru: "Лица и учёты")
+            Labels(en: "Persons and registers", kk: "Адамдар және есепке алу", ru: "Лица и учёты")
         case .oversight: Labels(en: "Oversight", kk: "Бақылау", ru: "Контроль")
-        case .figures: Labels(en: "Figures", kk: "Есептер", ru: "Отчёты")
+        case .figures: Labels(en: "Reports", kk: "Есептер", ru: "Отчёты")
         }
     }
 }

@@ -29,7 +29,7 @@ struct NodePanel {
 
     private static let title = Labels(en: "This node", kk: "Осы торап", ru: "Этот узел")
     static let version = Labels(en: "Version", kk: "Нұсқасы", ru: "Версия")
-    private static let running = Labels(en: "Running for", kk: "Жұмыс уақыты", ru: "Работает")
+    private static let running = Labels(en: "Uptime", kk: "Жұмыс уақыты", ru: "Работает")
     static let disk = Labels(en: "Free disk space", kk: "Дискідегі бос орын", ru: "Свободно на диске")
     private static let memory = Labels(en: "Memory in use", kk: "Пайдаланылған жад", ru: "Занято памяти")
     static let certificate = Labels(
@@ -37,6 +37,6 @@ struct NodePanel {
     static let backup = Labels(
         en: "Last backup", kk: "Соңғы сақтық көшірме", ru: "Последняя резервная копия")
     static let copies = Labels(
-        en: "Copies of a new number", kk: "Жаңа нөмірдің көшірмелері", ru: "Экземпляров нового номера")
+        en: "Copies of each new card", kk: "Жаңа нөмірдің көшірмелері", ru: "Экземпляров нового номера")
     private static let records = Labels(en: "Records", kk: "Жазбалар", ru: "Записей")
 }

@@ -62,10 +62,10 @@ struct NodeReportRows {
     }
 
     private static let rehearsal = Labels(
-        en: "Last rehearsed restore", kk: "Соңғы сынақ қалпына келтіру", ru: "Последнее пробное восстановление")
+        en: "Last restore test", kk: "Соңғы сынақ қалпына келтіру", ru: "Последнее пробное восстановление")
     private static let error = Labels(en: "Last error", kk: "Соңғы қате", ru: "Последняя ошибка")
     private static let reported = Labels(en: "Reported", kk: "Хабарланған уақыты", ru: "Сообщено")
     private static let never = Labels(en: "never", kk: "болған жоқ", ru: "не было")
     private static let failed = Labels(
-        en: "failed since", kk: "содан бері сәтсіз", ru: "с тех пор не удалось")
+        en: "a later attempt failed", kk: "содан бері сәтсіз", ru: "с тех пор не удалось")
 }

@@ -28,7 +28,7 @@ enum OwnPassword {
     private static let present = Labels(
         en: "Your current password", kk: "Сіздің қазіргі құпиясөзіңіз", ru: "Ваш нынешний пароль")
     private static let nextCode = Labels(
-        en: "Your next one-time code", kk: "Сіздің келесі бір реттік кодыңыз", ru: "Ваш следующий одноразовый код")
+        en: "Your next TOTP code", kk: "Сіздің келесі бір реттік кодыңыз", ru: "Ваш следующий одноразовый код")
     private static let codeHint = Labels(
         en: "Six digits that you have not used yet. Registrars leave it empty",
         kk: "Әлі қолданбаған алты цифр. Тіркеушілер бос қалдырады",

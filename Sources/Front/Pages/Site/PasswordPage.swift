@@ -45,7 +45,10 @@ struct PasswordPage: Page {
 
     static let title = Labels(en: "Get a new password", kk: "Жаңа құпиясөз алу", ru: "Получить новый пароль")
     private static let meaning = Labels(
-        en: "The program makes the new password. The old one and your sessions end. Your authenticator stays as it is.",
+        en: """
+            Esep generates the new password, revokes the old one and ends your sessions. Your authenticator is \
+            unchanged.
+            """,
         kk:
             "Құпиясөзді бағдарлама таңдайды. Ескісі мен сеанстарыңыз жарамсыз болады. Аутентификатор өзгермейді.",
         ru: "Пароль выбирает программа. Старый пароль и ваши сеансы перестанут действовать. Аутентификатор прежний.")

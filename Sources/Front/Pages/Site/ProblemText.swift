@@ -56,7 +56,7 @@ package struct ProblemText: Sendable {
 
     /// Reason why analysts, auditors and operators cannot open a record.
     static let namelessRole = Labels(
-        en: "A record names persons, and your role works without names. Give its number to a supervisor who can look.",
+        en: "Records name persons, and your role has no access to names. Give the record number to a supervisor.",
         kk:
             "Жазбада аты-жөндер бар, ал рөліңізге оларды көруге рұқсат жоқ. Нөмірін бақылаушыға беріңіз, ол қарайды.",
         ru: "В записи названы люди, а ваша роль работает без имён. Передайте её номер контролёру: он посмотрит.")
@@ -105,7 +105,7 @@ package struct ProblemText: Sendable {
     /// Names of fields and cards for a problem that comes without a visit.
     private static let edition = try? Catalogue.embedded().newest
 
-    private static let toDesk = Labels(en: "To the first page", kk: "Бастапқы бетке", ru: "На главную страницу")
+    private static let toDesk = Labels(en: "Go to the home page", kk: "Бастапқы бетке", ru: "На главную страницу")
 
     fileprivate static let noSuchPage = "no-such-path"
 }

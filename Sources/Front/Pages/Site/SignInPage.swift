@@ -115,9 +115,9 @@ package struct SignInPage: Sendable {
 extension SignInPage {
     private static let login = Labels(en: "Login", kk: "Логин", ru: "Логин")
     private static let password = Labels(en: "Password", kk: "Құпиясөз", ru: "Пароль")
-    private static let code = Labels(en: "One-time code", kk: "Бір реттік код", ru: "Одноразовый код")
+    private static let code = Labels(en: "TOTP code", kk: "Бір реттік код", ru: "Одноразовый код")
     private static let codeHint = Labels(
-        en: "Six digits from the authenticator on your phone. Registrars leave it empty.",
+        en: "Six digits from the authenticator app on your phone. Registrars leave it empty.",
         kk: "Телефондағы аутентификатор көрсеткен алты цифр. Тіркеушілер бос қалдырады.",
         ru: "Шесть цифр из аутентификатора на телефоне. Регистраторы оставляют поле пустым.")
     private static let enter = Labels(en: "Sign in", kk: "Кіру", ru: "Войти")
@@ -155,8 +155,8 @@ extension SignInPage {
         ru: "Слишком много попыток. Эта не проверялась. Подождите минуту и повторите.")
     private static let wrongCodes = Labels(
         en: """
-            Too many wrong one-time codes were given with this password, so the login must wait: a minute at first, an \
-            hour at most. If they were not yours, ask an operator of the centre for a new password.
+            Too many wrong TOTP codes were entered with this password, so the login is locked: for a minute at first, \
+            for an hour at most. If they were not yours, ask an operator of the centre for a new password.
             """,
         kk: """
             Бұл құпиясөзбен қате бір реттік код тым көп енгізілді, сондықтан күту керек: алдымен бір минут, ең көбі \
@@ -170,7 +170,7 @@ extension SignInPage {
         en: "Was it you?", kk: "Бұл сіз бе едіңіз?", ru: "Это были вы?")
     private static let guessedCodes = Labels(
         en: """
-            In the last day, many wrong one-time codes were given with your password. If they were not yours, ask an \
+            In the last day, many wrong TOTP codes were entered with your password. If they were not yours, ask an \
             operator of the centre for a new password now.
             """,
         kk: """
@@ -182,14 +182,14 @@ extension SignInPage {
             попросите у оператора центра новый пароль.
             """)
     private static let lastDay = Labels(
-        en: "Last day of your login:", kk: "Логиніңіздің соңғы күні:", ru: "Последний день вашего логина:")
+        en: "Your login is valid until:", kk: "Логиніңіздің соңғы күні:", ru: "Последний день вашего логина:")
     private static let longer = Labels(
         en: "If you need it for longer, ask an operator of the centre before that day.",
         kk: "Ол ұзағырақ қажет болса, сол күнге дейін орталықтың операторынан сұраңыз.",
         ru: "Если он нужен дольше, попросите об этом оператора центра до этого дня.")
     private static let goOn = Labels(en: "Continue", kk: "Жалғастыру", ru: "Продолжить")
     private static let otherOfficer = Labels(
-        en: "Another officer typed the form, so it was not carried out. That officer must sign in.",
+        en: "Another officer filled in the form, so it was not submitted. That officer must sign in.",
         kk: "Нысанды басқа қызметкер толтырған, сондықтан ол орындалмады. Сол қызметкер кіруі керек.",
         ru: "Форму заполнил другой сотрудник, поэтому она не выполнена. Должен войти он сам.")
     private static let withoutForm = Labels(

@@ -40,11 +40,11 @@ enum CardFile {
             en: "Too many files are being read.", kk: "Қазір тым көп файл оқылып жатыр.",
             ru: "Сейчас читается слишком много файлов."),
         remedy: Labels(
-            en: "Load the file again in some minutes.", kk: "Файлды бірнеше минуттан кейін қайта жүктеңіз.",
+            en: "Upload the file again in a few minutes.", kk: "Файлды бірнеше минуттан кейін қайта жүктеңіз.",
             ru: "Загрузите файл снова через несколько минут."))
 
     private static let nameColumns = Labels(
-        en: "Choose the card below, and write the names of its fields above the rows. An empty table has them.",
+        en: "Choose the card below, and add a header row with its field names. The template has this row.",
         kk: "Төменде карточканы таңдап, жолдардың үстіне оның өріс атауларын жазыңыз. Бос кестеде олар дайын тұр.",
         ru: "Выберите карточку ниже и напишите над строками названия её полей. В пустой таблице они уже есть.")
 }

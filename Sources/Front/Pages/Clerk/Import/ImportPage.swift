@@ -115,7 +115,7 @@ struct ImportPage: Page {
 extension ImportPage {
     static let title = Labels(en: "Import a file", kk: "Файлдан енгізу", ru: "Загрузить файл")
     private static let meaning = Labels(
-        en: "Good rows are registered at once. You can correct the others here, or load the same file again later.",
+        en: "Valid rows are registered immediately. You can correct the others here, or upload the file again later.",
         kk: "Дұрыс жолдар бірден тіркеледі. Қалғандарын осында түзетуге не сол файлды кейін қайта жүктеуге болады.",
         ru: "Верные строки регистрируются сразу. Остальные можно исправить здесь или позже загрузить тот же файл снова."
     )
@@ -124,19 +124,19 @@ extension ImportPage {
         en: "workbook (.xlsx, .ods), CSV or JSON", kk: "Excel кітабы (.xlsx, .ods), CSV не JSON",
         ru: "книга (.xlsx, .ods), CSV или JSON")
     private static let asNamed = Labels(
-        en: "As the file names it", kk: "Файлда көрсетілгендей", ru: "Как указано в файле")
+        en: "As specified in the file", kk: "Файлда көрсетілгендей", ru: "Как указано в файле")
     private static let load = Labels(en: "Import", kk: "Енгізу", ru: "Загрузить")
     private static let check = Labels(en: "Check only", kk: "Тек тексеру", ru: "Только проверить")
     private static let notLoaded = Labels(
         en: "Nothing was registered.", kk: "Ештеңе тіркелген жоқ.", ru: "Ничего не зарегистрировано.")
-    private static let recentTitle = Labels(en: "Imports of today", kk: "Бүгінгі енгізулер", ru: "Загрузки за сутки")
+    private static let recentTitle = Labels(en: "Today's imports", kk: "Бүгінгі енгізулер", ru: "Загрузки за сутки")
     private static let howTitle = Labels(
         en: "What the file should look like", kk: "Файл қандай болуы керек", ru: "Как должен выглядеть файл")
     private static let how = Labels(
-        en: "One card per row, below a row with the names of the fields. An empty table shows this, with an example.",
+        en: "Put one card in each row, below a header row with the field names. The template includes an example.",
         kk: "Әр жолда бір карточка, үстінде өріс атаулары. Бос кестеде олар дайын, тізімдері мен мысалы да бар.",
         ru: "Одна карточка в строке, сверху названия полей. В пустой таблице есть названия, списки и пример.")
-    private static let table = Labels(en: "Empty table for", kk: "Бос кесте", ru: "Пустая таблица для")
+    private static let table = Labels(en: "Template for", kk: "Бос кесте", ru: "Пустая таблица для")
     private static let download = Labels(en: "Download", kk: "Жүктеп алу", ru: "Скачать")
 }
 

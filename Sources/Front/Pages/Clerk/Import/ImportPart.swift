@@ -107,9 +107,9 @@ struct ImportPart: Page {
     private static let documentID = Labels(en: "document id", kk: "құжат нөмірі", ru: "номер документа")
     private static let sheet = Labels(en: "sheet", kk: "парақ", ru: "лист")
     private static let isGone = Labels(
-        en: "This import is no longer here", kk: "Бұл енгізу енді мұнда жоқ", ru: "Этой загрузки здесь больше нет")
+        en: "This import is no longer available", kk: "Бұл енгізу енді мұнда жоқ", ru: "Этой загрузки здесь больше нет")
     private static let loadAgain = Labels(
-        en: "Its registered rows are safe. Load the same file again to see the others: nothing is registered twice.",
+        en: "Its registered rows are safe. Upload the same file again to see the others: nothing is registered twice.",
         kk: "Тіркелген жолдар сақтаулы. Қалғандарын көру үшін сол файлды қайта жүктеңіз: ештеңе екі рет тіркелмейді.",
         ru:
             "Зарегистрированное сохранено. Загрузите файл снова, чтобы увидеть остальное: повторов не будет."

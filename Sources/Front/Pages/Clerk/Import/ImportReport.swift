@@ -176,18 +176,18 @@ extension ImportReport {
     static let numbersFile = "numbers"
 
     private static let running = Labels(
-        en: "The file is being registered. You can leave this page: it goes on.",
+        en: "The file is being registered. The import continues if you leave this page.",
         kk: "Файл тіркелуде. Бұл беттен кетуге болады: жұмыс жалғаса береді.",
         ru: "Файл регистрируется. Можно уйти с этой страницы: работа продолжится.")
     private static let stopped = Labels(
         en: "The import has stopped before the end of the file.", kk: "Енгізу файлдың соңына жетпей тоқтады.",
         ru: "Загрузка остановилась, не дойдя до конца файла.")
     private static let taken = Labels(
-        en: "Personal data were blocked or destroyed, so the waiting rows are deleted. Load the same file again.",
+        en: "Personal data were blocked or destroyed, so the pending rows were deleted. Upload the same file again.",
         kk: "Дербес деректер бұғатталды не жойылды, сондықтан күтіп тұрған жолдар өшірілді. Файлды қайта жүктеңіз.",
         ru: "Персональные данные заблокированы или уничтожены, поэтому ждавшие строки удалены. Загрузите файл снова.")
     private static let safe = Labels(
-        en: "All registered rows are safe. Go on when the cause is gone, or load the same file again.",
+        en: "All registered rows are safe. Continue when the problem is fixed, or upload the same file again.",
         kk: "Тіркелген жолдар сақтаулы. Себебі жойылған соң жалғастырыңыз не сол файлды қайта жүктеңіз.",
         ru:
             "Зарегистрированное сохранено. Продолжите, когда причина исчезнет, или загрузите файл снова."
@@ -196,7 +196,7 @@ extension ImportReport {
         en: "Every row of the file is registered.", kk: "Файлдың барлық жолы тіркелді.",
         ru: "Все строки файла зарегистрированы.")
     private static let someRefused = Labels(
-        en: "These rows are not registered. They wait here until tomorrow for your correction.",
+        en: "These rows are not registered. You can correct them here until tomorrow.",
         kk: "Бұл жолдар тіркелмеді. Олар ертеңге дейін осында түзетуді күтеді.",
         ru: "Эти строки не зарегистрированы. Они до завтра ждут здесь исправления.")
     private static let allSound = Labels(
@@ -208,23 +208,23 @@ extension ImportReport {
         ru: "В некоторых строках ошибки. Пока ничего не зарегистрировано.")
     private static let registered = Labels(en: "Registered", kk: "Тіркелді", ru: "Зарегистрировано")
     private static let repeated = Labels(
-        en: "Registered before", kk: "Бұрын тіркелген", ru: "Зарегистрировано раньше")
+        en: "Already registered", kk: "Бұрын тіркелген", ru: "Зарегистрировано раньше")
     private static let sound = Labels(en: "Correct", kk: "Дұрыс", ru: "Верно")
-    static let refused = Labels(en: "Refused rows", kk: "Қабылданбаған жолдар", ru: "Отклонённые строки")
+    static let refused = Labels(en: "Rejected rows", kk: "Қабылданбаған жолдар", ru: "Отклонённые строки")
     private static let refresh = Labels(en: "Refresh", kk: "Жаңарту", ru: "Обновить")
     private static let registerSound = Labels(
-        en: "Register the correct rows", kk: "Дұрыс жолдарды тіркеу", ru: "Зарегистрировать верные строки")
-    private static let goOn = Labels(en: "Go on", kk: "Жалғастыру", ru: "Продолжить")
+        en: "Register the valid rows", kk: "Дұрыс жолдарды тіркеу", ru: "Зарегистрировать верные строки")
+    private static let goOn = Labels(en: "Continue", kk: "Жалғастыру", ru: "Продолжить")
     private static let sendAgain = Labels(
-        en: "Send the refused rows again", kk: "Қабылданбағандарын қайта жіберу", ru: "Отправить отклонённые ещё раз")
+        en: "Retry the rejected rows", kk: "Қабылданбағандарын қайта жіберу", ru: "Отправить отклонённые ещё раз")
     private static let downloadRefused = Labels(
-        en: "Download refused rows (Excel)", kk: "Қабылданбағандарын жүктеп алу (Excel)",
+        en: "Download rejected rows (Excel)", kk: "Қабылданбағандарын жүктеп алу (Excel)",
         ru: "Скачать отклонённые (Excel)")
     private static let downloadNumbers = Labels(
         en: "Download numbers (CSV)", kk: "Нөмірлерді жүктеп алу (CSV)", ru: "Скачать номера (CSV)")
     private static let another = Labels(en: "Another file", kk: "Басқа файл", ru: "Другой файл")
     private static let skippedSheets = Labels(
-        en: "These sheets were not read, because they are hidden or have no names of fields:",
+        en: "These sheets were skipped, because they are hidden or have no header row:",
         kk: "Мына парақтар оқылмады, себебі олар жасырын не өріс атаулары жоқ:",
         ru: "Эти листы не прочитаны: они скрыты или в них нет названий полей:")
     private static let reasonsTitle = Labels(
@@ -232,7 +232,7 @@ extension ImportReport {
     private static let why = Labels(en: "Errors", kk: "Қателер", ru: "Ошибки")
     private static let repairRow = Labels(en: "Correct", kk: "Түзету", ru: "Исправить")
     private static let rowsFollow = Labels(
-        en: "Further rows follow when these are settled. The workbook has all of them.",
+        en: "More rows appear when you have corrected or skipped these. The workbook contains all of them.",
         kk: "Осылар түзетілген соң қалғандары көрсетіледі. Excel кітабында бәрі бар.",
         ru: "Остальные появятся, когда эти будут исправлены. В книге есть все.")
 }

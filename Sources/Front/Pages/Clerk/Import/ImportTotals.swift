@@ -89,6 +89,6 @@ struct ImportTotals {
             en: "A control total is not a number.", kk: "Бақылау қорытындысы сан емес.",
             ru: "Контрольный итог – не число."),
         remedy: Labels(
-            en: "Write it with digits, or leave the field empty.", kk: "Оны цифрмен жазыңыз не өрісті бос қалдырыңыз.",
+            en: "Enter digits only, or leave the field empty.", kk: "Оны цифрмен жазыңыз не өрісті бос қалдырыңыз.",
             ru: "Запишите его цифрами или оставьте поле пустым."))
 }

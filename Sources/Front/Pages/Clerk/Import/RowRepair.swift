@@ -320,9 +320,9 @@ extension RowRepair {
         en: "Show the whole card", kk: "Бүкіл карточканы көрсету", ru: "Показать всю карточку")
     private static let onlyErrors = Labels(
         en: "Show only the errors", kk: "Тек қателерді көрсету", ru: "Показать только ошибки")
-    private static let leaveOut = Labels(en: "Leave out", kk: "Алып тастау:", ru: "Не учитывать")
+    private static let leaveOut = Labels(en: "Skip", kk: "Алып тастау:", ru: "Не учитывать")
     private static let inFile = Labels(
-        en: "Correct this row in the file, and load the file again. Registered rows are recognised.",
+        en: "Correct this row in the file, and upload the file again. Registered rows are not duplicated.",
         kk: "Бұл жолды файлда түзетіп, файлды қайта жүктеңіз. Тіркелген жолдар танылады.",
         ru: "Исправьте эту строку в файле и загрузите его снова. Зарегистрированные строки не повторятся.")
 }

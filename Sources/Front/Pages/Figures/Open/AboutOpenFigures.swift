@@ -17,8 +17,8 @@ enum AboutOpenFigures {
         Labels(en: "Where they come from", kk: "Сандар қайдан алынған", ru: "Откуда они"),
         Labels(
             en: """
-                State bodies register each case with a card. A form counts the cards of its period. It becomes \
-                official by an act: the number and date are above the figures.
+                State agencies register each case on a card. A report counts the cards of its period. An order makes \
+                the report official: its number and date are shown above the figures.
                 """,
             kk: """
                 Мемлекеттік органдар әр істі карточкамен тіркейді. Нысан өз кезеңінің карточкаларын санайды және акт \
@@ -62,8 +62,8 @@ enum AboutOpenFigures {
         Labels(en: "Files", kk: "Файлдар", ru: "Файлы"),
         Labels(
             en: """
-                Each page has its figures as files for spreadsheets, statistical programs and maps. Their addresses \
-                stay the same.
+                Each page offers its data as files for spreadsheets, statistical software and maps. Their URLs are \
+                permanent.
                 """,
             kk: """
                 Әр беттің сандары электрондық кестелерге, статистикалық бағдарламаларға және карталарға арналған \
@@ -78,7 +78,7 @@ enum AboutOpenFigures {
         Labels(en: "Revisions", kk: "Түзетулер", ru: "Пересмотры"),
         Labels(
             en: """
-                Figures change only by a new act. The page then shows the old and the new numbers, the date and the \
+                Figures change only by a new order. The page then shows the old and new values, the date and the \
                 reason.
                 """,
             kk: """

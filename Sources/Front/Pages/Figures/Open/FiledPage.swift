@@ -48,7 +48,7 @@ struct FiledPage {
         guard let placing = report.placed.last else { return .empty }
         let (day, act) = (visit.day(placing.date), placing.act)
         let words = Labels(
-            en: "These are the counts of act No. \(act) of \(day), without breakdowns.",
+            en: "These are the counts of order No. \(act) of \(day), without breakdowns.",
             kk: "Бұл – \(day) күнгі № \(act) актідегі сандар, бөліністерсіз.",
             ru: "Это цифры акта № \(act) от \(day), без разрезов.")
         return "<p>\(visit(words)) \(CardRemarks.sentence(placing.note))</p>"
@@ -70,7 +70,7 @@ struct FiledPage {
         kk: "Осы кезеңнің деректері өзгерді не тексерілуде. Қайта қаралған соң бұл сандар өзгеруі мүмкін.",
         ru: "Данные за этот период изменились или проверяются. После пересмотра эти цифры могут измениться.")
     private static let dash = Labels(
-        en: "A dash means that the act has no data, or only zeros, for a territory.",
+        en: "A dash means that the order has no data, or only zeros, for a territory.",
         kk: "Сызықша актіде аумақ бойынша дерек жоқ не тек нөлдер бар екенін білдіреді.",
         ru: "Прочерк означает, что в акте по территории нет данных или есть только нули.")
 }

@@ -9,8 +9,8 @@ extension FormView {
     }
 
     var publication: HTML {
-        let title = visit(Labels(en: "For your work", kk: "Пайдаланушыларға", ru: "Для работы с цифрами"))
-        let contact = visit(Labels(en: "Questions", kk: "Сұрақтар", ru: "Вопросы"))
+        let title = visit(Labels(en: "Using the data", kk: "Пайдаланушыларға", ru: "Для работы с цифрами"))
+        let contact = visit(Labels(en: "Contact", kk: "Сұрақтар", ru: "Вопросы"))
         let licence = visit(Labels(en: "Licence", kk: "Лицензия", ru: "Лицензия"))
         let link: HTML = "<a href=\"\(terms.licence)\">\(terms.licence)</a>"
         return """
@@ -25,7 +25,7 @@ extension FormView {
         let day = nextDue.map(visit.day) ?? ""
         return visit(
             Labels(
-                en: "Next figures: \(next), due on \(day).", kk: "Келесі сандар: \(next), мерзімі: \(day).",
+                en: "Next release: \(next), due on \(day).", kk: "Келесі сандар: \(next), мерзімі: \(day).",
                 ru: "Следующие цифры: \(next), срок: \(day)."))
     }
 }

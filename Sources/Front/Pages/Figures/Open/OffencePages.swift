@@ -223,19 +223,19 @@ private enum Words {
     static let otherRegion = Labels(en: "Choose a region", kk: "Өңірді таңдаңыз", ru: "Выберите регион")
     static let rate = Labels(
         en: "Per 100,000 inhabitants", kk: "100\u{A0}000 тұрғынға", ru: "На 100\u{A0}000 жителей")
-    static let method = Labels(en: "How it is counted", kk: "Қалай есептелген", ru: "Как посчитано")
+    static let method = Labels(en: "How it is calculated", kk: "Қалай есептелген", ru: "Как посчитано")
     static let sources = Labels(
-        en: "Published forms behind these figures", kk: "Осы сандардың негізіндегі нысандар",
+        en: "Published reports behind these figures", kk: "Осы сандардың негізіндегі нысандар",
         ru: "Формы, из которых сложены эти цифры")
     static let download = Labels(
         en: "All regions and offences for Excel", kk: "Барлық өңірлер мен құқық бұзушылықтар, Excel үшін",
         ru: "Все регионы и правонарушения для Excel")
     static let noData = Labels(
-        en: "The published forms have no data from this territory.",
+        en: "The published reports have no data from this territory.",
         kk: "Жарияланған нысандарда бұл аумақтың деректері жоқ.",
         ru: "В опубликованных формах нет данных по этой территории.")
     static let incomplete = Labels(
-        en: "The true numbers can be higher. Data are missing, wholly or in part, for:",
+        en: "The true numbers may be higher. Data are missing, wholly or in part, for:",
         kk: "Нақты сандар жоғары болуы мүмкін. Мына кезеңдердің деректері жоқ немесе толық емес:",
         ru: "На деле числа могут быть больше. Данных нет или они неполные за периоды:")
     static let exact = Labels(en: "The counts are exact.", kk: "Сандар дәл берілген.", ru: "Числа точные.")
@@ -248,7 +248,7 @@ private enum Words {
         kk: "Тізімде жоқ құқық бұзушылық тіркелмеген.", ru: "Правонарушения, которых нет в списке, не зарегистрированы."
     )
     static let noYearBefore = Labels(
-        en: "The same months of the year before are not published, so there is no comparison.",
+        en: "The same months of the previous year are not published, so there is no comparison.",
         kk: "Алдыңғы жылдың осы айлары жарияланбаған, сондықтан салыстыру жоқ.",
         ru: "Те же месяцы предыдущего года не опубликованы, поэтому сравнения нет.")
 

@@ -63,5 +63,6 @@ struct OpenIndex {
         en: "All offences by region and year", kk: "Барлық құқық бұзушылықтар: өңірлер мен жылдар бойынша",
         ru: "Все правонарушения по регионам и годам")
     private static let nothing = Labels(
-        en: "No form has been published yet.", kk: "Әзірге жарияланған нысан жоқ.", ru: "Пока нет опубликованных форм.")
+        en: "No report has been published yet.", kk: "Әзірге жарияланған нысан жоқ.",
+        ru: "Пока нет опубликованных форм.")
 }

@@ -62,7 +62,7 @@ struct PersonalExpiredPage: LookPage {
             verb: "destroy", records: batch.records, isExpired: true, act: try ActRows.act(visit))
         let matter: PersonalMatterAnswer = try await visit.node.ask(.changePersonal, body: request)
         return Labels(
-            en: "The data are being destroyed. This is matter № \(matter.matter).",
+            en: "The data are being destroyed. This is restriction case № \(matter.matter).",
             kk: "Деректер жойылуда. Істің нөмірі: \(matter.matter).",
             ru: "Данные уничтожаются. Номер дела: \(matter.matter).")
     }
@@ -71,38 +71,39 @@ struct PersonalExpiredPage: LookPage {
 extension PersonalExpiredPage {
     static let name = Labels(en: "Expired data", kk: "Сақтау мерзімі өткен деректер", ru: "Данные с истёкшим сроком")
     private static let meaning = Labels(
-        en: "Records whose storage term has ended. The list names no person. Nothing is changed yet.",
+        en: "Records whose retention period has ended. The list names no person. Nothing is changed yet.",
         kk: "Сақтау мерзімі өткен жазбалар. Тізімде ешкім аталмайды. Әзірге ештеңе өзгермейді.",
         ru: "Записи, срок хранения которых истёк. Список никого не называет. Пока ничего не меняется.")
     private static let none = Labels(
         en: "No record has expired", kk: "Мерзімі өткен жазба жоқ", ru: "Записей с истёкшим сроком нет")
     private static let noTerms = Labels(
-        en: "No storage term is in force, so nothing expires",
+        en: "No retention period is in force, so nothing expires",
         kk: "Сақтау мерзімдері белгіленбеген, сондықтан ештеңенің мерзімі өтпейді",
         ru: "Сроки хранения не установлены, поэтому ничего не истекает")
     private static let until = Labels(en: "Kept until", kk: "Сақталу мерзімі", ru: "Хранилась до")
-    private static let stays = Labels(en: "must stay", kk: "сақталуы керек", ru: "должна остаться")
+    private static let stays = Labels(en: "must be retained", kk: "сақталуы керек", ru: "должна остаться")
     private static let states = [
         PersonalExpiredAnswer.Record.ready: Labels(
             en: "can be destroyed", kk: "жоюға болады", ru: "можно уничтожить"),
-        "blocked": Labels(en: "stays: the data are blocked", kk: "қалады: бұғатталған", ru: "остаётся: заблокирована"),
+        "blocked": Labels(
+            en: "retained: the data are blocked", kk: "қалады: бұғатталған", ru: "остаётся: заблокирована"),
         "held": Labels(
-            en: "stays: the destruction is barred", kk: "қалады: жоюға тыйым салынған",
+            en: "retained: under legal hold", kk: "қалады: жоюға тыйым салынған",
             ru: "остаётся: уничтожение запрещено"),
         "claim": Labels(
-            en: "stays: a claim about it is open", kk: "қалады: ол туралы өтініш қаралуда",
+            en: "retained: a claim about it is open", kk: "қалады: ол туралы өтініш қаралуда",
             ru: "остаётся: по ней рассматривается обращение"),
         "search": Labels(
-            en: "stays: a search is open", kk: "қалады: іздеу жүріп жатыр", ru: "остаётся: идёт розыск"),
+            en: "retained: a wanted notice is active", kk: "қалады: іздеу жүріп жатыр", ru: "остаётся: идёт розыск"),
         "case": Labels(
-            en: "stays: another record of the case must stay", kk: "қалады: істің басқа жазбасы сақталуы керек",
+            en: "retained: another record of the case must be kept", kk: "қалады: істің басқа жазбасы сақталуы керек",
             ru: "остаётся: другая запись дела должна остаться"),
         "large-case": Labels(
-            en: "stays: the case is too large for one act", kk: "қалады: іс бір акт үшін тым үлкен",
+            en: "retained: the case is too large for one order", kk: "қалады: іс бір акт үшін тым үлкен",
             ru: "остаётся: дело слишком велико для одного акта"),
     ]
     private static let destroy = Labels(
         en: "Destroy the data of all records that can be destroyed", kk: "Жоюға болатын барлық жазбаның деректерін жою",
         ru: "Уничтожить данные всех записей, которые можно уничтожить")
-    private static let further = Labels(en: "Further records", kk: "Келесі жазбалар", ru: "Следующие записи")
+    private static let further = Labels(en: "More records", kk: "Келесі жазбалар", ru: "Следующие записи")
 }

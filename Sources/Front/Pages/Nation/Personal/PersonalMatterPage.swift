@@ -126,7 +126,7 @@ struct PersonalMatterPage: Page {
     private static let acts = [
         Act(
             verb: "unblock", operation: .changePersonal,
-            label: Labels(en: "Show the data again", kk: "Бұғаттан шығару", ru: "Разблокировать данные"),
+            label: Labels(en: "Unblock the data", kk: "Бұғаттан шығару", ru: "Разблокировать данные"),
             note: Labels(
                 en: "The check has confirmed the data. Every node shows them again.",
                 kk: "Тексеру деректерді растады. Барлық торап оларды қайта көрсетеді.",
@@ -135,9 +135,10 @@ struct PersonalMatterPage: Page {
             verb: "destroy", operation: .changePersonal,
             label: Labels(en: "Destroy the data", kk: "Деректерді жою", ru: "Уничтожить данные"),
             note: Labels(
-                en:
-                    "This cannot be undone. A second officer of your role must agree. Figures and accounts stay. If an "
-                    + "account entry is unlawful, cancel its record first.",
+                en: """
+                    This cannot be undone. A second officer of your role must approve. Statistics and registers do not \
+                    change. If a register entry is unlawful, cancel its record first.
+                    """,
                 kk:
                     "Мұны кері қайтару мүмкін емес. Рөлі сіздікімен бірдей екінші қызметкер келісуі керек. Есептер мен "
                     + "есепке алу өзгермейді. Есептегі жазба заңсыз болса, алдымен оның карточкасының күшін жойыңыз.",
@@ -146,9 +147,9 @@ struct PersonalMatterPage: Page {
                     + "Если запись учёта незаконна, сначала аннулируйте её карточку.")),
         Act(
             verb: "release", operation: .holdPersonal,
-            label: Labels(en: "Lift the bar", kk: "Тыйымды алу", ru: "Снять запрет"),
+            label: Labels(en: "Release the legal hold", kk: "Тыйымды алу", ru: "Снять запрет"),
             note: Labels(
-                en: "The data can then be destroyed before the last day of the bar.",
+                en: "The data can then be destroyed before the last day of the hold.",
                 kk: "Содан кейін деректерді тыйымның соңғы күніне дейін жоюға болады.",
                 ru: "После этого данные можно уничтожить до последнего дня запрета.")),
     ]
@@ -158,7 +159,7 @@ struct PersonalMatterPage: Page {
     private static let holdersName = Labels(
         en: "Nodes that held the data", kk: "Деректер болған тораптар", ru: "Узлы, где были данные")
     private static let copies = Labels(
-        en: "Old backups of keys can still open the data: let the operator delete them.",
+        en: "Old key backups can still decrypt the data. Ask the operator to delete them.",
         kk: "Кілттердің ескі сақтық көшірмелері деректерді әлі аша алады: операторға жойғызыңыз.",
         ru: "Старые резервные копии ключей ещё могут открыть данные: пусть оператор их удалит.")
 }

@@ -56,8 +56,7 @@ struct PersonalMattersPage: Page {
     /// Number of matters that the page asks for. The desk leads here also for an old block without a decision.
     private static let matters = 1_000
     private static let meaning = Labels(
-        en:
-            "Disputed data are blocked first. After the check they are shown again, or two officers destroy them.",
+        en: "Disputed data are blocked first. After the check they are unblocked, or two officers destroy them.",
         kk:
             "Даулы деректер алдымен бұғатталады. Тексеруден кейін олар қайта көрсетіледі немесе екінші қызметкердің "
             + "келісімімен жойылады.",
@@ -65,10 +64,10 @@ struct PersonalMattersPage: Page {
             "Спорные данные сначала блокируются. После проверки их снова показывают или уничтожают с согласия второго "
             + "сотрудника.")
     private static let none = Labels(
-        en: "No data were blocked, destroyed or held",
+        en: "No data have been blocked, destroyed or put under legal hold",
         kk: "Бұғатталған, жойылған немесе жоюға тыйым салынған дерек жоқ",
         ru: "Данные не блокировались и не уничтожались, запретов на уничтожение нет")
     private static let cut = Labels(
-        en: "Only the latest matters are listed.", kk: "Тек соңғы істер көрсетілген.",
+        en: "Only the latest restriction cases are listed.", kk: "Тек соңғы істер көрсетілген.",
         ru: "Показаны только последние дела.")
 }

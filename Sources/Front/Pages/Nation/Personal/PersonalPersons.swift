@@ -64,15 +64,15 @@ struct PersonalPersons {
         kk: "Бұл нөмір бірнеше адамның карточкасында тұр. Адамды таңдаңыз.",
         ru: "Этот номер стоит в карточках нескольких лиц. Выберите лицо.")
     private static let search = Labels(
-        en: "There is an open search. It stays visible under a block, and bars a destruction.",
+        en: "There is an active wanted notice. It stays visible when the data are blocked, and prevents destruction.",
         kk: "Іздеу жүріп жатыр. Ол бұғаттау кезінде де көрінеді және деректерді жоюға жол бермейді.",
         ru: "Есть открытый розыск. Он виден и при блокировании и не позволяет уничтожить данные.")
     private static let notReached = Labels(
-        en: "No act reaches those who are perhaps the same. An officer can decide first on the page “Persons”.",
+        en: "Orders do not apply to possible matches. An officer can resolve them first on the page “Persons”.",
         kk: "Акт бәлкім сол адам болып шығатындарды қамтымайды. Алдымен «Адамдар» бетінде шешім қабылдауға болады.",
         ru: "Акт не затронет тех, кто, возможно, то же лицо. Сначала можно принять решение на странице «Лица».")
     private static let misused = Labels(
-        en: "Cards about somebody else with this person's data. No act reaches them: correct the person there",
+        en: "Cards about somebody else with this person's data. Orders do not apply to them: correct these cards",
         kk: "Осы адамның деректері бар, бірақ басқа адам туралы карточкалар. Акт оларды қамтымайды: деректерді сонда "
             + "түзетіңіз",
         ru: "Карточки о другом лице с данными этого. Акт их не затронет: исправьте в них данные лица")

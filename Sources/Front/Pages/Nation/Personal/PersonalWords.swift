@@ -41,7 +41,7 @@ enum PersonalWords {
     }
 
     static let oldKeyBackups = Labels(
-        en: "Earlier backups of keys still open the data",
+        en: "Earlier key backups can still decrypt the data",
         kk: "Кілттердің бұрынғы сақтық көшірмелері деректерді әлі ашады",
         ru: "Прежние резервные копии ключей ещё открывают данные")
     static let destroyedRecords = Labels(
@@ -56,14 +56,14 @@ enum PersonalWords {
         (
             "94-V/24/1/3",
             Labels(
-                en: "the person says that the rules of gathering or use were broken",
+                en: "the person says that the rules on collection or use were broken",
                 kk: "адам деректерді жинау немесе өңдеу шарттары бұзылды дейді",
                 ru: "лицо сообщает о нарушении условий сбора или обработки")
         ),
         (
             "94-V/24/1/4",
             Labels(
-                en: "the person demands the destruction of data gathered against the law",
+                en: "the person demands the destruction of unlawfully collected data",
                 kk: "адам заң бұзып жиналған деректерді жоюды талап етеді",
                 ru: "лицо требует уничтожить данные, собранные с нарушением закона")
         ),
@@ -91,15 +91,15 @@ enum PersonalWords {
     private static let destroyedByTerm = (code: "94-V/18/1/TERM", name: termEnded)
 
     private static let termEnded = Labels(
-        en: "the storage term has ended", kk: "сақтау мерзімі өтті", ru: "истёк срок хранения")
+        en: "the retention period has ended", kk: "сақтау мерзімі өтті", ru: "истёк срок хранения")
     private static let court = Labels(en: "decision of a court", kk: "сот шешімі", ru: "решение суда")
 
     private static let states: [String: Labels] = [
         "destroyed": Labels(en: "destroyed", kk: "жойылған", ru: "уничтожены"),
         "blocked": Labels(en: "blocked", kk: "деректер бұғатталған", ru: "данные заблокированы"),
-        "unblocked": Labels(en: "shown again", kk: "деректер бұғаттан шығарылған", ru: "данные разблокированы"),
-        "held": Labels(en: "destruction barred", kk: "жоюға тыйым салынған", ru: "уничтожение запрещено"),
-        "released": Labels(en: "bar lifted", kk: "жоюға тыйым алынған", ru: "запрет снят"),
+        "unblocked": Labels(en: "unblocked", kk: "деректер бұғаттан шығарылған", ru: "данные разблокированы"),
+        "held": Labels(en: "under legal hold", kk: "жоюға тыйым салынған", ru: "уничтожение запрещено"),
+        "released": Labels(en: "legal hold released", kk: "жоюға тыйым алынған", ru: "запрет снят"),
     ]
 
     /// Returns what a node of the centre or a territory has done with restricted data.
@@ -124,7 +124,7 @@ enum PersonalWords {
         "done": Labels(en: "hidden", kk: "жасырылған", ru: "скрыты"),
         "waiting": Labels(en: "still shown", kk: "әлі көрінеді", ru: "ещё видны"),
         "offline": Labels(
-            en: "no connection: the data are still shown there", kk: "байланыс жоқ: деректер онда әлі көрінеді",
+            en: "offline: the data are still shown there", kk: "байланыс жоқ: деректер онда әлі көрінеді",
             ru: "нет связи: там данные ещё видны"),
     ]
     static let check = Labels(
@@ -136,30 +136,30 @@ enum PersonalWords {
         "done": Labels(en: "keys deleted", kk: "кілттері жойылды", ru: "ключи удалены"),
         "waiting": Labels(en: "not yet", kk: "әлі жойған жоқ", ru: "ещё нет"),
         "offline": Labels(
-            en: "no connection: the data can still be opened there",
+            en: "offline: the data can still be decrypted there",
             kk: "байланыс жоқ: деректер онда әлі ашылуы мүмкін", ru: "нет связи: там данные ещё можно открыть"),
         "closed": Labels(
-            en: "the body is closed: destroy the disk of its node", kk: "орган жабылған: тораптың дискісін жойыңыз",
+            en: "the office is closed: destroy the disk of its node", kk: "орган жабылған: тораптың дискісін жойыңыз",
             ru: "орган закрыт: уничтожьте диск его узла"),
     ]
 
     static let name = Labels(
-        en: "Blocks and destructions", kk: "Бұғаттау және жою", ru: "Блокирование и уничтожение")
-    static let find = Labels(en: "Find data of a person", kk: "Адамның деректерін табу", ru: "Найти данные лица")
-    static let matter = Labels(en: "Matter", kk: "Іс", ru: "Дело")
+        en: "Data restrictions", kk: "Бұғаттау және жою", ru: "Блокирование и уничтожение")
+    static let find = Labels(en: "Find a person's data", kk: "Адамның деректерін табу", ru: "Найти данные лица")
+    static let matter = Labels(en: "Restriction case", kk: "Іс", ru: "Дело")
     static let stateName = Labels(en: "State", kk: "Күйі", ru: "Состояние")
     static let since = Labels(en: "Since", kk: "Қай күннен", ru: "С какого дня")
-    static let act = Labels(en: "Act No.", kk: "Актінің нөмірі", ru: "Акт №")
-    static let ground = Labels(en: "Ground in the law", kk: "Заңдағы негізі", ru: "Основание в законе")
+    static let act = Labels(en: "Order No.", kk: "Актінің нөмірі", ru: "Акт №")
+    static let ground = Labels(en: "Legal ground", kk: "Заңдағы негізі", ru: "Основание в законе")
     static let records = Labels(en: "Records", kk: "Жазбалар", ru: "Записи")
     static let kinds = Labels(en: "Cards", kk: "Карточкалар", ru: "Карточки")
     static let accounts = Labels(
-        en: "Open account entries", kk: "Қолданыстағы есептік жазбалар", ru: "Открытые записи учётов")
+        en: "Open register entries", kk: "Қолданыстағы есептік жазбалар", ru: "Открытые записи учётов")
     static let later = Labels(
-        en: "Later cards, matter", kk: "Кейінгі карточкалар, іс", ru: "Поздние карточки, дело")
+        en: "Later cards, restriction case", kk: "Кейінгі карточкалар, іс", ru: "Поздние карточки, дело")
     static let until = Labels(en: "until", kk: "дейін:", ru: "до")
 
-    private static let decideUntil = Labels(en: "decide until", kk: "шешім қабылдау мерзімі:", ru: "решить до")
+    private static let decideUntil = Labels(en: "decide by", kk: "шешім қабылдау мерзімі:", ru: "решить до")
     private static let everywhere = Labels(
         en: "destroyed on all nodes", kk: "деректер барлық торапта жойылды", ru: "данные уничтожены на всех узлах")
     private static let atCentre = Labels(
@@ -172,7 +172,7 @@ enum PersonalWords {
         en: "New cards of the person are not recognised", kk: "Бұл адамның жаңа карточкалары танылмайды",
         ru: "Новые карточки этого лица не распознаются")
     private static let looksLeft = Labels(
-        en: "Earlier looks in the journal can still name the person",
+        en: "Earlier audit log entries may still name the person",
         kk: "Журналдағы бұрынғы қараулар бұл адамды әлі де атауы мүмкін",
         ru: "Более ранние просмотры в журнале ещё могут называть это лицо")
 }
@@ -218,18 +218,18 @@ enum ActRows {
     /// Value of the field `verb` if the officer wants to see the result first.
     static let trial = "trial"
     static let tried = Labels(
-        en: "Nothing was changed yet. This would be the result",
+        en: "Preview: nothing has been changed yet",
         kk: "Әзірге ештеңе өзгерген жоқ. Нәтижесі мынадай болады",
         ru: "Пока ничего не изменено. Итог будет таким")
     private static let tryFirst = Labels(
-        en: "Show the result first", kk: "Алдымен нәтижесін көру", ru: "Сначала показать итог")
+        en: "Preview the result", kk: "Алдымен нәтижесін көру", ru: "Сначала показать итог")
     private static let basis = Labels(en: "Letter or case", kk: "Хат немесе іс", ru: "Письмо или дело")
     private static let nothingDone = Labels(
         en: "Nothing was changed.", kk: "Ештеңе өзгертілген жоқ.", ru: "Ничего не изменено.")
     private static let noAct = Labels(
-        en: "Give the number of your act.", kk: "Актіңіздің нөмірін жазыңыз.", ru: "Укажите номер вашего акта.")
+        en: "Enter the order number.", kk: "Актіңіздің нөмірін жазыңыз.", ru: "Укажите номер вашего акта.")
     static let nameless = Labels(
-        en: "Do not name any person: acts stay readable for ever",
+        en: "Do not name any person: orders stay readable permanently",
         kk: "Адамның аты-жөнін жазбаңыз: акт мәтіні өшірілмейді",
         ru: "Не называйте лицо: этот текст нельзя ни скрыть, ни удалить")
 }

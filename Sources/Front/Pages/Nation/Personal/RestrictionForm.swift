@@ -134,24 +134,24 @@ struct RestrictionForm {
     private static let onlyText = Labels(
         en: "only a text names the person", kk: "адам тек мәтінде аталған", ru: "лицо названо только в тексте")
     private static let claim = Labels(
-        en: "from the person: tick a claim only after the answer; a consent is evidence",
+        en: "submitted by the person: tick a claim only after it is answered; a consent is evidence",
         kk: "адамның өзінен: өтінішті тек жауап берілген соң белгілеңіз; келісім – дәлел",
         ru: "от самого лица: обращение отмечайте только после ответа; согласие – доказательство")
     private static let textOf = Labels(en: "Text of", kk: "Мына жазбаның мәтіні:", ru: "Текст записи")
-    private static let cleaned = Labels(en: "Without the person:", kk: "Адамсыз:", ru: "Без лица:")
+    private static let cleaned = Labels(en: "Redacted text:", kk: "Адамсыз:", ru: "Без лица:")
     private static let keep = Labels(
-        en: "I have read the text without the person. It stays", kk: "Адамсыз мәтінді оқыдым. Ол сақталсын",
+        en: "I have read the redacted text. Keep it", kk: "Адамсыз мәтінді оқыдым. Ол сақталсын",
         ru: "Текст без лица я прочитал. Он остаётся")
     private static let othersRemain = Labels(
-        en: "Others may need the text (their names are underlined). Tick the box to keep it without the person.",
+        en: "Others may need the text (their names are underlined). Tick the box to keep the redacted text.",
         kk: "Мәтін басқаларға да керек болуы мүмкін (аттарының асты сызылған). Адамсыз сақтау үшін белгі қойыңыз.",
         ru: "Текст может быть нужен и другим (имена подчёркнуты). Отметьте, чтобы сохранить его без этого лица.")
     private static let onlyPerson = Labels(
-        en: "No others were found in the text. It goes with the data of the person.",
+        en: "No other persons were found in the text. It is treated as part of this person's data.",
         kk: "Мәтінде басқа адамдар табылмады. Ол адамның деректерімен бірге кетеді.",
         ru: "Других лиц в тексте не найдено. Он уйдёт вместе с данными лица.")
     private static let inClear = Labels(
-        en: "This card has older text that is not sealed. An act hides it, but it stays in the files.",
+        en: "This card has older text that is not encrypted. An order hides it, but it stays in the files.",
         kk: "Бұл карточкада шифрланбаған ескі мәтін бар. Акт оны жасырады, бірақ ол файлдарда қалады.",
         ru: "В этой карточке есть старый незашифрованный текст. Акт скроет его, но в файлах он останется.")
     private static let textsCut = Labels(
@@ -159,11 +159,11 @@ struct RestrictionForm {
         kk: "Мәтіндер тек алғашқы жазбалар бойынша көрсетілген. Қалғандарын нөмірлері бойынша іздеңіз.",
         ru: "Тексты показаны только для первых записей. Остальные найдите по номерам.")
     private static let misusedCut = Labels(
-        en: "Older cards about somebody else were not compared. They can state data of these persons, too.",
+        en: "Older cards about somebody else were not compared. They may also contain data about these persons.",
         kk: "Басқа адам туралы ескі карточкалар салыстырылмады. Оларда да осы адамдардың деректері болуы мүмкін.",
         ru: "Более старые карточки о другом лице не сравнивались. В них тоже могут быть данные этих лиц.")
     private static let block = Labels(en: "Block the data", kk: "Деректерді бұғаттау", ru: "Заблокировать данные")
     private static let bar = Labels(
-        en: "Bar the destruction", kk: "Жоюға тыйым салу", ru: "Запретить уничтожение")
+        en: "Place a legal hold", kk: "Жоюға тыйым салу", ru: "Запретить уничтожение")
     private static let lastDay = Labels(en: "Last day", kk: "Соңғы күні", ru: "Последний день")
 }

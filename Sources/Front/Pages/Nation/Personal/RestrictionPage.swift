@@ -66,7 +66,7 @@ struct RestrictionPage: LookPage {
     }
 
     private static let unread = Labels(
-        en: "INCOMPLETE. The centre cannot read some records, which can be about the person, too. Tell the operator.",
+        en: "INCOMPLETE. The centre cannot read some records, which may also be about the person. Tell the operator.",
         kk: "ТОЛЫҚ ЕМЕС. Орталық кейбір жазбаларды оқи алмайды, олар да осы адам туралы болуы мүмкін. "
             + "Операторға хабарлаңыз.",
         ru: "НЕПОЛНО. Центр не может прочитать часть записей, которые тоже могут относиться к этому лицу. "
@@ -102,14 +102,14 @@ struct RestrictionPage: LookPage {
 
     private static func blocked(_ matter: UInt64) -> Labels {
         Labels(
-            en: "The data are blocked on every node. This is matter № \(matter).",
+            en: "The data are blocked on every node. This is restriction case № \(matter).",
             kk: "Деректер барлық торапта бұғатталды. Істің нөмірі: \(matter).",
             ru: "Данные заблокированы на всех узлах. Номер дела: \(matter).")
     }
 
     private static func held(_ matter: UInt64) -> Labels {
         Labels(
-            en: "Nobody can destroy the data until the last day. This is matter № \(matter).",
+            en: "The data cannot be destroyed until the hold ends. This is restriction case № \(matter).",
             kk: "Соңғы күнге дейін деректерді ешкім жоя алмайды. Істің нөмірі: \(matter).",
             ru: "До последнего дня данные никто не сможет уничтожить. Номер дела: \(matter).")
     }
@@ -118,18 +118,18 @@ struct RestrictionPage: LookPage {
         en: "Lists all records with data of the person. Nothing is changed yet.",
         kk: "Адамның деректері бар барлық жазбаны көрсетеді. Әзірге ештеңе өзгермейді.",
         ru: "Показывает все записи с данными лица. Пока ничего не меняется.")
-    private static let numbers = Labels(en: "Numbers of records", kk: "Жазбалардың нөмірлері", ru: "Номера записей")
+    private static let numbers = Labels(en: "Record numbers", kk: "Жазбалардың нөмірлері", ru: "Номера записей")
     private static let numbersHint = Labels(
-        en: "Alone: all persons in them. With an IIN: only these records",
+        en: "Without an IIN: all persons in these records. With an IIN: that person, in these records only",
         kk: "Жеке өзі: ондағы барлық адам. ЖСН-мен бірге: тек осы жазбалар",
         ru: "Без ИИН: все лица в них. С ИИН: только эти записи")
     private static let nothing = Labels(
-        en: "Give an IIN, a BIN or numbers of records.", kk: "ЖСН-ді, БСН-ді немесе жазбалардың нөмірлерін жазыңыз.",
+        en: "Enter an IIN, a BIN or record numbers.", kk: "ЖСН-ді, БСН-ді немесе жазбалардың нөмірлерін жазыңыз.",
         ru: "Укажите ИИН, БИН или номера записей.")
     private static let none = Labels(
         en: "The centre holds no such data", kk: "Орталықта мұндай деректер жоқ", ru: "В центре нет таких данных")
     private static let noRecord = Labels(
         en: "Tick at least one record.", kk: "Кемінде бір жазбаны белгілеңіз.", ru: "Отметьте хотя бы одну запись.")
     private static let noGround = Labels(
-        en: "Choose the ground in the law.", kk: "Заңдағы негізін таңдаңыз.", ru: "Выберите основание в законе.")
+        en: "Choose the legal ground.", kk: "Заңдағы негізін таңдаңыз.", ru: "Выберите основание в законе.")
 }
