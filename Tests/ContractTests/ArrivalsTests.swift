@@ -18,7 +18,7 @@ struct ArrivalsTests {
             Arrivals((0..<20).map { $0 < away ? node($0, "away", age: age) : node($0) } + [node(99, "closed")])
         }
         #expect(country(away: 0, age: 0).heading == nil)
-        #expect(country(away: 18, age: 5).heading == "18 of 20 territories without a line.")
+        #expect(country(away: 18, age: 5).heading == "18 of 20 territories offline.")
         #expect(country(away: 18, age: 5).concerns == [] && country(away: 10, age: 86_400).concerns == [])
         #expect(country(away: 11, age: 60).concerns.count == 1)
         #expect(country(away: 1, age: 7 * 86_400).concerns.first?.contains("kz-0-1 for a week") == true)
@@ -33,7 +33,7 @@ struct ArrivalsTests {
 
     @Test func aSecondNodeDoesNotHideTheFirst() {
         let nodes = [node(75, seat: 2), node(75, "away", age: 9_000)]
-        #expect(Arrivals(nodes).heading == "1 of 1 territories without a line.")
+        #expect(Arrivals(nodes).heading == "1 of 1 territories offline.")
         #expect(nodes.freshness == [FreshnessAnswer(territory: "KZ-75", frontier: 20, ageSeconds: 9_000)])
         #expect([node(75, seat: 2), node(75, "never-seen", age: nil)].freshness.map(\.ageSeconds) == [nil])
     }

@@ -191,7 +191,7 @@ final class FakeNode: LocalAnswers {
     func stop() async { state.withLock { $0.isStopped = true } }
 
     func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
-        guard let centre else { throw NodeError(.noLine, "There is no line to the centre.") }
+        guard let centre else { throw NodeError(.noLine, "There is no connection to the centre.") }
         return await centre(request)
     }
 

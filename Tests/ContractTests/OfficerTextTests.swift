@@ -147,8 +147,8 @@ import esep
     @Test func aTerritoryWithoutALineDoesNotKnowItsOwedCards() {
         var own = OwnTerritoryAnswer(
             territory: "KZ-75", isConnected: false, since: "2026-03-01T07:00:00.000Z", waiting: 12, owed: nil)
-        #expect(TerritoryShow.text(own).contains("no line since 2026-03-01 12:00:00"))
-        #expect(TerritoryShow.text(own).contains("when there is a line"))
+        #expect(TerritoryShow.text(own).contains("offline since 2026-03-01 12:00:00"))
+        #expect(TerritoryShow.text(own).contains("when there is a connection"))
         own.owed = [.init(sender: "POLICE-75", name: "Police", kind: "XX-1", period: "2026-02")]
         #expect(TerritoryShow.text(own).contains("POLICE-75"))
     }

@@ -9,62 +9,64 @@ struct ReferencePageTests {
     private static let introduction = """
         # HTTP API
 
-        Each node answers `/v1` on its own socket, and on the network if `--http` is set. A test writes this page from
-        the tables in `Sources/Cluster/Contract`. `GET /v1/openapi.json` gives the same tables with the members of every
-        request and answer, examples, and the schema of each card. `ops/clients/submit.py` is a small client.
-        [Agencies](agencies.md) shows how a program submits, corrects and cancels its cards.
+        Each node serves `/v1` on its Unix socket, and on the network if `--http` is set. This page is generated from
+        `Sources/Cluster/Contract`. `GET /v1/openapi.json` adds the fields of every request and response, examples, and
+        the schema of each card (document form). [Agencies](../using/agencies.md) shows how an API client submits,
+        corrects and cancels cards, and `ops/clients/submit.py` is a small example. The
+        [glossary](../concepts.md#glossary) defines the other terms.
 
         ```
         curl --unix-socket DIR/esep.sock http://node/v1/status
         curl --cacert AUTHORITY.pem -H "Authorization: Bearer $SESSION" https://HOST:PORT/v1/records
         ```
 
-        | asked at | meaning |
+        | served by | meaning |
         |---|---|
-        | any node | The node answers from its own files. |
-        | centre | A territory forwards the question to the centre. Without a line the question is refused. |
-        | socket | Only on the socket of the node, or for officers who have signed in there. |
-        | centre's socket | The same at a node of the centre. The leader answers. |
+        | any node | The node responds from its local data. |
+        | centre | A territory (regional node) forwards the request to the central Raft group, or fails if offline. |
+        | socket | Available only on the node's socket, or to officers (users) who have signed in at that node. |
+        | centre's socket | The same, on a centre node. The leader responds. |
 
-        A caller is known by a session (`POST /v1/sign-in`), an agency's token, or a client certificate. Callers without
-        credentials can use the operations of `anybody` in the table of [rights](#rights). Until officers are required,
-        programs on the node's machine can also use the other operations marked *public*. With `--http-routes all` they
-        can use everything that is not asked at a socket.
+        A caller authenticates with a session token (`POST /v1/sign-in`), an agency's API token, or a client
+        certificate. Unauthenticated callers can use the operations granted to `anybody` under [Rights](#rights). Until
+        the cluster requires officers, clients on the node's machine can also use the other operations marked *public*.
+        With `--http-routes all`, they can use every operation that is not limited to a socket.
 
-        The header `Esep-Incomplete: unread-records` marks an answer that can lack entries, because the centre
-        [cannot read some records](operators/recover.md#data-that-cannot-be-read).
+        The header `Esep-Incomplete: unread-records` marks a response that may lack entries, because the centre
+        [cannot read some records](../operating/recovery.md#data-that-cannot-be-read).
 
         The header `Warning: 299 - "Ignored: …"` names query parameters that had no effect: unknown names, unknown
-        values of a switch, and repeated parameters. The response can then be wider than the caller intended.
+        values of a switch, and repeated parameters. The response can then contain more than the caller intended.
 
-        The header `Esep-Blocks: N` marks a list of account entries while N acts
-        [block persons](officers/data-protection.md#blocks). Of these persons, the list has only open searches.
+        The header `Esep-Blocks: N` marks a list of register entries while N orders
+        [restrict personal data](../using/data-protection.md#restrictions). For the persons concerned, the list contains
+        only active wanted notices.
         """
 
     private static let rights = """
 
         ## Rights
 
-        These rights hold for officers who have signed in. Once officers are required, `anybody` is every other caller.
-        The token of an agency's program is for one sender: it submits documents (`submitDocuments`), and fetches the
-        answers to the sender's own requests (`answerProceeding`) and the letters to the sender (`openBox`).
+        These permissions apply to officers who have signed in. Once officers are required, `anybody` means every other
+        caller. An agency's API token belongs to one sender. It can submit documents (`submitDocuments`), and fetch the
+        responses to that sender's requests (`answerProceeding`) and the letters addressed to it (`openBox`).
 
-        | letter | reach |
+        | letter | scope |
         |---|---|
-        | T | records and figures of the officer's own territory |
-        | N | the nation |
-        | F | records and account entries of persons that the officer has searched for |
+        | T | records and statistics of the officer's own territory |
+        | N | the whole country |
+        | F | records and register entries of persons that the officer has searched for |
         | D | proceedings in which officers of the role take steps |
-        | S | nodes of the cluster; shows no person |
-        | O | the officer's own account |
+        | S | nodes of the cluster; no personal data |
+        | O | the officer's own user account |
 
         | sign | the request also needs |
         |---|---|
         | p | a purpose |
         | b | a legal basis and a purpose |
-        | a | an act with number, date and basis |
-        | 2 | a second officer of the same role |
-        | ? | a second officer for some requests |
+        | a | an official order with number, date and basis |
+        | 2 | approval by a second officer of the same role |
+        | ? | approval by a second officer for some requests |
 
         """
 
@@ -72,8 +74,9 @@ struct ReferencePageTests {
 
         ## Problems
 
-        Errors are RFC 9457 problems with `code`, `detail`, `remedy` and `definite`. If `definite` is false, the request
-        may have had an effect. Some also have `words`: the same for people, in Kazakh, Russian and English.
+        Errors are RFC 9457 problem details with `code`, `detail`, `remedy` and `definite`. If `definite` is false, the
+        request may have taken effect. Some errors also have `words`, a message for users in Kazakh, Russian and
+        English.
 
         | status | codes | meaning |
         |---|---|---|
@@ -115,7 +118,8 @@ struct ReferencePageTests {
         var lines = [introduction]
         for section in Contract.Operation.sections {
             lines += [
-                "", "## \(section.title)", "", "| call | does | asked at | parameters | request | answer | id |",
+                "", "## \(section.title)", "",
+                "| endpoint | description | served by | parameters | request | response | id |",
                 "|---|---|---|---|---|---|---|",
             ]
             lines += section.operations.map(line)

@@ -69,16 +69,16 @@ struct WantedLineTests {
             },
         ]
         let whole = Self.answer([Self.person([])])
-        #expect(try Self.lines(whole)[0] == "No open search" && Self.lines(Self.answer([]))[0] == "No open search")
+        #expect(try Self.lines(whole)[0] == "Not wanted" && Self.lines(Self.answer([]))[0] == "Not wanted")
         for change in changes {
             var answer = whole
             change(&answer)
             let first = try Self.lines(answer)[0]
-            #expect(WantedAnswer(answer).state != .noOpenSearch && !first.contains("No open search"), "\(first)")
+            #expect(WantedAnswer(answer).state != .noOpenSearch && !first.contains("Not wanted"), "\(first)")
         }
         var late = whole
         late.freshness = [FreshnessAnswer(territory: "KZ-62", frontier: 4, ageSeconds: 86_400)]
-        #expect(try Self.lines(late)[0] == "No open search · territories not heard from in the last hour: 1")
+        #expect(try Self.lines(late)[0] == "Not wanted · territories not heard from in the last hour: 1")
     }
 
     @Test func aWantedPersonWhomTwoListsLackIsCountedOnce() {

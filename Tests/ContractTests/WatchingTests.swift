@@ -79,7 +79,7 @@ import struct Portal.Reply
         let full = Self.node(free: 1000)
         #expect(PluginResult(full).state == .warning && PluginResult(full).line.contains("1000 B of the disk"))
         let silent = Self.node { $0.health?.lastContactSeconds = 8 * 86_400 }
-        #expect(PluginResult(silent).line.contains("no line to the centre for 8 days"))
+        #expect(PluginResult(silent).line.contains("no connection to the centre for 8 days"))
         let stopped = Self.node { $0.health?.hindrance = "The disk is full.\n| x" }
         #expect(PluginResult(stopped).state == .critical)
         #expect(PluginResult(stopped).line.hasPrefix("NODE CRITICAL - The disk is full. / x. |"))
@@ -100,7 +100,9 @@ import struct Portal.Reply
                 })
         }
         let away = result(.refused, "no program listens there")
-        #expect(away.state == .ok && away.line.contains("No line to a:1: no program listens there. |"), "\(away.line)")
+        #expect(
+            away.state == .ok && away.line.contains("No connection to a:1: no program listens there. |"), "\(away.line)"
+        )
         #expect(result(.unknownHost, "the host name is unknown").state == .warning)
     }
 

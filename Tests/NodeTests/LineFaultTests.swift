@@ -19,12 +19,12 @@ struct LineFaultTests {
         let refused = LineFault(.cannotReach(address: "a:1", reason: .refused))
         let silent = LineFault(.cannotReach(address: "a:1", reason: .noAnswer))
         for _ in 1...3 { for fault in [refused, silent] { faults.note("a:1", fault) } }
-        #expect(captured.messages(with: "no line to the centre at a:1").count == 2)
+        #expect(captured.messages(with: "no connection to the centre at a:1").count == 2)
         #expect(faults.answers(for: ["b:1", "a:1"]).map(\.cause) == ["no-answer"])
         faults.clear("a:1")
         #expect(faults.answers(for: ["a:1"]).isEmpty)
         faults.note("a:1", node: "centre-2", refused)
-        #expect(captured.messages(with: "no line to centre-2 at a:1: no program listens there").count == 1)
+        #expect(captured.messages(with: "no connection to centre-2 at a:1: no program listens there").count == 1)
     }
 
     /// A territory says why documents wait, also after a restart without a line.

@@ -50,7 +50,7 @@ struct RecountedFormTests {
 
         let wrong: [(query: [String: String], field: String, words: String)] = [
             (["at": "0"], "at", "before the raise to level 5"), (["at": "\(UInt64.max)"], "at", "has not reached"),
-            (["at": "-1"], "at", "not a position"), (["at": "filed"], "at", "is not placed"),
+            (["at": "-1"], "at", "not a position"), (["at": "filed"], "at", "is not published"),
             (["at": at, "public": "true"], "at", "not for the public"),
             (["at": at, "period": "1926-01..2026-01"], "period", "not a single period"),
             (["at": at, "complete": "true"], "complete", "more complete"),

@@ -225,7 +225,7 @@ struct WantedStoryTests {
         ]
         try await post.add("WN-2", nil, ending)
         let answer = try await post.find(iin: Self.iin)
-        #expect(answer.wanted?.text == "No open search" && answer.subjects.first?.accounts.count == 1)
+        #expect(answer.wanted?.text == "Not wanted" && answer.subjects.first?.accounts.count == 1)
         try await post.nodes.close()
     }
 }

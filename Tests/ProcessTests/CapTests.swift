@@ -34,7 +34,7 @@ extension ProcessTests {
             let file = try bench.cluster.generate("KZ-75", count: 250, seed: 9)
             let before = bench.line.carried
             let shown = try bench.cluster.centre.done(["cluster", "config"])
-            #expect(shown.output.contains("line of KZ-75: at most 4.0 KiB a second"), "\(shown)")
+            #expect(shown.output.contains("connection of KZ-75: at most 4.0 KiB a second"), "\(shown)")
             let begin = ContinuousClock.now
             #expect(try bench.seat.register(file)["accepted"].integer == 250)
             try bench.seat.waitForEmptyBacklog(tries: 4_000)

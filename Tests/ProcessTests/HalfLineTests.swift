@@ -17,7 +17,7 @@ extension ProcessTests.CentreGroup {
         try TestFile.write(Array(port.utf8), to: wall)
 
         try deliver(cards, from: seat, "with a blocked leader")
-        #expect(seat.log.contains("passes this one on"), "\(seat.log)")
+        #expect(seat.log.contains("relays this one"), "\(seat.log)")
         try untilTrue("the numbers return") { try seat.confirmed().count == 20 }
     }
 

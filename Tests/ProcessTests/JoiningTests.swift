@@ -58,7 +58,7 @@ extension ProcessTests {
             let directory = cluster.folder.path("seat")
             let token = try cluster.token("KZ-75")
             cluster.centre.stop()
-            Self.expectRefused(try Self.join(token, directory), saying: "reach|line|refused|answer")
+            Self.expectRefused(try Self.join(token, directory), saying: "reach|connection|refused|answer")
             try cluster.centre.start()
             let joined = try Self.join(token, directory)
             #expect(joined.status == 0, "\(joined)")

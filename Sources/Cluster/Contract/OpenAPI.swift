@@ -48,11 +48,12 @@ package enum OpenAPI {
     }
 
     private static let introduction = """
-        Territories register documents of legal statistics. The centre merges them and keeps the special accounts. \
-        Later versions can add members to any answer, but remove none. Errors are RFC 9457 problems; programs decide \
-        by `code`. If `definite` is false, the request may have had an effect: repeat it with the same doc_id, or look.
+        Territories register documents of legal statistics. The centre merges them and keeps the national registers. \
+        Later versions can add members to any response, but remove none. Errors are RFC 9457 problems; clients should \
+        branch on `code`. If `definite` is false, the request may have had an effect: retry it with the same doc_id, \
+        which is idempotent, or query the result.
 
-        `x-roles` lists the roles of officers that may use an operation, how far, and what else the request needs. \
+        `x-roles` lists the roles of officers that may use an operation, their scope, and what else the request needs. \
         Requests without credentials can use the operations without `security`.
         """
 
@@ -75,9 +76,9 @@ package enum OpenAPI {
     private static func place(_ row: OperationRow) -> String {
         switch row.scope {
         case .here: row.traits.contains(.needsCentre) ? "Only at a node of the centre. " : ""
-        case .centre: "Answered by the centre. A territory forwards it and stores nothing. "
+        case .centre: "Served by the centre. A territory forwards it and stores nothing. "
         case .operatorCentre: "Only at a node of the centre. The leader answers. "
-        case .operatorHere: "Answered by the node that is asked. "
+        case .operatorHere: "Served by the node that receives the request. "
         }
     }
 
@@ -93,13 +94,15 @@ package enum OpenAPI {
     private static func meaning(of name: String) -> String {
         switch name {
         case "number":
-            "A provisional number (KZ-75/2026/CR-1/000123-P), a confirmed number (2026/00000123), or the number of an "
-                + "account entry. Slashes can be written as %2F."
+            """
+            A provisional number (KZ-75/2026/CR-1/000123-P), a confirmed number (2026/00000123), or the number of a \
+            register entry. Slashes can be written as %2F.
+            """
         case "kind": "A card kind, such as CR-1."
         case "approval": "The number of a request that needs a second officer."
         case "form": "A form, such as 1-M."
         case "code": "A sender's code, as in sender_subject of its documents."
-        default: "An account type, such as 3."
+        default: "A register type, such as 3."
         }
     }
 

@@ -51,8 +51,10 @@ enum OpenAPIBodies {
     }
 
     private static let storedDocuments = response(
-        "Stored (201). The status is 200 for a repeat, for check=only, and for a stream, which gets a line for each "
-            + "document (schema DocumentAnswer).",
+        """
+        Stored (201). The status is 200 for a duplicate, for check=only, and for a stream, which gets a line for each \
+        document (schema DocumentAnswer).
+        """,
         .members([
             "application/json": .members([
                 "schema": Shape.either([

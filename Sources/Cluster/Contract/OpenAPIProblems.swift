@@ -6,17 +6,18 @@ package struct DeclaredProblem: Sendable {
     package let meaning: String
 
     package static let all = [
-        DeclaredProblem(400, ["invalid"], "The request is wrong. `field` names the wrong member or parameter."),
+        DeclaredProblem(400, ["invalid"], "The request is invalid. `field` names the invalid member or parameter."),
         DeclaredProblem(401, ["not-signed-in"], "There are no credentials, or they are not accepted."),
         DeclaredProblem(
             403, ["forbidden", "operator-only", "not-open", "foreign-page"],
-            "The caller has no right to this, or the request lacks the basis or purpose."),
-        DeclaredProblem(404, ["not-found", "no-such-path"], "The node knows nothing under this name or number."),
-        DeclaredProblem(405, ["other-method"], "The path has other methods, which `Allow` lists."),
+            "The caller lacks the permission, or the request lacks the basis or purpose."),
+        DeclaredProblem(404, ["not-found", "no-such-path"], "Nothing was found under this name or number."),
+        DeclaredProblem(
+            405, ["other-method"], "The path does not support this method. `Allow` lists the supported ones."),
         DeclaredProblem(408, ["too-slow"], "The body did not arrive in time."),
         DeclaredProblem(
             409, ["conflict", "wrong-role", "needs-second-officer"],
-            "The present state or the kind of node does not allow this, or a second officer must agree."),
+            "The current state or the kind of node does not allow this, or a second officer must approve."),
         DeclaredProblem(413, ["too-large"], "The request is too large."),
         DeclaredProblem(
             415, ["unsupported-type", "unsupported-encoding"],
@@ -25,12 +26,13 @@ package struct DeclaredProblem: Sendable {
             422, ["refused", "document-refused"], "A rule forbids this. `problems` lists the faults of a document."),
         DeclaredProblem(429, ["slowed-down"], "There were too many attempts. Wait, then try again."),
         DeclaredProblem(
-            500, ["damaged", "inner"], "The program failed, or a file is damaged. The node's log has details."),
-        DeclaredProblem(502, ["no-line"], "The centre must answer, and there is no line to it."),
+            500, ["damaged", "inner"], "An internal error occurred, or a file is damaged. The node's log has details."),
+        DeclaredProblem(502, ["no-line"], "The request needs the centre, and the node has no connection to it."),
         DeclaredProblem(
-            503, ["busy", "no-leader", "starting", "stopping"], "The node cannot answer now. Repeat the request."),
-        DeclaredProblem(504, ["timed-out"], "There was no answer in time."),
-        DeclaredProblem(507, ["read-only"], "The node stores nothing now, so it cannot do this."),
+            503, ["busy", "no-leader", "starting", "stopping"],
+            "The node is temporarily unavailable. Retry the request."),
+        DeclaredProblem(504, ["timed-out"], "The request timed out."),
+        DeclaredProblem(507, ["read-only"], "The node is read-only at the moment."),
     ]
 
     private init(_ status: Int, _ codes: [String], _ meaning: String) {

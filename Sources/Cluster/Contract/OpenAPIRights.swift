@@ -4,8 +4,10 @@ enum OpenAPIRights {
         "bearer": .members([
             "type": .string("http"), "scheme": .string("bearer"),
             "description": .string(
-                "The session from POST /v1/sign-in, or the token of an agency's program. A program may only submit "
-                    + "documents of one sender, and fetch the answers to its requests."),
+                """
+                The session from POST /v1/sign-in, or the token of an agency's API client. Such a client may only \
+                submit documents of one sender, and fetch the responses to its requests.
+                """),
         ]),
         "certificate": .members([
             "type": .string("mutualTLS"),

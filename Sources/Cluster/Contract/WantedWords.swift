@@ -186,7 +186,7 @@ extension WantedWords {
         en: "PERHAPS A MISSING PERSON", kk: "ЖОҒАЛҒАН АДАМ БОЛУЫ МҮМКІН", ru: "ВОЗМОЖНО, ПРОПАВШИЙ ЧЕЛОВЕК")
     private static let unknown = Labels(
         en: "NOT KNOWN WHETHER WANTED", kk: "ІЗДЕУДЕ ЕКЕНІ БЕЛГІСІЗ", ru: "НЕИЗВЕСТНО, В РОЗЫСКЕ ЛИ")
-    private static let none = Labels(en: "No open search", kk: "Іздеуде жоқ", ru: "В розыске не значится")
+    private static let none = Labels(en: "Not wanted", kk: "Іздеуде жоқ", ru: "В розыске не значится")
 
     private static let report = Labels(
         en: "report the whereabouts", kk: "қайда екенін хабарлаңыз", ru: "сообщите о местонахождении")

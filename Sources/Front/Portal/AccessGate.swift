@@ -140,7 +140,7 @@ extension ProblemAnswer {
     fileprivate static let lacksPass = NodeError(
         .notSignedIn, "The centre has not identified this officer, so the request was refused. Nothing was done.",
         remedy: """
-            Sign in with password and one-time code while the node has a line to the centre. With a client \
+            Sign in with password and one-time code while the node is connected to the centre. With a client \
             certificate, send the request to a node of the centre.
             """
     ).problem

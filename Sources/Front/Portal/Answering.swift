@@ -139,7 +139,8 @@ package struct Answering: Sendable {
         } catch let line {
             guard line.code == NodeError.Code.noLine.rawValue else { throw line }
             var problem = error.problem
-            problem.remedy = "There is no line to the centre, which may have it. Try again when the line is back."
+            problem.remedy =
+                "There is no connection to the centre, which may have it. Try again when the connection is back."
             throw problem
         }
     }

@@ -150,7 +150,7 @@ package enum Forwarding {
             return Self.bytes(
                 .problem(
                     NodeError(
-                        .refused, "The answer is too large for the line.",
+                        .refused, "The answer is too large for the connection.",
                         remedy: "Give a smaller limit or period, or send the request to the centre's leader."
                     ).problem))
         }

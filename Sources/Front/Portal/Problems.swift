@@ -29,7 +29,7 @@ extension NodeError.Code {
         case .needsSecondOfficer: (409, "A second officer must agree.")
         case .busy: (503, "The node is busy.")
         case .readOnly: (507, "The node is read-only.")
-        case .noLine: (502, "There is no line to the centre.")
+        case .noLine: (502, "There is no connection to the centre.")
         case .noLeader: (503, "The centre has no leader now.")
         case .timedOut: (504, "The operation took too long.")
         case .starting: (503, "The node is starting.")

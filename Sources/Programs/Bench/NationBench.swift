@@ -52,7 +52,7 @@ struct NationBench {
     /// Registers documents while the centre is down. Then starts the centre and waits until all are applied and
     /// acknowledged.
     private func catchUp(_ centre: StageNode, _ territory: StageNode, _ file: String) async throws -> [Figure] {
-        BenchRun.showStep("catchup: \(sizes.catchup) documents registered without a line")
+        BenchRun.showStep("catchup: \(sizes.catchup) documents registered offline")
         centre.end()
         return try await territory.withClient { client in
             let stream = try await Load.stream(file, count: sizes.catchup, to: client)
@@ -79,9 +79,9 @@ struct NationBench {
                 Figure(
                     .catchup, "from the centre's start on", Double(sizes.catchup) / ((ended - returned) / .seconds(1)),
                     "documents/s"),
-                Figure(.catchup, "line back to first batch", (begun - returned) / .seconds(1), "s"),
+                Figure(.catchup, "reconnect to first batch", (begun - returned) / .seconds(1), "s"),
                 Figure(
-                    .catchup, "bytes on the line, both ways", 100 * Double(status.lineBytesSent) / Double(size),
+                    .catchup, "bytes on the network, both ways", 100 * Double(status.lineBytesSent) / Double(size),
                     "% of JSON", goal: .atMost(40)),
                 Figure(.catchup, "centre's memory at most", memory.centre.peak, "MB", goal: .atMost(250)),
                 Figure(.catchup, "territory's memory at most", memory.territory.peak, "MB", goal: .atMost(250)),

@@ -43,7 +43,7 @@ struct OfflineBench {
             return try await Self.questions(persons, client, until: { $0 == Self.quietQuestions })
         }
         centre.end()
-        BenchRun.showStep("offline: \(sizes.offline) documents registered without a line")
+        BenchRun.showStep("offline: \(sizes.offline) documents registered offline")
         try territory.start()
         let file = try stage.documents("KZ-75", count: sizes.offline, seed: 32)
         return try await territory.withClient { client in

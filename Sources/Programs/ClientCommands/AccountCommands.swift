@@ -6,7 +6,8 @@ import Terminal
 
 package struct AccountCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "account", abstract: "Show the special accounts. Only the centre holds them.",
+        commandName: "account",
+        abstract: "Show the national registers (the law's special accounts). Only the centre holds them.",
         subcommands: [AccountList.self, AccountShow.self, AccountCount.self])
 
     package init() {}
@@ -14,14 +15,14 @@ package struct AccountCommands: AsyncParsableCommand {
 
 struct AccountList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List entries of the special accounts.",
+        commandName: "list", abstract: "List entries of the national registers.",
         discussion: "esep account list --type 3 --data centre")
 
-    @Option(help: "An account type of Art. 12(3), such as 3. `esep account count` lists the types.") var type: String?
+    @Option(help: "A register type of Art. 12(3), such as 3. `esep account count` lists the types.") var type: String?
     @Option(help: "Only entries in this state, such as ACCU.") var state: String?
-    @Flag(help: "Only entries that the last change of the rules has changed, with their states before.")
+    @Flag(help: "Only entries affected by the last rule change, with their previous states.")
     var changed = false
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
@@ -107,9 +108,9 @@ struct AccountList: NodeCommand {
 
 struct AccountShow: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show one entry of a special account with its history.")
+        commandName: "show", abstract: "Show one entry of a national register with its history.")
 
-    @Option(help: "The account type. Without it, the type is the first part of the number.") var type: String?
+    @Option(help: "The register type. Without it, the type is the first part of the number.") var type: String?
     @Argument(help: "The entry's number, such as 3/2026/00000052.") var number: String
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
@@ -166,7 +167,7 @@ struct AccountShow: NodeCommand {
 
 struct AccountCount: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "count", abstract: "Count the open entries of each special account.",
+        commandName: "count", abstract: "Count the open entries of each national register.",
         discussion: "The table has short names. `esep catalogue codes account_type` shows the law's full names.")
 
     @OptionGroup var words: WordsOption

@@ -6,9 +6,11 @@ import Terminal
 
 /// Options that describe the official act behind a decision of the centre.
 package struct ActOptions: ParsableArguments {
-    @Option(help: "The act's number.") var act: String
-    @Option(help: "The day of the act, such as 2026-03-31. Default: today.") var date: String?
-    @Option(help: "The legal basis: an article, an order, a request. It names no person, because acts stay for ever.")
+    @Option(help: "The number of the official order that authorises this action.") var act: String
+    @Option(help: "The date of the order, such as 2026-03-31. Default: today.") var date: String?
+    @Option(
+        help: "The legal basis: an article, an order or a request. Do not name a person: this text is kept permanently."
+    )
     var basis: String
 
     package init() {}

@@ -3,8 +3,9 @@ import Terminal
 
 /// Options that give the reasons for using personal data. The journal stores them with the officer's name.
 package struct BasisOptions: ParsableArguments {
-    @Option(help: "The legal basis of this query, for the journal: a case, a request.") private(set) var basis: String?
-    @Option(help: "The purpose of this query, for the journal.") private var purpose: String?
+    @Option(help: "The legal basis of this query, for the audit log: a case, a request.") private(set) var basis:
+        String?
+    @Option(help: "The purpose of this query, for the audit log.") private var purpose: String?
 
     package init() {}
 

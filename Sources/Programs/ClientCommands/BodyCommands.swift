@@ -8,7 +8,7 @@ struct BodyOptions: ParsableArguments {
     @OptionGroup var act: ActOptions
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func change(
         _ verb: BodyChangeRequest.Verb, _ territory: String, successor: String? = nil, name: String? = nil,
@@ -49,7 +49,7 @@ struct BodyOptions: ParsableArguments {
 
 struct TerritoryAdd: Command {
     static let configuration = CommandConfiguration(
-        commandName: "add", abstract: "Add a territorial body before its node joins. At the centre; journaled.",
+        commandName: "add", abstract: "Add a territory before its node joins. Centre only; audited.",
         discussion: """
             A territory is also added when its first node joins. With this command, records can be transferred to it \
             before that.
@@ -67,12 +67,12 @@ struct TerritoryAdd: Command {
 struct TerritoryRetire: Command {
     static let configuration = CommandConfiguration(
         commandName: "retire",
-        abstract: "Close a merged or abolished body. A successor gets its records. At the centre; journaled.",
+        abstract: "Close a merged or abolished territory and transfer its records. Centre only; audited.",
         discussion: """
-            The centre then refuses the body's nodes, and they become read-only. Entries that they have not sent are \
-            no longer accepted: check the backlog with --dry-run first. The successor receives the whole history of \
-            every record through its downlink. If the body is split, first transfer the cases of the other parts with \
-            `esep record transfer`.
+            The centre then refuses the territory's nodes, and they become read-only. Entries that they have not sent \
+            are no longer accepted: check the backlog with --dry-run first. The successor receives the whole history \
+            of every record from the centre. If the territory is split, first transfer the cases of the other parts \
+            with `esep record transfer`.
 
               esep territory retire KZ-47 --successor KZ-61 --act 12-o \\
                 --basis "decree 887" --dry-run --data centre-1
@@ -88,10 +88,11 @@ struct TerritoryRetire: Command {
 struct TerritoryReseat: Command {
     static let configuration = CommandConfiguration(
         commandName: "reseat",
-        abstract: "Replace a body's nodes by a new one. The centre refuses the old ones. At the centre; journaled.",
+        abstract: "Replace a territory nodes with a new node and fence the old ones. Centre only; audited.",
         discussion: """
-            Prints a token for the new node, valid for a week. Numbers of the new node contain its seat, so no number \
-            is assigned twice. With --node, only that node is closed, and the others continue.
+            Prints a join token for the new node, valid for a week. The node gets a new seat (its identity as the \
+            writer of one log). Its registration numbers contain the seat, so no number is assigned twice. With \
+            --node, only that node is closed, and the others continue.
 
               esep territory reseat KZ-75 --act 3-o --basis "new building" --data centre-1
             """)
@@ -105,10 +106,10 @@ struct TerritoryReseat: Command {
 
 struct RecordTransferCommand: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "transfer", abstract: "Transfer records to another territory. At the centre; journaled.",
+        commandName: "transfer", abstract: "Transfer records to another territory. Centre only; audited.",
         discussion: """
-            The new holder receives the whole history of each record and all later entries through its downlink, with \
-            the keys to read them. Earlier holders keep receiving the record, unless --release is given.
+            The target territory receives the whole history of each record and all later entries from the centre, with \
+            the keys to read them. Territories that held it before keep receiving the record, unless --release is given.
 
               esep record transfer 2026/00000123 --to KZ-10 --act 75-2/11 \\
                 --basis "CPC art. 187" --data centre-1
@@ -116,7 +117,7 @@ struct RecordTransferCommand: NodeCommand {
 
     @Argument(help: "Confirmed or provisional numbers, up to a thousand.") var numbers: [String]
     @Option(help: "The territory that receives the records.") var to: String
-    @Flag(help: "Stop sending new entries of these records to their present holders.") var release = false
+    @Flag(help: "Stop sending new entries of these records to the territories that hold them now.") var release = false
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @OptionGroup var act: ActOptions
     @OptionGroup var target: NodeOptions

@@ -7,7 +7,7 @@ struct CatalogueCodes: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "codes", abstract: "Show the codes of a list with their names, or all lists.",
         discussion: """
-            Reads the catalogue in this program. With --data or --address, reads the node's catalogue.
+            Reads the built-in catalogue. With --data or --address, reads the node's catalogue.
 
               esep catalogue codes
               esep catalogue codes correction_reason --language ru

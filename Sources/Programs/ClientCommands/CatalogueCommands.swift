@@ -6,7 +6,7 @@ import Terminal
 
 package struct CatalogueCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "catalogue", abstract: "Show, check and enact the law as data: card kinds, fields, rules.",
+        commandName: "catalogue", abstract: "Show, validate and enact the catalogue of card kinds, fields and rules.",
         subcommands: [
             CatalogueShow.self, CatalogueCodes.self, CatalogueEditions.self, CatalogueExport.self, CatalogueCheck.self,
             CatalogueEnact.self,
@@ -20,7 +20,7 @@ struct CatalogueShow: NodeCommand {
         commandName: "show",
         abstract: "Show all card kinds, all rules, or one card kind with its fields and rules.",
         discussion: """
-            Reads the catalogue in this program. With --data or --address, reads the node's catalogue.
+            Reads the built-in catalogue. With --data or --address, reads the node's catalogue.
 
               esep catalogue show
               esep catalogue show --rules

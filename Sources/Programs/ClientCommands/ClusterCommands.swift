@@ -5,7 +5,7 @@ import Terminal
 
 package struct ClusterCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "cluster", abstract: "Show and configure the cluster, and issue tokens for new nodes.",
+        commandName: "cluster", abstract: "Show and configure the cluster, and issue join tokens for new nodes.",
         subcommands: [ClusterStatusCommand.self, ClusterToken.self, ClusterCheckCommand.self, ClusterConfig.self])
 
     package init() {}
@@ -13,7 +13,7 @@ package struct ClusterCommands: AsyncParsableCommand {
 
 struct ClusterStatusCommand: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show members, territories, frontiers and backlogs.")
+        commandName: "status", abstract: "Show the centre's members and the replication progress of each territory.")
 
     @OptionGroup var target: NodeOptions
 
@@ -23,7 +23,7 @@ struct ClusterStatusCommand: NodeCommand {
             guard !json else { return Console.say(status.json) }
             let node: NodeStatusAnswer = try await client.ask(.showNode)
             Console.say(Self.text(status))
-            Console.say("line: \(lineText(raw: node.lineBytesRaw, sent: node.lineBytesSent))")
+            Console.say("traffic: \(lineText(raw: node.lineBytesRaw, sent: node.lineBytesSent))")
             if let cap = node.cap { Console.say("cap: \(FreshnessText.text(cap))") }
             for warning in node.warnings { Console.say("warning: \(warning)") }
         }
@@ -57,7 +57,7 @@ struct ClusterStatusCommand: NodeCommand {
             table.add("last entry", DisplayText.grouped(node.last))
             table.add("at the centre", DisplayText.grouped(node.frontier))
             table.add("backlog", DisplayText.grouped(node.backlog))
-            table.add("centre", "\(node.centreAddress), \(node.isConnected ? "connected" : "no line")")
+            table.add("centre", "\(node.centreAddress), \(node.isConnected ? "connected" : "offline")")
             table.add("centre's level", DisplayText.level(node.level))
             return table.text + LineFaultText.lines(node.lineFaults)
                 + (node.seating.map { "\n\n" + SeatingText.text($0, of: node.territory) } ?? "")
@@ -77,23 +77,24 @@ extension ClusterStatusCommand {
 
 struct ClusterCheckCommand: Command {
     static let configuration = CommandConfiguration(
-        commandName: "check", abstract: "Check whether a node of the centre can be restarted safely now.",
+        commandName: "check", abstract: "Check whether a centre node can be restarted safely now.",
         discussion: """
-            Exit 0: every checked node can be restarted; 1: at least one cannot. With --nagios, exit 0: good; 1: the \
-            centre tolerates no further failure, or there is a warning, such as a certificate that expires within 60 \
-            days; 2: no quorum or no leader; 3: unknown, because the node refuses your request, for example after the \
-            end of your session. Settings that still allow what they could refuse are listed, and change no exit status.
+            The exit status is 0 if every checked node can be restarted, and 1 otherwise. With --nagios, 0 means \
+            healthy; 1 means that the centre tolerates no further failure or has a warning, such as a certificate that \
+            expires within 60 days; 2 means no quorum or no leader; 3 means that the node refused the request, for \
+            example because your session expired. Permissive security settings are listed, but do not affect the exit \
+            status.
 
               esep cluster check --node centre-2 --data centre-1
 
-            With --wait, the command asks again until the restart is safe, also while the node starts or the centre \
-            has no leader. When the time is over, it prints the last answer.
+            With --wait, the command polls until the restart is safe, even while the node is starting or the centre \
+            has no leader. On timeout, it prints the last result.
 
               esep cluster check --node centre-2 --wait 10m --data centre-1
             """)
 
     @Option(help: "Check only this node: its name or number.") var node: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
     @Flag(help: "Print one line and exit like a Nagios plugin.") var nagios = false
     @Option(help: "Wait at most this long until the restart is safe: 90s, 10m.") var wait: Span?
     @OptionGroup var connection: Connection
@@ -171,7 +172,7 @@ struct ClusterCheckCommand: Command {
 
 struct ClusterToken: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "token", abstract: "Issue a token that lets one node join. At the centre.",
+        commandName: "token", abstract: "Issue a token that lets one node join. Centre only.",
         discussion: """
             Prints only the token to stdout. A token works once and only until it expires. The centre stores its hash, \
             so a lost token cannot be shown again.
@@ -180,7 +181,7 @@ struct ClusterToken: NodeCommand {
               esep cluster token --role centre --data centre
             """)
 
-    @Option(help: "The new node's role: territory, or centre for another node of the centre.") var role = "territory"
+    @Option(help: "The new node's role: territory, or centre for another centre node.") var role = "territory"
     @Option(help: "The territory's code: KZ-75.") var territory: String?
     @Option(help: "Time until the token expires: 30m, 1h, 2d.") var ttl = Span(seconds: 3600)
     @OptionGroup var target: NodeOptions

@@ -9,10 +9,10 @@ import Terminal
 package struct CollectionCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "collection",
-        abstract: "Make the electronic collections for state bodies, and track the receipts.",
+        abstract: "Create statistical collections for state bodies, and track their delivery.",
         discussion: """
-            A collection has figures of several forms for a quarter, half-year or year. The edition says who gets how \
-            many copies by which day.
+            A collection contains the statistics of several report forms for a quarter, half-year or year. The \
+            catalogue defines its recipients, the number of copies and the deadline.
 
               esep collection list --data centre
               esep collection take CRIME --period 2026-Q3 /srv/collections --data centre
@@ -26,9 +26,9 @@ package struct CollectionCommands: AsyncParsableCommand {
 
 struct CollectionList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the copies for each recipient: which wait, which left, and the receipts.")
+        commandName: "list", abstract: "List each recipient's copies as pending, sent or confirmed.")
 
-    @Option(help: "First due day: 2026-01-01. Default: half a year ago.") var from: String?
+    @Option(help: "Earliest due date, such as 2026-01-01. Default: half a year ago.") var from: String?
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
@@ -54,16 +54,17 @@ struct CollectionList: NodeCommand {
 
 struct CollectionTake: Command {
     static let configuration = CommandConfiguration(
-        commandName: "take", abstract: "Make a collection as a workbook, and note who gets it.",
+        commandName: "take", abstract: "Export a collection as a workbook, and record its recipients.",
         discussion: """
-            The figures must be those of filed forms. Beside the workbook, a file has its SHA-256 for `sha256sum -c`. \
-            The journal keeps the same. Nobody gets a file twice, unless you name the recipient with --again.
+            The statistics must match the filed reports. The workbook's SHA-256 is written to a second file for \
+            `sha256sum -c`, and to the audit log. Each recipient gets the file only once, unless you name the \
+            recipient with --again.
             """)
 
     @Argument(help: "The collection, as `esep collection list` prints it.") var collection: String
-    @Argument(help: "Folder for the files. It is made if it does not exist.") var folder: String
+    @Argument(help: "Folder for the files. It is created if it does not exist.") var folder: String
     @Option(help: "2026-Q3, 2026-H1 or 2026.") var period: String
-    @Option(help: "Recipient whose file was lost or is outdated; can be repeated. Only these are noted.")
+    @Option(help: "Recipient whose file was lost or is outdated; can be repeated. Only these recipients are recorded.")
     var again: [String] = []
     @Option(help: "The language of the workbook: en, kk, ru.") var language = "kk"
     @OptionGroup var connection: Connection
@@ -104,12 +105,12 @@ struct CollectionTake: Command {
 
 struct CollectionConfirm: Command {
     static let configuration = CommandConfiguration(
-        commandName: "confirm", abstract: "Confirm that recipients have a collection.")
+        commandName: "confirm", abstract: "Confirm that recipients have received a collection.")
 
     @Argument(help: "The collection, as `esep collection list` prints it.") var collection: String
     @Option(help: "2026-Q3, 2026-H1 or 2026.") var period: String
-    @Option(help: "Recipient that has it; can be repeated.") var by: [String]
-    @Option(help: "Proof of the receipt, such as the number of a letter. The journal keeps it.") var proof: String
+    @Option(help: "Recipient that has received it; can be repeated.") var by: [String]
+    @Option(help: "Proof of delivery, such as the number of a letter. Recorded in the audit log.") var proof: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {
@@ -124,10 +125,10 @@ struct CollectionConfirm: Command {
 
 struct CollectionAssign: Command {
     static let configuration = CommandConfiguration(
-        commandName: "assign", abstract: "Name the recipients of copies by an act, where the edition leaves them open.",
+        commandName: "assign", abstract: "Assign recipients by official order, where the catalogue does not name them.",
         discussion: """
-            The act names one recipient of the group for each copy. They get the collection from this period on, until \
-            a later act names others.
+            The order names one recipient of the group for each copy. They get the collection from this period on, \
+            until a later order names others.
 
               esep collection assign DRUGS --period 2026-Q3 --to AP --to SENATE \\
                 --act "order 45" --data centre
@@ -135,8 +136,8 @@ struct CollectionAssign: Command {
 
     @Argument(help: "The collection, as `esep collection list` prints it.") var collection: String
     @Option(help: "The first period: 2026-Q3, 2026-H1 or 2026.") var period: String
-    @Option(help: "Recipient whom the act names; can be repeated.") var to: [String]
-    @Option(help: "The act. The journal keeps it.") var act: String
+    @Option(help: "Recipient named in the order; can be repeated.") var to: [String]
+    @Option(help: "The official order. Recorded in the audit log.") var act: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {

@@ -7,7 +7,7 @@ import Terminal
 struct ClusterConfig: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
-        abstract: "Show the cluster's settings. With --act, change them; journaled.",
+        abstract: "Show the cluster's settings, or change them with --act. Changes are audited.",
         discussion: """
             Without --act, the command shows the settings:
 
@@ -19,31 +19,31 @@ struct ClusterConfig: NodeCommand {
               esep cluster config --unregistered-senders refuse --act 5-o \\
                 --basis "Law 510 Art. 1(13)" --data centre-1
 
-            By default, records, accounts, discrepancies and conflicts can be read without --basis and --purpose. To \
+            By default, records, registers, discrepancies and conflicts can be read without --basis and --purpose. To \
             refuse such queries at every node that has received the setting:
 
               esep cluster config --looks-without-basis refuse --act 6-o \\
                 --basis "Law 510 Art. 12" --data centre-1
 
-            By default, the system account on a node's own socket may use every operation. To require that every \
-            caller is an officer (esep officer add), and to end this again:
+            By default, an OS user with access to a node's socket may use every operation. To require every caller to \
+            authenticate as an officer (esep officer add), or to lift this requirement:
 
               esep cluster config --officers required --act 7-o \\
                 --basis "Law 94-V Art. 22" --data centre-1
               esep cluster config --officers optional --act 8-o --basis "order" \\
                 --data centre-1
 
-            With --territory, the command limits the data on that territory's line. The cap applies in each direction \
-            to entries and downlink, before compression. Frontiers, keep-alives and queries are never delayed. A new \
-            cap replaces the old one; without --bandwidth and --hours it removes the cap. The territory reconnects to \
-            apply the change.
+            With --territory, the command limits the bandwidth of that territory's connection. The limit applies to \
+            replicated data in each direction, before compression. Acknowledgements, keep-alives and queries are never \
+            delayed. A new limit replaces the old one; omit --bandwidth and --hours to remove it. The territory \
+            reconnects to apply the change.
 
               esep cluster config --territory KZ-75 --bandwidth 16K --hours 20:00-06:00 \\
                 --act 4-o --basis "tariff" --data centre-1
 
-            After an upgrade with `esep node start --highest-level`, --level raises the level of the centre and of the \
-            territories, without a restart. It needs no act, and is refused while a member of the centre is away or \
-            has an older program. No way leads back to the older program afterwards.
+            After a rolling upgrade with `esep node start --highest-level`, --level finalises the upgrade: it raises \
+            the feature level of the centre and the territories without a restart. It needs no --act, and is refused \
+            while a centre member is unreachable or runs an older version. You cannot downgrade afterwards.
 
               esep cluster config --level 5 --data centre-1
             """)
@@ -52,18 +52,19 @@ struct ClusterConfig: NodeCommand {
     enum Officers: String, ExpressibleByArgument, CaseIterable { case required, optional }
     enum Looks: String, ExpressibleByArgument, CaseIterable { case answer, refuse }
 
-    @Option(help: "take or refuse documents of senders that are not registered.") var unregisteredSenders: Intake?
-    @Option(help: "answer or refuse queries for personal data without a basis and a purpose.")
+    @Option(help: "Policy for documents from unregistered senders: take or refuse.") var unregisteredSenders: Intake?
+    @Option(help: "Policy for personal-data queries without a basis and a purpose: answer or refuse.")
     var looksWithoutBasis: Looks?
-    @Option(help: "required: only officers may use the nodes. optional: the system account may, too.") var officers:
-        Officers?
+    @Option(help: "required: only officers may use the nodes. optional: OS users may also use the socket.")
+    var officers: Officers?
     @Option(help: "The territory's code.") var territory: String?
-    @Option(help: "Limit in bytes a second, at least 1K: 16K.") var bandwidth: ByteSize?
+    @Option(help: "Limit in bytes per second, such as 16K. The minimum is 1K.") var bandwidth: ByteSize?
     @Option(help: "Hours of the day (UTC+5) in which data is sent: 20:00-06:00.") var hours: DayHours?
-    @Option(help: ArgumentHelp("Raise the cluster to this level.", valueName: "n")) var level: UInt32?
-    @Option(help: "The act's number.") var act: String?
-    @Option(help: "The day of the act, such as 2026-03-31. Default: today.") var date: String?
-    @Option(help: "The legal basis of the act: an article, an order, a request.") var basis: String?
+    @Option(help: ArgumentHelp("Finalise an upgrade by raising the cluster to this feature level.", valueName: "n"))
+    var level: UInt32?
+    @Option(help: "The number of the official order that authorises this action.") var act: String?
+    @Option(help: "The date of the order, such as 2026-03-31. Default: today.") var date: String?
+    @Option(help: "The legal basis of the change: an article, an order or a request.") var basis: String?
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @OptionGroup var target: NodeOptions
 
@@ -74,10 +75,10 @@ struct ClusterConfig: NodeCommand {
         try DayOption.check([("--date", date)])
         let changesRules = unregisteredSenders != nil || looksWithoutBasis != nil || officers != nil
         guard territory == nil || !changesRules else {
-            throw ValidationError("Change a territory's line in a separate command, without other settings.")
+            throw ValidationError("Change a territory's bandwidth limit in a separate command, without other settings.")
         }
         guard territory != nil || bandwidth == nil && hours == nil else {
-            throw ValidationError("Name the territory whose line is limited: --territory KZ-75.")
+            throw ValidationError("Name the territory whose bandwidth is limited: --territory KZ-75.")
         }
         let changes = territory != nil || changesRules
         guard level == nil || !changes && act == nil && basis == nil else {
@@ -129,10 +130,10 @@ struct ClusterConfig: NodeCommand {
             // A territory's node without a line cannot list territories, but knows the settings above.
             do {
                 for one in try await client.territoriesForNote() ?? [] {
-                    if let cap = one.cap { Console.say("line of \(one.territory): \(FreshnessText.text(cap))") }
+                    if let cap = one.cap { Console.say("connection of \(one.territory): \(FreshnessText.text(cap))") }
                 }
             } catch {
-                Console.complain("The caps of lines are not shown: the centre does not answer.")
+                Console.complain("The bandwidth limits are not shown: the centre does not answer.")
             }
             if dryRun { Console.say("nothing was changed") }
         }

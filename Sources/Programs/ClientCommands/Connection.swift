@@ -14,7 +14,8 @@ package struct Connection: ParsableArguments {
 
     @Option(
         name: .long,
-        help: ArgumentHelp("PEM file of the authority that signed the node's certificate.", valueName: "file"))
+        help: ArgumentHelp(
+            "PEM file of the certificate authority (CA) that signed the node's certificate.", valueName: "file"))
     var authority: String?
 
     @Option(
@@ -28,7 +29,7 @@ package struct Connection: ParsableArguments {
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "File with the token of a program. Default: ESEP_TOKEN, else your session (esep sign-in).",
+            "File with an API token. Default: ESEP_TOKEN, or else your session (esep sign-in).",
             valueName: "file"))
     var tokenFile: String?
 

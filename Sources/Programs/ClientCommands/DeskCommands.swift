@@ -6,10 +6,12 @@ import Terminal
 
 package struct DeskCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "desk", abstract: "Show proceedings, take their steps, write letters and release answers.",
+        commandName: "desk",
+        abstract: "Show proceedings, record their steps, write letters and release requested data.",
         discussion: """
-            A card opens a proceeding, such as a request for figures or an inspection act. Officers decide on it step \
-            by step. All of this works without a line to the centre, except steps and answers of the centre.
+            A proceeding is a workflow that a card opens, such as a request for statistics or an inspection order. \
+            Officers decide it step by step. These commands work offline, except for steps and responses that belong \
+            to the centre.
             """,
         subcommands: [DeskList.self, DeskShow.self, DeskTake.self, DeskLetter.self, DeskAnswer.self])
 
@@ -21,13 +23,13 @@ struct DeskList: Command {
         commandName: "list", abstract: "List open proceedings, the most urgent first.",
         discussion: "esep desk list --late --data kz-75")
 
-    @Option(help: "Only proceedings of this code, such as REQUEST. own: all that your role decides.")
+    @Option(help: "Only proceedings with this code, such as REQUEST, or `own` for all that your role decides.")
     var proceeding: String?
-    @Flag(help: "Only those whose last day has passed.") var late = false
-    @Option(help: "Greatest number of lines.") var limit = Limits.listLines
+    @Flag(help: "Only overdue proceedings.") var late = false
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var words: WordsOption
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs: one line for each proceeding.") var json = false
+    @Flag(help: "Print one JSON object per proceeding.") var json = false
 
     func execute() async throws {
         var found: [ProceedingListAnswer.Line] = []
@@ -63,7 +65,8 @@ struct DeskList: Command {
 
 struct DeskShow: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show state, last day, steps, reasons for a refusal and possible steps.",
+        commandName: "show",
+        abstract: "Show a proceeding's state, deadline, history, grounds for refusal and possible next steps.",
         discussion: "esep desk show KZ-75/2026/RQ-1/000007-P --data kz-75")
 
     @Argument(help: "A number of the opening card or of a step.") var number: String
@@ -111,9 +114,10 @@ struct DeskShow: NodeCommand {
 
 struct DeskTake: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "take", abstract: "Take the next step of a proceeding.",
+        commandName: "take", abstract: "Record the next step of a proceeding.",
         discussion: """
-            Names the fields of the step. `esep desk show` lists the possible steps. Write several codes with commas.
+            Give the fields of the step as arguments. `esep desk show` lists the possible steps. Separate several \
+            codes with commas.
 
               esep desk take KZ-75/2026/RQ-1/000007-P outcome=REFUSED reasons=SR-06,SR-07 \\
                 --data kz-75
@@ -122,7 +126,7 @@ struct DeskTake: NodeCommand {
     @Argument(help: "A number of the opening card or of a step.") var number: String
     @Argument(help: ArgumentHelp("Fields of the step.", valueName: "field=value")) var fields: [Change]
     @Option(help: "Card kind of the step, if the proceeding has several.") var kind: String?
-    @Option(help: "Number of the last step that you saw. A later one refuses yours.") var after: String?
+    @Option(help: "Number of the last step that you saw. The command fails if a newer step exists.") var after: String?
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 
@@ -157,7 +161,7 @@ struct DeskTake: NodeCommand {
 
 struct DeskLetter: Command {
     static let configuration = CommandConfiguration(
-        commandName: "letter", abstract: "Write the letter about the last step. It is stored nowhere.",
+        commandName: "letter", abstract: "Write the letter about the last step. The letter is not stored.",
         discussion: "esep desk letter KZ-75/2026/RQ-1/000007-P --language kk --data kz-75")
 
     @Argument(help: "A number of the opening card or of a step.") var number: String
@@ -175,10 +179,10 @@ struct DeskLetter: Command {
 
 struct DeskAnswer: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "answer", abstract: "Release figures or personal data to the requester.",
+        commandName: "answer", abstract: "Release statistics or personal data to the requester.",
         discussion: """
-            The centre checks the right to the answer, writes the journal, and only then computes it. Nothing of it is \
-            stored. A refusal names its reason, and is journaled, too.
+            The centre checks that the requester is entitled to the data, writes an audit entry, and only then \
+            computes the response. The response is not stored. A refusal states its reason and is also audited.
 
               esep desk answer KZ-75/2026/RQ-1/000007-P --data kz-75
             """)

@@ -5,7 +5,7 @@ import Terminal
 
 package struct DiscrepancyCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "discrepancy", abstract: "Show and resolve fields that have several different values.",
+        commandName: "discrepancy", abstract: "Show and resolve fields with conflicting values.",
         subcommands: [DiscrepancyList.self, DiscrepancyShow.self, DiscrepancyResolve.self])
 
     package init() {}
@@ -17,7 +17,7 @@ struct DiscrepancyList: NodeCommand {
 
     @Option(help: "Only records that this territory opened.") var territory: String?
     @Option(help: "Only records of this card kind.") var kind: String?
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
@@ -94,9 +94,9 @@ struct DiscrepancyShow: NodeCommand {
 
 struct DiscrepancyResolve: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resolve", abstract: "Resolve a discrepancy: choose one of the values or give a new one.",
+        commandName: "resolve", abstract: "Resolve a conflict: choose one of the values or give a new one.",
         discussion: """
-            Registers an ordinary correction that replaces all present values of the field.
+            Registers an ordinary correction that replaces all current values of the field.
 
               esep discrepancy resolve 2026/00000123 --field victims_count --choice 2 \\
                 --reason ERR --data centre

@@ -7,10 +7,11 @@ import Terminal
 
 struct CatalogueEditions: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "editions", abstract: "List the editions of the catalogue and the acts that enacted them.",
+        commandName: "editions",
+        abstract: "List the editions (dated versions) of the catalogue and the orders that enacted them.",
         discussion: """
-            Lists the editions in this program. With --data or --address, lists the node's editions, which include \
-            those enacted at the centre.
+            Lists the built-in editions. With --data or --address, lists the node's editions, which include those \
+            enacted at the centre.
             """)
 
     @OptionGroup var target: NodeOptions
@@ -49,7 +50,8 @@ struct CatalogueExport: Command {
     static let configuration = CommandConfiguration(
         commandName: "export", abstract: "Write the files of an edition into a folder, as the start of a new edition.",
         discussion: """
-            Name the folder by the first day of the new edition. It gets the edition that is in force on that day.
+            Name the folder after the effective date of the new edition. The command exports the edition in force on \
+            that date.
 
               esep catalogue export 2027-01-01 --data centre
               esep catalogue check 2027-01-01 --from 2027-01-01 --data centre
@@ -59,7 +61,7 @@ struct CatalogueExport: Command {
     @Option(help: "The edition in force on this day. Default: the day that names the folder, or else today.") var at:
         String?
     @Flag(
-        help: "Accepted from earlier releases. The centre takes the cards of a new release by itself.")
+        help: "Accepted for compatibility. The centre adopts the card kinds of a new release automatically.")
     var coming = false
     @OptionGroup var connection: Connection
 
@@ -91,16 +93,16 @@ struct CatalogueExport: Command {
 
 struct CatalogueCheck: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "check", abstract: "Check an edition before it is enacted.",
+        commandName: "check", abstract: "Validate an edition before it is enacted.",
         discussion: """
-            Reports unknown or repeated files and members, broken references, missing translations, cards without a \
-            valid example, rules that divide by zero, and an act without a number. Compared with the other editions, \
-            no field number may change its meaning, no card kind, code, rule or account type may disappear, and the \
-            next edition must have what this one adds. An edition that has not begun is replaced by one with the same \
-            first day.
+            Reports unknown or duplicate files and JSON keys, broken references, missing translations, cards without a \
+            valid example, rules that divide by zero, and an order without a number. Compared with the other editions, \
+            no field number may change its meaning, no card kind, code, rule or register type may disappear, and the \
+            next edition must have what this one adds. An edition that is not yet in force is replaced by one with the \
+            same effective date.
 
             A folder is checked as a whole edition. A single file is checked as a replacement for the file of the same \
-            name in the edition in force. Without --data or --address, the other editions are those in this program.
+            name in the edition in force. Without --data or --address, the other editions are the built-in ones.
 
               esep catalogue check 2027-01-01 --from 2027-01-01
               esep catalogue check rules.json
@@ -108,7 +110,7 @@ struct CatalogueCheck: NodeCommand {
 
     @Argument(help: ArgumentHelp("A folder of an edition, or one of its files.", valueName: "file|dir"))
     var path: String
-    @Option(help: "The edition's first day. Default: from edition.json or the folder's name.") var from: String?
+    @Option(help: "The edition's effective date. Default: from edition.json or the folder's name.") var from: String?
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
@@ -146,10 +148,10 @@ struct CatalogueCheck: NodeCommand {
 
 struct CatalogueEnact: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "enact", abstract: "Enact an edition for the whole country. At the centre.",
+        commandName: "enact", abstract: "Enact an edition for the whole country. Centre only.",
         discussion: """
-            The centre checks the edition, signs it with the key of the cluster's authority, commits it and sends it \
-            to every territory. Each document is checked by the edition in force on the document's own day. A refused \
+            The centre checks the edition, signs it with the cluster's CA key, commits it and sends it to every \
+            territory. Each document is validated against the edition in force on the document's own date. A refused \
             edition changes nothing.
 
               esep catalogue enact 2027-01-01 --act 5-q --date 2026-12-01 \\
@@ -158,9 +160,9 @@ struct CatalogueEnact: NodeCommand {
 
     @Argument(help: ArgumentHelp("The folder of the edition.", valueName: "dir")) var folder: String?
     @Flag(
-        help: "Accepted from earlier releases. The centre takes the cards of a new release by itself.")
+        help: "Accepted for compatibility. The centre adopts the card kinds of a new release automatically.")
     var coming = false
-    @Option(help: "The edition's first day. Default: from edition.json or the folder's name.") var from: String?
+    @Option(help: "The edition's effective date. Default: from edition.json or the folder's name.") var from: String?
     @OptionGroup var act: ActOptions
     @OptionGroup var target: NodeOptions
 

@@ -6,17 +6,19 @@ import Terminal
 
 package struct FeedCommand: Command {
     package static let configuration = CommandConfiguration(
-        commandName: "feed", abstract: "Print facts of all cards as SQL, so that a PostgreSQL database follows them.",
+        commandName: "feed",
+        abstract: "Export pseudonymised card data as SQL, to keep a PostgreSQL database up to date.",
         discussion: """
-            The database gets a table for each card kind, with comments, and the names of all codes. It gets no names \
-            of persons, no numbers of cases and no free texts. A person is a number, but day, place and \
-            article of a row can single that person out. So the journal names you and the database. Any node of the \
-            centre answers, also one that does not lead.
+            The database gets a commented table for each card kind, and the names of all codes. It gets no personal \
+            names, case numbers or free text. Each person appears as a number, but the date, place and article in a \
+            row can still identify that person. The audit log therefore records you and the database. Any centre node \
+            can serve the feed, including a follower.
 
               esep feed statistics --basis "order 12" --purpose research \\
                 --data centre-2 | psql analysis
 
-            Later feeds need the list of pages that the database has. They print only pages that have changed:
+            The feed is divided into pages. For an incremental update, pass the list of pages that the database \
+            already has. Only changed pages are printed:
 
               psql analysis -Atc "TABLE esep.page" > pages &&
                 esep feed statistics --known pages --basis "order 12" \\
@@ -26,7 +28,7 @@ package struct FeedCommand: Command {
             list first empties the tables.
             """)
 
-    @Argument(help: "Name of the database, always the same. Under another name, persons have other numbers.")
+    @Argument(help: "A fixed name for the database. A different name produces different pseudonyms.")
     var database: String
     @Option(help: ArgumentHelp("File with the pages that the database has. Default: none.", valueName: "file"))
     var known: String?

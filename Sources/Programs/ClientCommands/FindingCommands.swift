@@ -26,7 +26,7 @@ struct FindingNarrowing: ParsableArguments {
     @Option(help: "Only findings of this rule, such as V212.") var code: String?
     @Option(help: "Only cards of this kind.") var kind: String?
     @Flag(help: "Only findings that still need work.") var open = false
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
 
     var query: [(String, String?)] {
         [
@@ -78,13 +78,13 @@ struct FindingList: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "List findings with rule, record, state and the day they were raised.",
         discussion: """
-            Errors come first, then warnings of national rules and of accepted cards, and late cards last.
+            Errors are listed first, then warnings from national rules and from registration, then late cards.
 
               esep finding list --code D006 --data centre
             """)
 
     @OptionGroup var narrowing: FindingNarrowing
-    @Flag(help: "At a territory: the open findings that its node has received. Needs no line.") var held = false
+    @Flag(help: "At a territory: the open findings that its node has received. Works offline.") var held = false
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 

@@ -6,11 +6,10 @@ import Terminal
 
 package struct JournalShow: NodeCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show the latest entries of the journal, oldest first.",
+        commandName: "show", abstract: "Show the latest entries of the audit log, oldest first.",
         discussion: """
-            Entries with ! belong to an officer who looked at unusually many persons on that day. Who looked at one \
-            person is for the roles supervisor and dpo. They give the reasons of their own query with --own-basis and \
-            --purpose.
+            A ! marks the entries of an officer who read the data of unusually many persons that day. Only the \
+            supervisor and dpo roles can filter by person. They justify their own query with --own-basis and --purpose.
 
               esep journal show --person - --own-basis "claim 12" \\
                 --purpose "answer to the person" --data centre
@@ -25,9 +24,9 @@ package struct JournalShow: NodeCommand {
     @Option(help: "Only entries whose legal basis contains this text.") var basis: String?
     @Option(help: "Only entries from this day on (UTC+5), such as 2026-03-01.") var from: String?
     @Option(help: "Only entries up to this day (UTC+5).") var to: String?
-    @Option(help: "The legal basis of your own query, for the journal.") var ownBasis: String?
-    @Option(help: "The purpose of your own query, for the journal.") var purpose: String?
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "The legal basis of your own query, for the audit log.") var ownBasis: String?
+    @Option(help: "The purpose of your own query, for the audit log.") var purpose: String?
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup package var target: NodeOptions
 
     package init() {}
@@ -82,7 +81,7 @@ package struct JournalShow: NodeCommand {
 package struct JournalEvidence: Command {
     package static let configuration = CommandConfiguration(
         commandName: "evidence",
-        abstract: "Print settings, officers, policies and journal in one text, for an authority that checks them.",
+        abstract: "Print the settings, officers, policies and audit log as one report for a regulator.",
         discussion: """
             An auditor and a dpo may see all four. A dpo adds --basis and --purpose.
 
@@ -90,7 +89,7 @@ package struct JournalEvidence: Command {
             """)
 
     @Option(help: "The card kind of the policies, such as PO-1.") var policies: String
-    @Option(help: "Only entries of the journal from this day on (UTC+5), such as 2026-03-01.") var from: String?
+    @Option(help: "Only entries of the audit log from this day on (UTC+5), such as 2026-03-01.") var from: String?
     @Option(help: "Only entries up to this day (UTC+5).") var to: String?
     @OptionGroup var basis: BasisOptions
     @OptionGroup var connection: Connection
@@ -123,16 +122,16 @@ package struct JournalEvidence: Command {
 
 package struct JournalHeads: NodeCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "heads", abstract: "List the signed heads of the tree over all logs, the newest first.",
+        commandName: "heads", abstract: "List the signed heads of the Merkle tree over all logs, newest first.",
         discussion: """
-            The centre signs a head every hour. Territories countersign it if it contains their own log. Keep a head \
-            on a machine of your own: later it shows whether the logs were changed.
+            The centre signs a head every hour. Territories countersign it if it contains their own log. Save a head \
+            on your own machine, so that you can later verify whether the logs were changed.
 
               esep journal heads --to head-2026-06-01.txt --data centre
             """)
 
     @Option(help: ArgumentHelp("Also write the newest head to this file.", valueName: "file")) var to: String?
-    @Option(help: "Maximum number of lines.") var limit = 24
+    @Option(help: "Maximum number of rows.") var limit = 24
     @OptionGroup package var target: NodeOptions
 
     package init() {}

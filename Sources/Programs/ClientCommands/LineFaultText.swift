@@ -3,7 +3,7 @@ package import Contract
 /// Text about addresses of the centre that give no line.
 package enum LineFaultText {
     /// Title of a row.
-    package static let title = "no line"
+    package static let title = "no connection"
 
     /// Returns a text such as `centre-2 at 10.0.0.2:7510 since 2026-12-22 18:04:11 (UTC+5): no program listens there`.
     package static func text(_ fault: LineFaultAnswer) -> String {

@@ -7,7 +7,7 @@ import Terminal
 
 package struct PersonCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "person", abstract: "Find persons and organisations, and decide which subjects are one.",
+        commandName: "person", abstract: "Find persons and organisations, and resolve their identities.",
         subcommands: [
             PersonFind.self, PersonConflicts.self, PersonLink.self, PersonUnlink.self, PersonPart.self,
             PersonCandidates.self, PersonReview.self,
@@ -18,16 +18,21 @@ package struct PersonCommands: AsyncParsableCommand {
 
 struct PersonFind: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "find", abstract: "Find a person or organisation by number, name, birth date or paper.",
+        commandName: "find",
+        abstract: "Find a person or organisation by number, name, birth date or identity document.",
         discussion: """
-            Any two facts find a person: a surname, a first name or its initial, a father's name, the date or year of \
-            birth. An IIN, a BIN and the number of a passport or identity card find alone. Give all that the document \
-            shows, because a search can be declared without the IIN. Other spellings, previous names and names as in \
-            the passport match, too. Open searches come first, then the likeliest persons, at most ten. The centre \
-            journals every query with its basis and purpose before it answers. Other users of the machine can read a \
-            command line, so give numbers on standard input. Without other facts, it can be a list with one number on \
-            each line. Each gets its own result and audit entry, and wanted persons come first. With --json, each \
-            result is one line, in the order of the list. The exit status is 1 if a line was not checked.
+            Search by any two of these: surname, first name or initial, patronymic, and date or year of birth. An \
+            individual identification number (IIN), a business identification number (BIN), or a passport or identity \
+            card number is sufficient alone. Give everything that the identity document shows, because a wanted notice \
+            can lack the IIN. Alternative spellings, previous names and passport transliterations also match.
+
+            Wanted persons are listed first, then the closest matches, at most ten. The centre writes every query to \
+            the audit log, with its basis and purpose, before it responds.
+
+            Other users of the machine can read a command line, so pass numbers on standard input. If you give no \
+            other criteria, the input can be a list with one number per line. Each number gets its own result and \
+            audit entry, and wanted persons come first. With --json, each result is one line, in input order. The exit \
+            status is 1 if any line was not checked.
 
               esep person find --iin - --basis "case 75-1/2026" \\
                 --purpose "before a trial" --data centre
@@ -38,9 +43,9 @@ struct PersonFind: NodeCommand {
 
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String?
     @Option(help: "Twelve digits, or - to read them from standard input.") var bin: String?
-    @Option(help: "A present or previous surname, in Kazakh, Russian or Latin spelling.") var surname: String?
+    @Option(help: "A current or previous surname, in Kazakh, Russian or Latin spelling.") var surname: String?
     @Option(help: "The first name or its initial, or - if the person has none.") var name: String?
-    @Option(help: "The father's name, in any form.") var patronymic: String?
+    @Option(help: "The patronymic, in any form.") var patronymic: String?
     @Option(help: "The birth date or year: 1985-07-07 or 1985.") var birth: String?
     @Option(help: "The number of a passport or identity card, or - to read it from standard input.")
     var document: String?
@@ -106,7 +111,8 @@ package struct TerritoryCommands: AsyncParsableCommand {
 
 struct TerritoryList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the nodes of all territories: line, backlog, release, disk and backup.")
+        commandName: "list",
+        abstract: "List the nodes of all territories: connection, backlog, version, disk and backup.")
 
     @OptionGroup var target: NodeOptions
 

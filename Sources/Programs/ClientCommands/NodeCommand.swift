@@ -6,7 +6,7 @@ import Terminal
 /// Options that select the node, and the form of its answer.
 package struct NodeOptions: ParsableArguments {
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     package init() {}
 }

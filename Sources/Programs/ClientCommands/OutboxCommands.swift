@@ -6,11 +6,11 @@ import Terminal
 
 package struct OutboxCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "outbox", abstract: "Send notices and letters to persons and bodies outside. At the centre.",
+        commandName: "outbox", abstract: "Send notices and letters to external recipients. Centre only.",
         discussion: """
-            The centre has a message for each block and destruction of personal data, and for letters that a \
-            proceeding sends. Take the messages as files, deliver them, and confirm the delivery. Nothing is given \
-            twice.
+            The centre queues a message for each restriction or destruction of personal data, and for each letter that \
+            a proceeding sends. Export the messages as files, deliver them, and confirm the delivery. Each message is \
+            exported only once.
 
               esep outbox list
               esep outbox take /srv/letters
@@ -23,9 +23,9 @@ package struct OutboxCommands: AsyncParsableCommand {
 
 struct OutboxList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the messages that nobody has confirmed. Names no person.")
+        commandName: "list", abstract: "List the messages whose delivery is unconfirmed. Shows no personal data.")
 
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
@@ -55,7 +55,7 @@ struct OutboxTake: Command {
             files. Delete them after the delivery: no node stores them.
             """)
 
-    @Argument(help: "Folder for the files. It is made if it does not exist.") var folder: String
+    @Argument(help: "Folder for the files. It is created if it does not exist.") var folder: String
     @Option(help: "Message whose file was lost; can be repeated. Only these are written.") var again: [String] = []
     @OptionGroup var connection: Connection
 
@@ -101,10 +101,11 @@ struct OutboxTake: Command {
 
 struct OutboxConfirm: Command {
     static let configuration = CommandConfiguration(
-        commandName: "confirm", abstract: "Confirm that messages were delivered. They leave the list.")
+        commandName: "confirm", abstract: "Confirm the delivery of messages, which removes them from the list.")
 
     @Argument(help: "Messages, as `esep outbox list` prints them.") var messages: [String]
-    @Option(help: "Proof of the delivery, such as the number of a receipt. The journal keeps it.") var proof: String
+    @Option(help: "Proof of the delivery, such as the number of a receipt. Recorded in the audit log.") var proof:
+        String
     @OptionGroup var connection: Connection
 
     func execute() async throws {
@@ -118,7 +119,7 @@ struct OutboxRelease: Command {
         commandName: "release", abstract: "Release messages that were withheld for an investigation.")
 
     @Argument(help: "Messages, as `esep outbox list` prints them.") var messages: [String]
-    @Option(help: "The decision that permits the disclosure. The journal keeps it.") var basis: String
+    @Option(help: "The decision that permits the disclosure. Recorded in the audit log.") var basis: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {

@@ -124,7 +124,7 @@ private struct PersonFindText {
 
     private static var width: Int { Table.screenWidth ?? 120 }
 
-    private static let searches = Labels(en: "Open searches", kk: "Жарияланған іздеулер", ru: "Действующий розыск")
+    private static let searches = Labels(en: "Wanted notices", kk: "Жарияланған іздеулер", ru: "Действующий розыск")
     private static let open = Labels(en: "Open entries", kk: "Қолданыстағы жазбалар", ru: "Открытые записи")
     private static let ended = Labels(en: "Ended entries", kk: "Аяқталған жазбалар", ru: "Закрытые записи")
 }

@@ -5,10 +5,11 @@ import Terminal
 
 package struct PersonalCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "personal", abstract: "Serve the rights of persons over their data. At the centre.",
+        commandName: "personal", abstract: "Disclose, restrict and destroy personal data. Centre only.",
         discussion: """
-            A person, a court or an officer disputes data. Block them first: every node then hides them, and nothing \
-            is lost. Then examine the case, and unblock or destroy them. Figures and accounts never change.
+            When a person, a court or an officer disputes data, first restrict them with `block`. This opens a \
+            restriction case: every node hides the data, but nothing is deleted. Then examine the case, and either \
+            unblock or destroy the data. Statistics and registers never change.
 
               esep personal plan --iin - --basis "claim 12" --purpose check
               esep personal block --iin - --ground 94-V/24/1/4 --act 12-p --basis "claim 12"
@@ -50,26 +51,27 @@ struct PersonalData: ParsableArguments {
 
 struct PersonalPlan: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "plan", abstract: "List the records that hold data of a person. Journaled.",
+        commandName: "plan", abstract: "List the records that hold data of a person. Audited.",
         discussion: """
-            Also shows the free texts that name somebody: [Akhmetov] is the person, {Serikova} somebody else. Some \
-            names are not found, so read the texts. A text is destroyed with the person's data. If it names others, \
-            `esep personal block --keep-text NUMBER` keeps it without the person, as shown here.
+            Also shows free text that mentions people: [Akhmetov] marks this person, and {Serikova} marks another. \
+            Detection can miss names, so read the texts. A text is destroyed with the person's data. If it mentions \
+            others, `esep personal block --keep-text NUMBER` keeps it with this person redacted, as shown here.
 
-            Other records can name the person in a text, too. --search-all opens the texts of all records, which \
-            takes minutes for a million. It finds the person's numbers, and two names side by side: Akhmetov Y.
+            Other records can name the person in a text, too. --search-all decrypts the texts of all records, which \
+            takes minutes for a million records. It finds the person's numbers, and two adjacent names, such as \
+            Akhmetov Y.
 
-            Cards from before level 5 can have free text in clear. An act hides it in answers, but it stays in the \
-            files of the nodes. --clear-texts lists all such records.
+            Cards registered below feature level 5 can contain unencrypted free text. A restriction or destruction \
+            hides it in responses, but it remains in the nodes' files. --clear-texts lists all such records.
             """)
 
     @OptionGroup var data: PersonalData
-    @Option(help: "The number of a matter, to see whose data it blocks.") var matter: UInt64?
+    @Option(help: "The number of a restriction case, to see whose data it covers.") var matter: UInt64?
     @Flag(help: "Also search the texts of all other records. Needs --iin or --bin alone.") var searchAll = false
-    @Flag(help: "List the records that hold free text in clear, instead of the data of a person.")
+    @Flag(help: "List the records that hold unencrypted free text, instead of the data of a person.")
     var clearTexts = false
-    @Option(help: "The legal basis of this query, for the journal.") var basis: String
-    @Option(help: "The purpose of this query, for the journal.") var purpose: String
+    @Option(help: "The legal basis of this query, for the audit log.") var basis: String
+    @Option(help: "The purpose of this query, for the audit log.") var purpose: String
     @OptionGroup var target: NodeOptions
 
     mutating func validate() throws {
@@ -161,7 +163,7 @@ struct PersonalActOptions: ParsableArguments {
     @OptionGroup var act: ActOptions
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func send(
         _ verb: String, matter: UInt64? = nil, _ data: PersonalData? = nil, ground: String? = nil, until: String? = nil,
@@ -185,10 +187,10 @@ struct PersonalActOptions: ParsableArguments {
 
 struct PersonalBlock: Command {
     static let configuration = CommandConfiguration(
-        commandName: "block", abstract: "Hide a person's data in every answer of every node. Can be undone.",
+        commandName: "block", abstract: "Restrict a person's data, so that no node shows them. Can be undone.",
         discussion: """
-            Answers then show only that a record exists, and the act. Do not name the person in --act or --basis: acts \
-            stay readable for ever.
+            Responses then show only that a record exists, and the order that restricts it. Do not name the person in \
+            --act or --basis, because both remain readable permanently.
             """)
 
     @OptionGroup var data: PersonalData
@@ -209,26 +211,26 @@ struct PersonalBlock: Command {
 
 struct PersonalUnblock: Command {
     static let configuration = CommandConfiguration(
-        commandName: "unblock", abstract: "Show blocked data again.")
+        commandName: "unblock", abstract: "Lift a restriction, so that the data are shown again.")
 
-    @Argument(help: "The number of the matter, as `esep personal status` prints it.") var matter: UInt64
+    @Argument(help: "The number of the restriction case, as `esep personal status` prints it.") var matter: UInt64
     @OptionGroup var options: PersonalActOptions
     func execute() async throws { try await options.send("unblock", matter: matter) }
 }
 
 struct PersonalDestroy: Command {
     static let configuration = CommandConfiguration(
-        commandName: "destroy", abstract: "Destroy blocked data for ever. A second officer must agree.",
+        commandName: "destroy", abstract: "Destroy restricted data permanently. Needs two-person approval.",
         discussion: """
-            The keys of the data are deleted on every node, so no log, copy or backup of the store opens them again. \
-            `esep personal status` shows which nodes have done it, and names those with an earlier backup of keys. \
-            Such a backup still opens the data: delete it.
+            Every node deletes the encryption keys of the data, so they can no longer be decrypted from any log, \
+            snapshot or data backup. `esep personal status` shows which nodes have deleted the keys, and which have an \
+            older key backup. Delete such backups, because they can still decrypt the data.
 
-            Instead of a matter, --expired takes up to \(Limits.expiredRecords) records whose storage term has ended. \
-            The second officer agrees to exactly these. Repeat the command for more.
+            Instead of a restriction case, --expired selects up to \(Limits.expiredRecords) records whose retention \
+            period has expired. The second officer approves exactly these records. Repeat the command for more.
             """)
 
-    @Argument(help: "The number of the matter, as `esep personal status` prints it.") var matter: UInt64?
+    @Argument(help: "The number of the restriction case, as `esep personal status` prints it.") var matter: UInt64?
     @Flag(help: "Destroy the data of records that `esep personal expired` shows as ready.") var expired = false
     @OptionGroup var options: PersonalActOptions
 
@@ -248,7 +250,8 @@ struct PersonalDestroy: Command {
 
 struct PersonalHold: Command {
     static let configuration = CommandConfiguration(
-        commandName: "hold", abstract: "Bar the destruction of records until a day, for example for a court.")
+        commandName: "hold", abstract: "Place a legal hold that prevents the destruction of records until a given date."
+    )
 
     @OptionGroup var data: PersonalData
     @Option(help: "The code of the legal ground.") var ground: String
@@ -262,19 +265,21 @@ struct PersonalHold: Command {
 
 struct PersonalRelease: Command {
     static let configuration = CommandConfiguration(
-        commandName: "release", abstract: "End a hold before its last day.")
+        commandName: "release", abstract: "Release a legal hold early.")
 
-    @Argument(help: "The number of the matter, as `esep personal status` prints it.") var matter: UInt64
+    @Argument(help: "The number of the restriction case, as `esep personal status` prints it.") var matter: UInt64
     @OptionGroup var options: PersonalActOptions
     func execute() async throws { try await options.send("release", matter: matter) }
 }
 
 struct PersonalStatus: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show the latest matters, or one with all its holders. Names no person.")
+        commandName: "status",
+        abstract:
+            "List recent restriction cases, or show one with the nodes that hold its data. Shows no personal data.")
 
-    @Argument(help: "The number of a matter. Default: list the latest ones.") var matter: UInt64?
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Argument(help: "The number of a restriction case. Default: list the latest ones.") var matter: UInt64?
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {

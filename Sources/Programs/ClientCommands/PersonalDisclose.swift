@@ -8,11 +8,11 @@ import Terminal
 
 struct PersonalDisclose: Command {
     static let configuration = CommandConfiguration(
-        commandName: "disclose", abstract: "Write the answer sheet for a person who asks for the own data.",
+        commandName: "disclose", abstract: "Write the response to a person's request for access to their own data.",
         discussion: """
-            The sheet says what the special accounts hold about the person, since when and by which documents, and who \
-            looked at the data. It names nobody else. Check the person's identity first. No node stores the sheet: the \
-            journal has only its SHA-256, which `sha256sum FILE` prints, too.
+            The response states what the national registers hold about the person, since when and by which documents, \
+            and who has read the data. It names no other person. Check the person's identity first. No node stores the \
+            response: the audit log has only its SHA-256, which `sha256sum FILE` prints, too.
 
               esep personal disclose --iin - --basis "request 4-12/119" \\
                 --purpose "answer to the person" --language kk --to sheet.txt --data centre
@@ -21,8 +21,8 @@ struct PersonalDisclose: Command {
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String
     @Option(help: "One of several persons with this number, as `esep personal plan` lists them.") var subject: UInt64?
     @Option(help: "The legal basis: the number of the person's request.") var basis: String
-    @Option(help: "The purpose, for the journal.") var purpose: String
-    @Option(help: ArgumentHelp("New file for the sheet. Default: standard output.", valueName: "file"))
+    @Option(help: "The purpose, for the audit log.") var purpose: String
+    @Option(help: ArgumentHelp("New file for the response. Default: standard output.", valueName: "file"))
     var to: String?
     @OptionGroup var words: WordsOption
     @OptionGroup var connection: Connection
@@ -40,10 +40,10 @@ struct PersonalDisclose: Command {
 struct PersonalCertify: Command {
     static let configuration = CommandConfiguration(
         commandName: "certify",
-        abstract: "Write a certificate of a person's convictions in force, or that there is none.",
+        abstract: "Write a criminal record certificate, which lists a person's convictions in force, if any.",
         discussion: """
-            Give the person as the identity document does. There is no certificate while a conviction can also be that \
-            of a namesake. No node stores it: the journal has only its SHA-256.
+            Enter the person's details as the identity document shows them. No certificate is issued while a \
+            conviction could belong to a namesake. No node stores the certificate: the audit log has only its SHA-256.
 
               esep personal certify --iin - --surname Ахметов --name Ержан \\
                 --birth 1985-07-07 --basis "request 4-12/120" --purpose "answer to the person" \\
@@ -56,7 +56,7 @@ struct PersonalCertify: Command {
     @Option(help: "The first name, or - if the document has none.") var name: String
     @Option(help: "The birth date, such as 1985-07-07.") var birth: String
     @Option(help: "The legal basis: the number of the person's request.") var basis: String
-    @Option(help: "The purpose, for the journal.") var purpose: String
+    @Option(help: "The purpose, for the audit log.") var purpose: String
     @Option(help: ArgumentHelp("New file for the certificate. Default: standard output.", valueName: "file"))
     var to: String?
     @OptionGroup var words: WordsOption

@@ -5,14 +5,15 @@ import Terminal
 
 struct PersonalExpired: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "expired", abstract: "List records whose storage term has ended. Names no person. Journaled.",
+        commandName: "expired",
+        abstract: "List records whose retention period has expired. Shows no personal data. Audited.",
         discussion: """
-            The terms are in storage_terms.json of the edition in force. Without this file, nothing expires. \
-            `esep personal destroy --expired` destroys the data of the records that are ready.
+            Retention periods are defined in storage_terms.json of the edition in force. Without this file, nothing \
+            expires. `esep personal destroy --expired` destroys the data of the records that are ready.
             """)
 
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
-    @Option(help: "Continue a list: the value that it printed at its end.") var after: String?
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @Option(help: "The cursor printed at the end of the previous page.") var after: String?
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions
 

@@ -61,16 +61,16 @@ extension PluginResult {
             concerns.append("Only \(DisplayText.bytes(node.diskFreeBytes)) of the disk are free.")
         }
         if let days = health?.lastContactSeconds.map({ $0 / 86_400 }), days >= Arrivals.silentDays {
-            concerns.append("There was no line to the centre for \(days) days.")
+            concerns.append("There was no connection to the centre for \(days) days.")
         }
         if let seconds = health?.stalledSeconds {
-            concerns.append("There is a line, but no waiting entry has reached the centre for \(seconds) s.")
+            concerns.append("There is a connection, but no waiting entry has reached the centre for \(seconds) s.")
         }
         if let ahead = health?.clockAheadMilliseconds, ahead.magnitude > Self.wrongClock {
             concerns.append("The clock is \(ahead.magnitude / 60_000) minutes \(ahead > 0 ? "fast" : "slow").")
         }
         let faults = node.lineFaults.map { fault in
-            (text: "No line to \(LineFaultText.place(fault)): \(fault.reason).", isConcern: fault.needsOperator)
+            (text: "No connection to \(LineFaultText.place(fault)): \(fault.reason).", isConcern: fault.needsOperator)
         }
         concerns += faults.filter(\.isConcern).map(\.text)
         if !reason.isEmpty, let next = node.seating?.next, !next.isEmpty { concerns.append(next) }

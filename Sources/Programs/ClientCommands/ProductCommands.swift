@@ -8,33 +8,35 @@ import Terminal
 
 package struct ProductCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "product", abstract: "Write the pages for the public.", subcommands: [ProductBuild.self])
+        commandName: "product", abstract: "Generate the public web site.", subcommands: [ProductBuild.self])
 
     package init() {}
 }
 
 struct ProductBuild: Command {
     static let configuration = CommandConfiguration(
-        commandName: "build", abstract: "Write the public list of persons and placed forms as a web site of files.",
+        commandName: "build",
+        abstract: "Generate a static web site with the public list of persons and the filed reports.",
         discussion: """
-            Any web server can serve the directory, so no node answers strangers. The list of persons whom the law \
-            makes public is always written: with --watch, a withdrawn name leaves the files within a minute. Of the \
-            forms that you name, each placed period gets a page, and so does each region and offence. Counts of events \
-            are exact, and counts of persons are rounded to multiples of 5. If the figures of a placed period have \
-            changed, the command deletes its files until its revision is placed, and its page has only the filed \
-            counts. Letters refer to the site, so other public forms of the schedule get such pages, too. Without \
-            --form, no figures are written.
+            Any web server can serve the directory, so no node is exposed to the public. The list of persons whom the \
+            law makes public is always written. With --watch, a withdrawn name is removed within a minute.
+
+            For each form that you name, the site has a page per filed period, region and offence. Counts of events \
+            are exact, and counts of persons are rounded to multiples of 5. If a period's statistics have changed \
+            since filing, its files are deleted until a revision is filed, and its page shows only the filed counts. \
+            The other scheduled public forms also get pages of filed counts, because letters refer to the site. \
+            Without --form, no statistics are written.
 
               esep product build --form 1-M --form DTP-1 --to /srv/web --watch --data centre
             """)
 
-    @Option(help: "Form that everybody may see, such as 1-M. Repeat the option for several forms.")
+    @Option(help: "Report form to publish, such as 1-M. Repeat the option for several forms.")
     var form: [String] = []
-    @Option(help: ArgumentHelp("Directory for the files. It is made if it does not exist.", valueName: "dir"))
+    @Option(help: ArgumentHelp("Directory for the files. It is created if it does not exist.", valueName: "dir"))
     var to: String
-    @Option(help: "Text that tells readers whom to ask about the figures, such as an e-mail address.")
+    @Option(help: "Text that tells readers whom to ask about the statistics, such as an e-mail address.")
     var contact = ""
-    @Option(help: "Web address of the licence under which others may use the figures.") var licence = ""
+    @Option(help: "Web address of the licence under which others may use the statistics.") var licence = ""
     @Flag(help: "Write changed files again every minute, until the command is stopped.") var watch = false
     @OptionGroup var connection: Connection
 

@@ -17,7 +17,7 @@ package struct RecordCommands: AsyncParsableCommand {
 
 struct RecordShow: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show", abstract: "Show the present state of a record, merged from all its documents.",
+        commandName: "show", abstract: "Show the current state of a record, merged from all its documents.",
         discussion: "esep record show KZ-75/2026/CR-1/000123-P --data kz-75")
 
     @Argument(help: "A provisional or confirmed number.") var number: String
@@ -119,7 +119,7 @@ struct RecordCorrect: NodeCommand {
                 --set 'articles={"add":[{"code":"CC-188"}]}'
 
             The former values stay in the history. A data-protection officer can have them destroyed: --erase-old \
-            hides them on every node, and `esep personal destroy` destroys them with the consent of a second officer.
+            hides them on every node, and `esep personal destroy` destroys them with the approval of a second officer.
 
               esep record correct 2026/00000123 --set person.surname=Серікова \\
                 --reason CLAIM --erase-old 94-V/25/2/8 --act 12-p \\
@@ -132,10 +132,10 @@ struct RecordCorrect: NodeCommand {
     @Option(help: "A code of `esep catalogue codes correction_reason`.") var reason: String
     @Option(
         help: ArgumentHelp(
-            "Hide the former personal data and texts, to destroy them. Needs the legal ground. At the centre.",
+            "Hide the former personal data and texts, to destroy them. Needs the legal ground. Centre only.",
             valueName: "ground"))
     var eraseOld: String?
-    @Option(help: "With --erase-old: the number of the act. Do not name the person in it.") var act: String?
+    @Option(help: "With --erase-old: the number of the official order. Do not name the person in it.") var act: String?
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions

@@ -6,11 +6,11 @@ import Terminal
 struct RecordJoin: Command {
     static let configuration = CommandConfiguration(
         commandName: "join",
-        abstract: "Join two records with one sender and document id. At the centre; journaled, cannot be undone.",
+        abstract: "Join two records with the same sender and document id. Centre only; audited, cannot be undone.",
         discussion: """
             Two offices can register cards with the same sender and document id, and different content. The centre \
-            keeps them as two records, and both offices get the finding D008. If both cards are about one matter, join \
-            them: both numbers then lead to one record, and both offices see it.
+            keeps them as two records, and both offices get the finding D008. If both cards describe the same event, \
+            join them: both numbers then lead to one record, and both offices see it.
 
               esep finding list --code D008 --data centre
               esep record join 2026/00000123 2026/00000456 \\
@@ -19,7 +19,7 @@ struct RecordJoin: Command {
 
     @Argument(help: "The confirmed number of the first record.") var number: String
     @Argument(help: "The confirmed number of the second record.") var other: String
-    @Option(help: "The basis of the decision: a document, an answer.") var basis: String
+    @Option(help: "The basis of the decision: a document or an official reply.") var basis: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {

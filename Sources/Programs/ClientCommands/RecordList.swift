@@ -9,7 +9,7 @@ struct RecordList: Command {
         commandName: "list", abstract: "List the records of a node, newest first.",
         discussion: """
             --sender, --document and --case match any document of a record, including corrections. With --json, the \
-            list contains all records in the order in which they were opened, one object a line.
+            list contains all records in the order in which they were opened, one object per line.
 
               esep record list --day yesterday --data kz-75
               esep record list --case 267500031000017 --data kz-75
@@ -18,7 +18,7 @@ struct RecordList: Command {
 
     @Option(help: "Only records registered on this day: today, yesterday, 2026-12-19.") var day: DayWord?
     @Option(help: "Only records with a document of this sender.") var sender: String?
-    @Option(name: .customLong("case"), help: "Only records with this case number, present or earlier.")
+    @Option(name: .customLong("case"), help: "Only records with this case number, current or earlier.")
     var caseNumber: String?
     @Option(help: "Only records with a document of this id (doc_id).") var document: String?
     @Option(help: "Only records that this territory opened.") var territory: String?
@@ -26,7 +26,7 @@ struct RecordList: Command {
     @Option(help: "Maximum number of records. Default: 100; with --json, all.") var limit: Int?
     @OptionGroup var words: WordsOption
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs, one object a line.") var json = false
+    @Flag(help: "Print one JSON object per line.") var json = false
 
     mutating func validate() throws {
         if let limit, limit < 1 { throw ValidationError("--limit is at least 1.") }

@@ -8,7 +8,7 @@ import Terminal
 
 struct RecordPaperCommand: Command {
     static let configuration = CommandConfiguration(
-        commandName: "paper", abstract: "Write a registered card or control act as a paper to sign.",
+        commandName: "paper", abstract: "Print a registered card or inspection document for signing.",
         discussion: "esep record paper KZ-75/2026/IN-1/000123-P --language kk --data kz-75")
 
     @Argument(help: "A provisional or confirmed number.") var number: String

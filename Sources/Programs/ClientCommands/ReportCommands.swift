@@ -8,7 +8,7 @@ import Terminal
 
 package struct ReportCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "report", abstract: "List, run and file the statistical forms, and show which are due.",
+        commandName: "report", abstract: "List, compute and publish statistical reports, and show which are due.",
         subcommands: [ReportList.self, ReportRun.self, ReportDue.self, ReportPlace.self])
 
     package init() {}
@@ -16,7 +16,7 @@ package struct ReportCommands: AsyncParsableCommand {
 
 struct ReportList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the forms, when they are due, and why some cannot run.")
+        commandName: "list", abstract: "List the report forms, when they are due, and why some cannot run.")
 
     @OptionGroup var target: NodeOptions
 
@@ -42,7 +42,7 @@ enum ReportFormat: String, ExpressibleByArgument, CaseIterable {
 
 struct ReportRun: Command {
     static let configuration = CommandConfiguration(
-        commandName: "run", abstract: "Count the figures of a form for a period.",
+        commandName: "run", abstract: "Compute a report for a period.",
         discussion: """
             A record counts in the period of its accounting date. Two runs at the same position of the centre's log \
             give identical output.
@@ -64,26 +64,26 @@ struct ReportRun: Command {
             periods side by side.
             """)
     var period: String
-    @Option(help: "Also show the figures of this period, and the change: 2025-11.") var compare: String?
+    @Option(help: "Also show the statistics of this period, and the change: 2025-11.") var compare: String?
     @Option(help: "Only this indicator, such as 1M.01.") var indicator: String?
-    @Option(help: "Only figures of this territory.") var territory: String?
+    @Option(help: "Only statistics of this territory.") var territory: String?
     @Option(help: "Show this section of the form: 1 of form 1-M has the offences by chapter and article.")
     var section: String?
     @Flag(
         help: """
-            Also show the breakdown of each figure. JSON, CSV and Excel contain it without this flag, or warn that it \
-            is too large.
+            Also show the breakdown of each statistic. JSON, CSV and Excel contain it without this flag, or warn that \
+            it is too large.
             """)
     var cuts = false
     @Flag(help: "Fail, and name the territories, if some may still have documents of the period to send.")
     var complete = false
     @Option(
         help: """
-            Count at this earlier position of the centre's log, and list the cards that have changed the figures \
+            Compute at this earlier position of the centre's log, and list the cards that have changed the statistics \
             since. `filed` is the position of the newest filing.
             """)
     var at: String?
-    @Option(help: "With --at: the greatest number of listed cards. Default: \(Limits.listLines).") var limit: Int?
+    @Option(help: "With --at: the maximum number of listed cards. Default: \(Limits.listLines).") var limit: Int?
     @Option(help: "The language of names and labels: en, kk, ru.") var language = "en"
     @Option(help: "table, json, csv, or excel: the form to sign as a workbook (.xlsx).") var format = ReportFormat.table
     @OptionGroup var connection: Connection
@@ -225,7 +225,7 @@ struct ReportDue: NodeCommand {
         commandName: "due", abstract: "List when each form is due for each period, and which are late.")
 
     @Option(help: "First day: 2026-03-01.") var from: String?
-    @Option(help: "Last day, included.") var to: String?
+    @Option(help: "Last day, inclusive.") var to: String?
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {

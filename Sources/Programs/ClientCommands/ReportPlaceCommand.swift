@@ -5,12 +5,13 @@ import Terminal
 
 struct ReportPlace: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "place", abstract: "File a form for a finished period. At the centre.",
+        commandName: "place", abstract: "Publish (file) a report for a finished period. Centre only.",
         discussion: """
-            Counts the form and stores its figures as official, by an act. The command fails if figures break a rule \
-            of error severity, or if the node of a territory may still have documents of the period to send, unless \
-            --note names that territory. A territory without a node or without submitted figures needs no note: the \
-            form lists it as missing. To file a form again with other figures, explain the revision in --note.
+            Computes the report and stores its results as official, under an official order. The command fails if \
+            statistics break a rule of error severity, or if the node of a territory may still have documents of the \
+            period to send, unless --note names that territory. A territory without a node or without submitted \
+            statistics needs no note: the form lists it as missing. To file a report again with different results, \
+            explain the revision in --note.
 
               esep report place 1-M --period 2026-03 --act 41 --basis "Order 25" \\
                 --data centre
@@ -24,7 +25,7 @@ struct ReportPlace: NodeCommand {
     @Option(help: "2026-03, 2026-Q1, 2026-H1 or 2026.") var period: String
     @Option(
         help: """
-            Why the figures differ from those filed before, or which territories are missing. Everybody can read it.
+            Why the statistics differ from those filed before, or which territories are missing. The note is public.
             """)
     var note = ""
     @OptionGroup var act: ActOptions

@@ -8,19 +8,20 @@ import Terminal
 struct PersonConflicts: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "conflicts",
-        abstract: "List pairs of subjects that may be one person and need a decision. At the centre.",
+        abstract: "List possible duplicate persons that need a decision. Centre only.",
         discussion: """
+            A subject is the set of cards that state the same identity. Each pair of subjects is listed with a code. \
             V109: same IIN or BIN, but different names and birth dates. V110: same name and birth date, or same \
-            identity document, but different numbers. R322: a decision in a case can mean either person. R323: a \
-            person with an open search is perhaps the other one. Pairs with an open search come first. The program \
-            never links them by itself. Decide with `esep person link` or `esep person unlink`. The query is journaled.
+            identity document, but different numbers. R322: a decision in a case could refer to either person. R323: a \
+            possible match for a wanted person. Pairs with a wanted person come first. Esep never links these pairs \
+            automatically. Decide with `esep person link` or `esep person unlink`. The query is audited.
 
-            --divided lists persons whose cards were one person until the upgrade to level 4. Somebody can have \
-            received data of another. A decision takes a pair off the list.
+            --divided lists persons who were treated as one until the upgrade to feature level 4. One of them may have \
+            received the other's data. A decision removes the pair from the list.
             """)
 
-    @Flag(help: "Only persons whose cards were one person before level 4.") var divided = false
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Flag(help: "Only persons who were treated as one below feature level 4.") var divided = false
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions
 
@@ -46,10 +47,10 @@ struct PersonConflicts: NodeCommand {
 struct PersonLink: Command {
     static let configuration = CommandConfiguration(
         commandName: "link",
-        abstract: "Decide that two subjects are one person. At the centre; journaled, can be undone.",
+        abstract: "Decide that two subjects are one person. Centre only; audited, can be undone.",
         discussion: """
-            Their accounts are then shown together, and a document that ends an entry of one subject also ends entries \
-            of the other. `esep person find` and `esep person conflicts` show the numbers of subjects.
+            Their register entries are then shown together, and a document that closes an entry of one subject also \
+            closes entries of the other. `esep person find` and `esep person conflicts` show the numbers of subjects.
 
               esep person link 17 204 --basis "answer of the civil registry 75-12/2026" \\
                 --data centre
@@ -57,7 +58,7 @@ struct PersonLink: Command {
 
     @Argument(help: "The number of the first subject.") var first: UInt64
     @Argument(help: "The number of the second subject.") var second: UInt64
-    @Option(help: "The basis of the decision: a document, an answer.") var basis: String
+    @Option(help: "The basis of the decision: a document or an official reply.") var basis: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {
@@ -74,7 +75,7 @@ struct PersonUnlink: Command {
 
     @Argument(help: "The number of the first subject.") var first: UInt64
     @Argument(help: "The number of the second subject.") var second: UInt64
-    @Option(help: "The basis of the decision: a document, an answer.") var basis: String
+    @Option(help: "The basis of the decision: a document or an official reply.") var basis: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {
@@ -86,11 +87,11 @@ struct PersonUnlink: Command {
 struct PersonPart: Command {
     static let configuration = CommandConfiguration(
         commandName: "part",
-        abstract: "Decide that cards are about somebody else than they say. At the centre; journaled, can be undone.",
+        abstract: "Reassign cards that name the wrong person. Centre only; audited, can be undone.",
         discussion: """
-            A thief can have had the papers of another man. His cards then name the owner of the papers. This act \
-            takes them from the owner (--of), and gives them to the person whom they are about (--to), or to \
-            nobody known. Later cards with the same data go to the owner.
+            If an offender used another person's identity documents, the cards name the owner of those documents. This \
+            command detaches the cards from the owner (--of) and assigns them to the actual person (--to), or to an \
+            unknown person. Later cards with the same details are still assigned to the owner.
 
               esep person part 2026/00000123 --of 12 --to 18 --basis "expert 75-3/2026" \\
                 --data centre
@@ -101,8 +102,8 @@ struct PersonPart: Command {
     @Option(name: .customLong("of"), help: "The number of the subject whom the cards name.") var subject: UInt64?
     @Option(name: .customLong("to"), help: "The number of the subject whom they are about, if it is known.")
     var about: UInt64?
-    @Flag(help: "Take the decision back: the cards are about the person whom they name.") var undo = false
-    @Option(help: "The basis of the decision: a document, an answer.") var basis: String
+    @Flag(help: "Undo the decision: the cards are about the person whom they name.") var undo = false
+    @Option(help: "The basis of the decision: a document or an official reply.") var basis: String
     @OptionGroup var connection: Connection
 
     mutating func validate() throws {
@@ -150,17 +151,17 @@ private func decide(
 struct PersonCandidates: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "candidates",
-        abstract: "List records of missing, unidentified or unnamed persons that may be one. At the centre.",
+        abstract: "List possible matches among missing, unidentified and unnamed persons. Centre only.",
         discussion: """
-            Each new card is compared with the open cards of the other kinds by sex, age, height, day, place and \
-            marks. The most similar pairs come first. The program never links them by itself. Mark a pair as checked \
-            with `esep person review`.
+            Each new card is compared with the open cards of the other kinds by sex, age, height, date, place and \
+            distinguishing marks. The most similar pairs come first. Esep never links them automatically. Mark a pair \
+            as checked with `esep person review`.
 
               esep person candidates 2026/00000123 --data centre
             """)
 
     @Argument(help: "A record's confirmed number. Default: show all pairs.") var number: String?
-    @Option(help: "Maximum number of lines.") var limit = Limits.listLines
+    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions
 
@@ -186,7 +187,7 @@ struct PersonCandidates: NodeCommand {
 struct PersonReview: Command {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "Mark a pair of similar records as checked or rejected. At the centre; journaled.",
+        abstract: "Mark a pair of similar records as checked or rejected. Centre only; audited.",
         discussion:
             """
             esep person review 2026/00000123 2026/00000456 --rejected \\
@@ -196,7 +197,7 @@ struct PersonReview: Command {
     @Argument(help: "The confirmed number of the first record.") var first: String
     @Argument(help: "The confirmed number of the second record.") var second: String
     @Flag(help: "The records describe different persons. Removes the pair from the list.") var rejected = false
-    @Option(help: "The basis of the decision: a document, an answer.") var basis: String
+    @Option(help: "The basis of the decision: a document or an official reply.") var basis: String
     @OptionGroup var connection: Connection
 
     func execute() async throws {

@@ -7,8 +7,8 @@ struct TerritoryShow: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "show", abstract: "Show your own territory, or at the centre any other one.",
         discussion: """
-            Your own territory is shown with its line, waiting documents and owed cards. With a code, the centre shows \
-            the last known condition of each of the territory's nodes.
+            Your own territory is shown with its connection state, unsent documents and outstanding cards. With a \
+            code, the centre shows the last known state of each of the territory's nodes.
 
               esep territory show --data kz-75
               esep territory show KZ-75 --data centre-1
@@ -39,7 +39,7 @@ struct TerritoryShow: NodeCommand {
         table.add("state", territory.shownState)
         table.add("last contact", DisplayText.age(territory.lastContactSeconds))
         table.add("entries at the centre", DisplayText.grouped(territory.frontier))
-        table.add("entries that wait for the line", territory.backlog.map(DisplayText.grouped) ?? "?")
+        table.add("entries waiting to be sent", territory.backlog.map(DisplayText.grouped) ?? "?")
         if let cap = territory.cap { table.add("cap", FreshnessText.text(cap)) }
         for row in territory.report.map(NodeReportText.all) ?? [] { table.add(row.name, row.value) }
         if let error = territory.report?.lastError { table.add("last error", NodeReportText.text(error)) }
@@ -49,13 +49,13 @@ struct TerritoryShow: NodeCommand {
     static func text(_ territory: OwnTerritoryAnswer) -> String {
         let since = territory.since.isEmpty ? "" : " since \(LocalTime.text(territory.since)) (UTC+5)"
         var head = Table(.text("territory"), .text(territory.territory))
-        head.add("line to the centre", (territory.isConnected ? "connected" : "no line") + since)
+        head.add("connection to the centre", (territory.isConnected ? "connected" : "offline") + since)
         for fault in territory.lineFaults { head.add(LineFaultText.title, LineFaultText.text(fault)) }
         if let cap = territory.cap { head.add("cap", FreshnessText.text(cap)) }
-        head.add("entries that wait for the line", DisplayText.grouped(territory.waiting))
+        head.add("entries waiting to be sent", DisplayText.grouped(territory.waiting))
         for row in territory.report.map(NodeReportText.all) ?? [] { head.add(row.name, row.value) }
         guard let owed = territory.owed else {
-            return head.text + "\n\nThe centre knows the owed cards. Repeat the command when there is a line."
+            return head.text + "\n\nThe centre knows the owed cards. Repeat the command when there is a connection."
         }
         guard !owed.isEmpty else { return head.text + "\n\nNo cards are owed." }
         var table = Table(.text("owed by"), .text("name"), .text("card"), .text("period"))

@@ -8,11 +8,11 @@ import Terminal
 package struct Esep: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "esep",
-        abstract: "A replicated store for the legal statistics of Kazakhstan.",
+        abstract: "A replicated database for Kazakhstan's legal statistics.",
         discussion: """
-            Each territory registers documents in its own SQLite shard, also offline. It sends its log over \
-            compressed TCP with mutual TLS to the centre, a Raft group of 1, 3 or 5 nodes. The centre merges the \
-            records field by field. Only the centre holds the special accounts, the national registers of the law.
+            Each territory (a regional office) registers documents, called cards, in its own SQLite database, even \
+            while offline. It replicates its log over compressed TCP with mutual TLS to the centre, a Raft group of 1, \
+            3 or 5 voters. The centre merges the records field by field, and alone holds the national registers.
 
             To try it:
               esep node init --role centre --data centre --listen 127.0.0.1:7510
@@ -25,13 +25,13 @@ package struct Esep: AsyncParsableCommand {
               esep register --kind auto --file cards.ndjson --data kz-75
               esep cluster status --data centre
 
-            Commands that ask a node need --data DIR (the node's directory, which contains its socket) or --address \
-            URL. Officers first sign in with esep sign-in; programs use a token.
+            Commands that connect to a node need --data DIR (the node's directory, which contains its socket) or \
+            --address URL. Officers (users) first sign in with esep sign-in; API clients use a token.
 
             Tables fit the width of the terminal. In a pipe or a file, each row is one line.
 
-            Exit: 0 done, 1 failed, 2 some documents were rejected, 3 a second officer must agree (nothing was done \
-            yet), 64 wrong usage.
+            Exit status: 0 success, 1 failure, 2 some documents were rejected, 3 awaiting a second officer's approval \
+            (nothing was done yet), 64 usage error.
             """,
         version: Release.version,
         groupedSubcommands: [
@@ -49,7 +49,7 @@ package struct Esep: AsyncParsableCommand {
                     ReconciliationCommands.self, SenderCommands.self, GenerateCommand.self,
                 ]),
             CommandGroup(
-                name: "National answer",
+                name: "National data",
                 subcommands: [
                     PersonCommands.self, AccountCommands.self, ReportCommands.self, CollectionCommands.self,
                     ProductCommands.self, FeedCommand.self,

@@ -4,15 +4,15 @@ extension Operation {
         "listCollections",
         .get(
             "/v1/collections", .centre,
-            "List the electronic collections of ended periods, with recipients, copies and receipts.",
+            "List the statistical collections of finished periods, with recipients, copies and delivery status.",
             traits: [.isLong],
-            query: [.optional("from", "First due day, such as 2026-01-01. Default: half a year ago.")],
+            query: [.optional("from", "Earliest due date, such as 2026-01-01. Default: half a year ago.")],
             answer: .one(CollectionsAnswer.self)))
     package static let changeCollections = Operation(
         "changeCollections",
         .post(
             "/v1/collections", .operatorCentre,
-            "Note who got the file of a collection, who has confirmed it, or whom an act names. Journaled.",
+            "Record that a collection was sent or received, or assign its recipients by official order. Audited.",
             example: CollectionRequest(
                 verb: "confirm", collection: "CRIME", period: "2026-Q3", recipients: ["AP"], proof: "receipt 4-77"),
             answer: .one(CollectionsAnswer.self)))

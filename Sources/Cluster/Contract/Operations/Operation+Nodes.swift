@@ -9,13 +9,13 @@ extension Operation {
         "registerSender",
         .post(
             "/v1/senders", .operatorCentre,
-            "Register a sender, or change its certificate or expected cards. At the centre only.",
+            "Register a sender, or change its certificate or expected cards. Centre only.",
             example: SenderRegisterRequest(code: "POLICE-75", name: "City police", territory: "KZ-75", act: exampleAct),
             answer: .one(SenderAnswer.self), status: 201))
     package static let revokeSender = Operation(
         "revokeSender",
         .post(
-            "/v1/senders/{code}/revoke", .operatorCentre, "Revoke a sender's certificates. At the centre only.",
+            "/v1/senders/{code}/revoke", .operatorCentre, "Revoke a sender's certificates. Centre only.",
             example: SenderRevokeRequest(certificateID: "0a1b2c3d4e5f6071", act: exampleAct),
             answer: .one(SenderAnswer.self)))
     package static let listMissing = Operation(
@@ -28,13 +28,14 @@ extension Operation {
     package static let listTerritories = Operation(
         "listTerritories",
         .get(
-            "/v1/territories", .centre, "List the nodes of all territories with frontier and backlog.",
+            "/v1/territories", .centre,
+            "List the nodes of all territories with their replication progress and backlog.",
             answer: .list(TerritoryAnswer.self)))
     package static let changeBody = Operation(
         "changeBody",
         .post(
             "/v1/territories", .operatorCentre,
-            "Add, close or reseat a territorial body, or limit its line. At the centre only.",
+            "Add, close or reseat a territory, or limit its bandwidth. Centre only.",
             example: BodyChangeRequest(
                 verb: .add, territory: "KZ-62", name: "Ulytau", isDryRun: true, act: exampleAct),
             answer: .one(BodyAnswer.self)))
@@ -47,7 +48,7 @@ extension Operation {
     package static let changeConfig = Operation(
         "changeConfig",
         .post(
-            "/v1/config", .operatorCentre, "Change the cluster's settings. At the centre only.",
+            "/v1/config", .operatorCentre, "Change the cluster's settings. Centre only.",
             example: ConfigRequest(requiresOfficers: true, act: exampleAct),
             answer: .one(ConfigAnswer.self)))
     package static let listEditions = Operation(
@@ -59,7 +60,7 @@ extension Operation {
         "enactEdition",
         .post(
             "/v1/editions", .operatorCentre,
-            "Enact an edition of the catalogue for the whole country. At the centre only.",
+            "Enact an edition of the catalogue for the whole country. Centre only.",
             example: EditionEnactRequest(
                 from: "2027-01-01", files: [EditionFile(name: "rules.json", text: "{}")], act: exampleAct),
             answer: .one(EditionAnswer.self), status: 201,
@@ -112,7 +113,7 @@ extension Operation {
     package static let showContract = Operation(
         "showContract",
         .get(
-            "/v1/openapi.json", .here, "Show this description.", traits: [.isPublic, .needsNoLeader],
+            "/v1/openapi.json", .here, "Get the OpenAPI description.", traits: [.isPublic, .needsNoLeader],
             answer: .anything))
 
     static let catalogue = [
@@ -127,13 +128,13 @@ extension Operation {
     package static let showNode = Operation(
         "showNode",
         .get(
-            "/v1/node", .here, "Show the state, size, line and certificate of this node.",
+            "/v1/node", .here, "Show the state, size, connection and certificate of this node.",
             traits: [.isPublic, .needsNoLeader], answer: .one(NodeStatusAnswer.self)))
     package static let showJournal = Operation(
         "showJournal",
         .get(
             "/v1/journal", .operatorHere,
-            "Show who did what, to which subject, on what basis. With a person, it needs the right to `searchJournal`.",
+            "Query the audit log. Filtering by person needs the permission for `searchJournal`.",
             traits: [.isLong],
             query: [
                 .optional("officer", "Only actions of this officer."),
@@ -142,13 +143,13 @@ extension Operation {
                 .optional("iin", "The same as person."),
                 .optional("basis_text", "Only entries whose basis contains this text."),
                 .optional("from", "First day (UTC+5), such as 2026-03-01."),
-                .optional("to", "Last day, included."), .limit,
+                .optional("to", "Last day, inclusive."), .limit,
                 .optional("basis", "The legal basis of this query itself, if the role needs one."), .purpose,
             ], answer: .list(JournalAnswer.self)))
     package static let searchJournal = Operation(
         "searchJournal",
         .post(
-            "/v1/journal/search", .operatorHere, "Show who looked at the data of one person or organisation.",
+            "/v1/journal/search", .operatorHere, "Show who has read the data of one person or organisation.",
             traits: [.isLong],
             // Proxies keep addresses, so person and reasons are in the body.
             query: showJournal.row.query.filter { !["person", "iin", "basis", "purpose"].contains($0.name) },
@@ -157,14 +158,14 @@ extension Operation {
     package static let issueToken = Operation(
         "issueToken",
         .post(
-            "/v1/tokens", .operatorCentre, "Issue a token that lets one node join. At the centre only.",
+            "/v1/tokens", .operatorCentre, "Issue a token that lets one node join. Centre only.",
             example: TokenIssueRequest(role: "territory", territory: "KZ-75", ttlSeconds: 3600),
             answer: .one(TokenAnswer.self)))
     package static let issueCertificate = Operation(
         "issueCertificate",
         .post(
             "/v1/certificates", .operatorCentre,
-            "Sign a certificate for the network API of another node. At the centre only.",
+            "Sign a certificate for the network API of another node. Centre only.",
             example: CertificateIssueRequest(names: ["kz-75.example.kz", "10.0.75.1"]),
             answer: .one(ServerCertificateAnswer.self), status: 201))
     package static let listMembers = Operation(
@@ -177,19 +178,20 @@ extension Operation {
         "changeMembers",
         .post(
             "/v1/members", .operatorCentre,
-            "Add, promote, demote, remove or replace nodes of the centre, or show what a change would do.",
+            "Add, promote, demote, remove or replace centre nodes, or show what a change would do.",
             example: MemberChangeRequest(verb: .add, nodes: ["centre-2"], isDryRun: true, force: ""),
             answer: .one(MemberChangeAnswer.self)))
     package static let transferLead = Operation(
         "transferLead",
         .post(
-            "/v1/members/transfer", .operatorCentre, "Transfer the lead of the centre to another voter.",
+            "/v1/members/transfer", .operatorCentre, "Transfer leadership of the centre to another voter.",
             example: TransferRequest(node: "centre-2", isDryRun: true),
             answer: .one(TransferAnswer.self)))
     package static let raiseLevel = Operation(
         "raiseLevel",
         .post(
-            "/v1/level", .operatorCentre, "Raise the level of the cluster, also at nodes that are held below it.",
+            "/v1/level", .operatorCentre,
+            "Finalise an upgrade by raising the cluster's feature level, including on pinned nodes.",
             example: LevelRequest(level: 5, isDryRun: true), answer: .one(LevelAnswer.self)))
     package static let checkCluster = Operation(
         "checkCluster",
@@ -219,7 +221,7 @@ extension Operation {
         "startBackup",
         .post(
             "/v1/backups", .operatorHere,
-            "Begin a backup of this node, encrypted to a public key. Show its progress with `showBackup`.",
+            "Start a backup of this node, encrypted to a public key. Show its progress with `showBackup`.",
             traits: [.needsNoLeader],
             example: BackupRequest(
                 to: "/srv/backups/kz-75-1", keyFile: "/etc/esep/backup.pub", keysTo: "/srv/keys", keep: 14),
@@ -227,7 +229,7 @@ extension Operation {
     package static let showBackup = Operation(
         "showBackup",
         .get(
-            "/v1/backups", .operatorHere, "Show the backup that this node makes now, or made last.",
+            "/v1/backups", .operatorHere, "Show this node's running or most recent backup.",
             traits: [.needsNoLeader], answer: .one(BackupAnswer.self)))
 
     static let nodes = [
@@ -245,7 +247,7 @@ extension Operation {
         "importBundle",
         .post(
             "/v1/bundles/import", .operatorHere,
-            "Import one frame of a bundle at the centre, or of a receipt at a territory. Can be repeated.",
+            "Import one frame of a bundle at the centre, or of a receipt at a territory. Idempotent.",
             query: [.optional("check", oneOf: ["only"], "only: check the frame without importing it.")],
             request: .bytes,
             answer: .one(BundleImportAnswer.self), requestBytes: Limits.bundleBytes))
@@ -259,7 +261,7 @@ extension Operation {
     package static let rekeyBundles = Operation(
         "rekeyBundles",
         .post(
-            "/v1/bundles/rekey", .operatorHere, "Create a new key for bundles. At the centre only.",
+            "/v1/bundles/rekey", .operatorHere, "Create a new key for bundles. Centre only.",
             example: BundleRekeyRequest(isClosing: false),
             answer: .one(BundlesAnswer.self)))
     package static let listBundles = Operation(

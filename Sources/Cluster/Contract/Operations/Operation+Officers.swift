@@ -3,7 +3,7 @@ extension Operation {
     package static let signIn = Operation(
         "signIn",
         .post(
-            "/v1/sign-in", .here, "Sign in with login, password and one-time code.",
+            "/v1/sign-in", .here, "Sign in with login, password and TOTP code.",
             traits: [.isPublic, .needsNoLeader],
             example: SignInRequest(login: "a.serikova", password: "the password that was shown once", code: "492039"),
             answer: .one(SessionAnswer.self),
@@ -16,8 +16,8 @@ extension Operation {
     package static let resetOwnPassword = Operation(
         "resetOwnPassword",
         .post(
-            "/v1/password", .centre, "Get a new password for the officer who asks. The old one ends.",
-            example: OwnPasswordRequest(password: "the present password", code: "492039"),
+            "/v1/password", .centre, "Generate a new password for the caller, and invalidate the old one.",
+            example: OwnPasswordRequest(password: "the current password", code: "492039"),
             answer: .one(OfficerSecretsAnswer.self)))
     package static let listOfficers = Operation(
         "listOfficers",
@@ -28,7 +28,7 @@ extension Operation {
         "changeOfficer",
         .post(
             "/v1/officers", .operatorCentre,
-            "Add or disable an officer, or issue a new password or token. At the centre only.",
+            "Add or disable an officer, or issue a new password or token. Centre only.",
             example: OfficerChangeRequest(
                 verb: "add", login: "a.serikova", name: "Серикова Айгуль", post: "registrar",
                 body: "Almaty city office", role: OfficerRole.registrar.rawValue, territory: "KZ-75",
@@ -37,7 +37,7 @@ extension Operation {
         "changeOfficers",
         .post(
             "/v1/officer-lists", .operatorCentre,
-            "Add a list of officers, or issue new passwords to them. At the centre only.",
+            "Add a list of officers, or issue new passwords to them. Centre only.",
             example: OfficerListRequest(verb: "reset", officers: [.init(login: "a.serikova")], act: exampleAct),
             answer: .one(OfficerListAnswer.self), requestBytes: Limits.officerListBytes))
     package static let suspendOfficer = Operation(
@@ -49,25 +49,26 @@ extension Operation {
     package static let listApprovals = Operation(
         "listApprovals",
         .get(
-            "/v1/approvals", .operatorCentre, "List the requests that need a second officer.",
+            "/v1/approvals", .operatorCentre, "List the requests that await two-person approval.",
             answer: .list(ApprovalAnswer.self)))
     package static let decideApproval = Operation(
         "decideApproval",
         .post(
             "/v1/approvals/{approval}", .operatorCentre,
-            "Carry out another officer's request, or withdraw it. Answers what the request itself would answer.",
+            "Approve and execute another officer's request, or withdraw it. Returns the response of that request.",
             example: ApprovalRequest(verb: "approve"), answer: .anything,
             requestBytes: Limits.requestBytes))
     package static let showTerritory = Operation(
         "showTerritory",
         .get(
-            "/v1/territory", .here, "Show the line of the caller's territory, waiting documents and owed cards.",
+            "/v1/territory", .here,
+            "Show the connection state, unsent documents and outstanding cards of the caller's territory.",
             answer: .one(OwnTerritoryAnswer.self)))
     package static let showDesk = Operation(
         "showDesk",
         .get(
             "/v1/desk", .here,
-            "Count the work that waits for the officer: what is late, disputed, silent or needs consent.",
+            "Count the caller's pending work, such as overdue items, conflicts and approvals.",
             traits: [.needsNoLeader], answer: .one(DeskAnswer.self)))
 
     static let officers = [

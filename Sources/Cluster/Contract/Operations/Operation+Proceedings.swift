@@ -7,15 +7,20 @@ extension Operation {
             query: [
                 .optional(
                     "proceeding",
-                    "Only proceedings of this code, such as REQUEST. own: all that the caller's role decides."),
-                .flag("late", "only those whose last day has passed."),
+                    """
+                    Only proceedings with this code, such as REQUEST, or `own` for all that the caller's role decides.
+                    """),
+                .flag("late", "only overdue proceedings."),
                 .optional("after", "The value of next in the previous page."), .limit, .language, .about,
             ], answer: .one(ProceedingListAnswer.self)))
     package static let openProceeding = Operation(
         "openProceeding",
         .post(
             "/v1/proceedings", .here,
-            "Open a proceeding that the role decides. The request is its card, sent by the node's own body.",
+            """
+            Open a proceeding that the caller's role decides. The body is its card, with the node's own office as \
+            sender.
+            """,
             query: [
                 .optional("check", "only: check the card as POST /v1/documents does, and store nothing."), .language,
             ],
@@ -24,12 +29,12 @@ extension Operation {
         "showProceeding",
         .get(
             "/v1/proceedings/{number}", .here,
-            "Show state, last day, steps, reasons for a refusal, and the steps that are possible now.",
+            "Show a proceeding's state, deadline, history, grounds for refusal and possible next steps.",
             traits: [.isAlsoAtCentre], query: [.language], answer: .one(ProceedingAnswer.self)))
     package static let takeStep = Operation(
         "takeStep",
         .post(
-            "/v1/proceedings/{number}/steps", .here, "Take the next step of a proceeding.", query: [.language],
+            "/v1/proceedings/{number}/steps", .here, "Record the next step of a proceeding.", query: [.language],
             request: .one(StepRequest.self), answer: .one(AcknowledgementAnswer.self)))
     package static let showLetter = Operation(
         "showLetter",
@@ -40,25 +45,25 @@ extension Operation {
         "answerProceeding",
         .post(
             "/v1/proceedings/{number}/answer", .centre,
-            "Release figures or personal data to the requester. Checked and journaled before they are computed.",
+            "Release statistics or personal data to the requester. The request is checked and audited first.",
             example: ReleaseRequest(basis: "letter 4-12/118", purpose: "answer to the akimat", language: "kk"),
             answer: .one(ReleaseAnswer.self)))
     package static let checkProceeding = Operation(
         "checkProceeding",
         .get(
             "/v1/checks/{number}", .centre,
-            "Show what everybody may know of a proceeding, such as an inspection, under its exact number.",
+            "Look up the public details of a proceeding, such as an inspection, by its exact number.",
             traits: [.isPublic],
             query: [.optional("bin", "BIN of a firm, to learn whether the proceeding is about it."), .language],
             answer: .one(ProceedingCheckAnswer.self)))
     package static let openBox = Operation(
         "openBox",
         .get(
-            "/v1/box", .centre, "Fetch the letters to the sender for whom the caller's token is. Journaled.",
+            "/v1/box", .centre, "Fetch the letters addressed to the sender that owns the caller's token. Audited.",
             traits: [.isLong],
             query: [
-                .optional("after", "The value of next in the previous answer."),
-                .optional("receipt", "Proof that the letters before `after` have arrived, for the journal."),
+                .optional("after", "The value of next in the previous response."),
+                .optional("receipt", "Proof that the letters before `after` have arrived, for the audit log."),
             ], answer: .one(BoxAnswer.self)))
 
     static let proceedings = [
@@ -69,5 +74,5 @@ extension Operation {
 
 extension OperationRow.Parameter {
     static let about = flag(
-        "about", "each line also has those values of its card that lists show and that name nobody.")
+        "about", "each row also has the non-personal summary fields of its card.")
 }

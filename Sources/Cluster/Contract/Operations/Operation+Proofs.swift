@@ -4,16 +4,16 @@ extension Operation {
         "listHeads",
         .get(
             "/v1/journal/heads", .centre,
-            "List the signed heads of the tree over all logs, the newest first.", query: [.limit],
+            "List the signed heads of the Merkle tree over all logs, newest first.", query: [.limit],
             answer: .list(HeadAnswer.self)))
     package static let proveEntry = Operation(
         "proveEntry",
         .get(
             "/v1/journal/proof", .centre,
-            "Prove that an entry stands in the logs. The proof can be checked without a node.",
+            "Get an inclusion proof for a log entry. The proof can be verified without a node.",
             query: [
                 .required(
-                    "entry", "Number of a document, or log and index as the journal shows them, such as KZ-75/12."),
+                    "entry", "Number of a document, or log and index as the audit log shows them, such as KZ-75/12."),
                 .optional("since", "Size of an earlier head. The proof then shows that nothing was changed since."),
             ], answer: .one(ProofAnswer.self)))
 

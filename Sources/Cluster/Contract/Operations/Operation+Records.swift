@@ -4,20 +4,21 @@ extension Operation {
         "submitDocuments",
         .post(
             "/v1/documents", .here,
-            "Register one document or a stream of documents. The answer follows after the disk sync.",
+            "Register one document or a stream of documents. The response is sent after fsync.",
             query: [
                 .optional("kind", "Refuse documents of other kinds. Default: accept all kinds."),
                 .optional(
                     "control",
                     "Control totals of a stream: documents=N,persons=N,amount=N.NN. The last line compares them."),
                 .optional("check", "only: check and count the documents without storing them."),
-                .optional("numbers", oneOf: ["all"], "all: a repeat in a stream has the member number, too."),
+                .optional(
+                    "numbers", oneOf: ["all"], "all: in a stream, the result for a duplicate also includes `number`."),
                 .language,
             ], request: .documents, answer: .documents, status: 201))
     package static let listRecords = Operation(
         "listRecords",
         .get(
-            "/v1/records", .here, "List records with number and state, in pages, in the order of their opening.",
+            "/v1/records", .here, "List records with number and state, paginated, oldest first.",
             query: [
                 .optional("territory", "Only records that this territory opened."),
                 .optional("kind", "Only records of this card kind."),
@@ -32,7 +33,7 @@ extension Operation {
     package static let describeRecords = Operation(
         "describeRecords",
         .get(
-            "/v1/descriptions", .here, "Show who or what the records of a list are about. Journaled.",
+            "/v1/descriptions", .here, "Show who or what the records of a list are about. Audited.",
             query: [
                 .required("numbers", "Numbers of up to \(Limits.listLines) records, with commas between them."), .basis,
                 .purpose,
@@ -40,7 +41,7 @@ extension Operation {
     package static let showRecord = Operation(
         "showRecord",
         .get(
-            "/v1/records/{number}", .here, "Show the present state of a record, merged from all its documents.",
+            "/v1/records/{number}", .here, "Show the current state of a record, merged from all its documents.",
             traits: [.isAlsoAtCentre], query: [.basis, .purpose], answer: .one(RecordAnswer.self)))
     package static let showHistory = Operation(
         "showHistory",
@@ -63,12 +64,12 @@ extension Operation {
     package static let listDiscrepancies = Operation(
         "listDiscrepancies",
         .get(
-            "/v1/discrepancies", .here, "List unresolved fields that have several different values.",
+            "/v1/discrepancies", .here, "List unresolved fields with conflicting values.",
             query: [
                 .optional("territory", "Only records that this territory opened."),
                 .optional("kind", "Only records of this card kind."),
                 .optional(
-                    "after", "The value of next in the previous page, or 0 for the first page. Default: no pages."),
+                    "after", "The value of next in the previous page, or 0 for the first page. Default: no paging."),
                 .limit,
                 .basis, .purpose,
             ], answer: .one(DiscrepancyListAnswer.self)))
@@ -83,13 +84,13 @@ extension Operation {
         "resolveDiscrepancy",
         .post(
             "/v1/discrepancies/{number}/resolve", .here,
-            "Resolve a discrepancy: choose one of the values or give a new one.",
+            "Resolve a conflict: choose one of the values or give a new one.",
             query: [.language], example: ResolveRequest(field: "victims_count", candidate: 1, reason: "ERR"),
             answer: .one(AcknowledgementAnswer.self)))
     package static let transferRecords = Operation(
         "transferRecords",
         .post(
-            "/v1/transfers", .operatorCentre, "Transfer records to another territory. At the centre only.",
+            "/v1/transfers", .operatorCentre, "Transfer records to another territory. Centre only.",
             example: RecordTransferRequest(
                 numbers: ["2026/00000123"], to: "KZ-10", isReleasing: false, isDryRun: true, act: exampleAct),
             answer: .list(RecordTransferAnswer.self)))
@@ -97,7 +98,7 @@ extension Operation {
         "joinRecords",
         .post(
             "/v1/joins", .operatorCentre,
-            "Join two records with one sender and document id (finding D008). Journaled, cannot be undone.",
+            "Join two records with the same sender and document id (finding D008). Audited, cannot be undone.",
             example: RecordJoinRequest(number: "2026/00000123", other: "2026/00000456", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
 
@@ -111,7 +112,7 @@ extension Operation {
         "findPersons",
         .post(
             "/v1/persons/find", .centre,
-            "Find a person or organisation nationwide. The query is journaled before the answer.",
+            "Find a person or organisation nationwide. The query is audited before the response is sent.",
             example: PersonFindRequest(
                 surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: exampleBasis, purpose: examplePurpose),
             answer: .one(PersonFindAnswer.self)))
@@ -119,30 +120,30 @@ extension Operation {
         "listConflicts",
         .get(
             "/v1/persons/conflicts", .operatorCentre,
-            "List pairs of subjects that may be one person and need a decision. Journaled.", traits: [.isLong],
+            "List possible duplicate persons that need a decision. Audited.", traits: [.isLong],
             query: [
-                .flag("divided", "persons whose cards were one person below level 4."),
+                .flag("divided", "persons who were treated as one below feature level 4."),
                 .optional("subjects", "Compare these subjects instead, such as 17,204."), .limit, .basis, .purpose,
             ], answer: .list(ConflictAnswer.self)))
     package static let decidePersons = Operation(
         "decidePersons",
         .post(
             "/v1/persons/decisions", .operatorCentre,
-            "Decide whether two subjects are one person. Journaled, can be undone.",
+            "Decide whether two subjects are one person. Audited, can be undone.",
             example: PersonDecisionRequest(first: 17, second: 256, decision: "link", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let sortPersons = Operation(
         "sortPersons",
         .post(
             "/v1/persons/sortings", .operatorCentre,
-            "Decide about all persons of a question at once. Journaled, can be undone.",
+            "Resolve a whole group of possible duplicates at once. Audited, can be undone.",
             example: PersonSortRequest(persons: [[12, 15], [18]], basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let partCards = Operation(
         "partCards",
         .post(
             "/v1/persons/parts", .operatorCentre,
-            "Decide that cards are about somebody else than they say, or take this back. Journaled.",
+            "Reassign cards that name the wrong person, or undo this. Audited.",
             example: CardPartRequest(records: ["2026/00000123"], subject: 12, about: 18, basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let listCandidates = Operation(
@@ -158,45 +159,46 @@ extension Operation {
         "reviewCandidate",
         .post(
             "/v1/persons/reviews", .operatorCentre,
-            "Mark a pair of similar records as checked or rejected. Journaled.",
+            "Mark a pair of similar records as checked or rejected. Audited.",
             example: CandidateReviewRequest(
                 first: "2026/00000123", second: "2026/00000456", verdict: "rejected", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
     package static let listAccounts = Operation(
         "listAccounts",
         .get(
-            "/v1/accounts", .centre, "List entries of the special accounts.",
+            "/v1/accounts", .centre, "List entries of the national registers.",
             query: [
-                .optional("type", "Only this account type, such as 3."),
+                .optional("type", "Only this register type, such as 3."),
                 .optional("state", "Only entries in this state, such as ACCU."),
-                .flag("changed", "only entries that the last change of the rules has changed."),
-                .flag("blocks", "a last element without a number names the acts that block persons."), .limit,
+                .flag("changed", "only entries affected by the last rule change."),
+                .flag("blocks", "a final element without a number lists the orders that restrict personal data."),
+                .limit,
                 .basis, .purpose,
             ], answer: .list(AccountAnswer.self)))
     package static let countAccounts = Operation(
         "countAccounts",
         .get(
-            "/v1/accounts/count", .centre, "Count the open entries of each special account.", traits: [.isLong],
+            "/v1/accounts/count", .centre, "Count the open entries of each national register.", traits: [.isLong],
             query: [
-                .flag("derivation", "also derived_percent, while accounts are derived again.")
+                .flag("derivation", "include derived_percent while the registers are being recomputed.")
             ],
             answer: .one(AccountCountAnswer.self)))
     package static let showAccount = Operation(
         "showAccount",
         .get(
-            "/v1/accounts/{type}/{number}", .centre, "Show one entry of a special account with its history.",
+            "/v1/accounts/{type}/{number}", .centre, "Show one entry of a national register with its history.",
             query: [.basis, .purpose], answer: .one(AccountAnswer.self)))
     package static let startAccountsCheck = Operation(
         "startAccountsCheck",
         .post(
             "/v1/accounts/check", .operatorHere,
-            "Start to derive all accounts again in the background and to compare them.",
+            "Start a background check that recomputes all registers and compares them with the stored ones.",
             traits: [.needsCentre, .needsNoLeader, .isLong],
             answer: .one(AccountsCheckAnswer.self)))
     package static let showAccountsCheck = Operation(
         "showAccountsCheck",
         .get(
-            "/v1/accounts/check", .operatorHere, "Show the progress or the result of the accounts check.",
+            "/v1/accounts/check", .operatorHere, "Show the progress or the result of the register check.",
             traits: [.needsCentre, .needsNoLeader],
             answer: .one(AccountsCheckAnswer.self)))
 
@@ -217,7 +219,7 @@ extension Operation {
         .get(
             "/v1/findings", .centre, "List records that break a rule, with open and withdrawn findings.",
             query: findingFilter + [
-                .flag("held", "the open findings that this territory has received. Needs no line.")
+                .flag("held", "the open findings that this territory has received. Works offline.")
             ], answer: .list(FindingAnswer.self)))
     package static let listReconciliation = Operation(
         "listReconciliation",
@@ -229,7 +231,7 @@ extension Operation {
         "listPunctuality",
         .get(
             "/v1/punctuality", .centre,
-            "Count the cards of each sender in a period, and those that came after their term (V006).",
+            "Count the cards of each sender in a period, and those that missed their deadline (V006).",
             traits: [.isLong],
             query: [
                 .required("period", "A period: 2026-03, 2026-Q1, 2026-H1 or 2026."),
@@ -238,33 +240,35 @@ extension Operation {
     package static let sampleRecords = Operation(
         "sampleRecords",
         .get(
-            "/v1/punctuality/{code}", .centre, "Draw cards of a sender in a period by lot, for a check of the sender.",
+            "/v1/punctuality/{code}", .centre,
+            "Draw a random sample of a sender's cards in a period, for an audit of the sender.",
             traits: [.isLong],
             query: [.required("period", "A period: 2026-03, 2026-Q1, 2026-H1 or 2026."), .limit],
             answer: .one(RecordListAnswer.self)))
     package static let listReports = Operation(
         "listReports",
         .get(
-            "/v1/reports", .centre, "List the forms, when they are due, and why some cannot run.", traits: [.isLong],
+            "/v1/reports", .centre, "List the report forms, when they are due, and why some cannot run.",
+            traits: [.isLong],
             answer: .list(ReportFormAnswer.self)))
     package static let listDueReports = Operation(
         "listDueReports",
         .get(
             "/v1/reports/due", .centre, "List when each form is due for each period, and which are late.",
             traits: [.isLong],
-            query: [.optional("from", "First day, such as 2026-03-01."), .optional("to", "Last day, included.")],
+            query: [.optional("from", "First day, such as 2026-03-01."), .optional("to", "Last day, inclusive.")],
             answer: .list(ReportDueAnswer.self)))
     package static let runReport = Operation(
         "runReport",
         .get(
-            "/v1/reports/{form}", .centre, "Count the figures of a form for a period.", traits: [.isLong],
+            "/v1/reports/{form}", .centre, "Compute a report for a period.", traits: [.isLong],
             query: [
                 .required(
                     "period",
                     "2026-03, 2026-Q1, 2026-H1, 2026; 2026-9M is January to September; 2025-12..2026-11 is a series."),
                 .optional("indicator", "Only this indicator, such as 1M.01."),
-                .optional("territory", "Only figures of this territory."),
-                .optional("section", "Also count this section of the form, such as 1. Needs a single period."),
+                .optional("territory", "Only statistics of this territory."),
+                .optional("section", "Also compute this section of the form, such as 1. Needs a single period."),
                 .flag("cuts", "a series has the breakdowns of each period, too. A single period always has them."),
                 .flag(
                     "complete", "refuse if a territory may still have documents of the period to send."),
@@ -272,29 +276,29 @@ extension Operation {
                 .optional(
                     "public", oneOf: ["true", "false", "filed"],
                     """
-                    true: figures for outsiders. Persons are rounded, an offence counts under its gravest article, and \
-                    a settlement has the lowest number of its band. filed: only the counts of the newest filing that \
-                    the public site always has. Nothing is counted.
+                    true: statistics for publication. Counts of persons are rounded, an offence counts under its \
+                    gravest article, and a settlement has the lowest number of its band. filed: only the counts of the \
+                    newest filing that the public site always has. Nothing is recomputed.
                     """),
                 .optional(
-                    "at", "Count at this earlier position of the log; filed is that of the newest filing."),
+                    "at", "Compute at this earlier position of the log; filed is that of the newest filing."),
                 .optional("limit", "With at: maximum number of listed cards. Default: \(Limits.listLines)."),
             ], answer: .one(ReportRunAnswer.self)))
     package static let placeReport = Operation(
         "placeReport",
         .post(
             "/v1/reports/{form}/place", .operatorCentre,
-            "File a form for a finished period, or a revision of it. At the centre only.", traits: [.isLong],
+            "Publish (file) a report for a finished period, or a revision of it. Centre only.", traits: [.isLong],
             example: ReportPlaceRequest(period: "2026-03", note: "", act: exampleAct),
             answer: .one(ReportRunAnswer.self), status: 201))
     package static let feedFacts = Operation(
         "feedFacts",
         .get(
             "/v1/feed", .operatorHere,
-            "Get facts of cards, without names and numbers of cases, as SQL for a PostgreSQL database.",
+            "Export pseudonymised card data, without names or case numbers, as SQL for PostgreSQL.",
             traits: [.needsCentre, .needsNoLeader, .isLong],
             query: [
-                .required("database", "A name for the database. It decides the numbers of persons there."),
+                .required("database", "A name for the database. It determines the pseudonyms of persons there."),
                 .optional("after", "The value of next in the previous page."),
                 .optional("digest", "The digest with which the database stores this page."), .basis, .purpose,
             ], answer: .one(FeedAnswer.self)))

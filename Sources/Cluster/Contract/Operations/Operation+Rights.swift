@@ -4,7 +4,7 @@ extension Operation {
         "disclosePerson",
         .post(
             "/v1/persons/disclose", .operatorCentre,
-            "Write the answer sheet for a person: own data, and who looked at them. Journaled, not stored.",
+            "Write the response to a person's access request: their data, and who has read them. Audited, not stored.",
             example: DisclosureRequest(
                 iin: "850707100017", basis: "request 4-12/119", purpose: "answer to the person", language: "kk"),
             answer: .one(DisclosureAnswer.self)))
@@ -12,7 +12,7 @@ extension Operation {
         "certifyPerson",
         .post(
             "/v1/persons/certify", .operatorCentre,
-            "Write a certificate of a person's convictions in force, or that there is none. Journaled, not stored.",
+            "Write a criminal record certificate, which lists convictions in force, if any. Audited, not stored.",
             example: CertificateRequest(
                 iin: "850707100017", surname: "Ахметов", name: "Ержан", birth: "1985-07-07", basis: "request 4-12/120",
                 purpose: "answer to the person", language: "kk"),

@@ -69,12 +69,12 @@ package struct OperationRow: Sendable {
 
         static let language = optional(
             "language", "Language of messages about refused documents: en, kk or ru. Default: en.")
-        static let limit = optional("limit", "Maximum number of lines. Default: \(Limits.listLines).")
-        static let skip = optional("skip", "Number of lines to leave out: those of the pages before.")
+        static let limit = optional("limit", "Maximum number of rows. Default: \(Limits.listLines).")
+        static let skip = optional("skip", "Number of rows to skip.")
         static let basis = optional(
-            "basis", "The legal basis of the query, for the journal. The centre can require it.")
+            "basis", "The legal basis of the query, for the audit log. The centre can require it.")
         static let purpose = optional(
-            "purpose", "The purpose of the query, for the journal. The centre can require it.")
+            "purpose", "The purpose of the query, for the audit log. The centre can require it.")
     }
 
     package var method: Method

@@ -22,9 +22,9 @@ package struct Arrivals: Sendable {
 
     private static func territories(_ nodes: [TerritoryAnswer]) -> Int { Set(nodes.map(\.territory)).count }
 
-    /// Summary such as `18 of 20 territories without a line.`; nil if the cards of all nodes arrive.
+    /// Summary such as `18 of 20 territories offline.`; nil if the cards of all nodes arrive.
     package var heading: String? {
-        let parts = [(withoutLine, "without a line"), (stalled, "with cards that do not arrive")]
+        let parts = [(withoutLine, "offline"), (stalled, "with cards that do not arrive")]
             .filter { $0.0 > 0 }.map { "\($0) of \(total) territories \($1)." }
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
@@ -39,9 +39,9 @@ package struct Arrivals: Sendable {
         }
         let isMostAway = 2 * Self.territories(away(forSeconds: Self.returnSeconds)) > total
         return [
-            isMostAway ? "Most territories have no line: check the network of the centre." : nil,
+            isMostAway ? "Most territories are offline: check the network of the centre." : nil,
             names(nodes.filter { $0.flow == .stalled }).map {
-                "Cards of \($0) do not arrive, although there is a line."
+                "Cards of \($0) do not arrive, although there is a connection."
             },
             names(nodes.filter { $0.flow == .fenced }).map { "The centre refuses the log of \($0)." },
             names(away(forSeconds: Self.silentDays * 86_400)).map { "There was no contact with \($0) for a week." },

@@ -38,8 +38,8 @@ package enum StatusMetrics {
         return [
             MetricFamily("esep_node_info", .gauge, "Name, role and version of this node.", [.init(labels, 1)]),
             MetricFamily("esep_state", .gauge, "1 for the present state of this node.", states),
-            gauge("esep_level", "Level in force in the centre's group, as this node knows it.", node.level),
-            gauge("esep_highest_level", "Highest level that this program supports.", node.highestLevel),
+            gauge("esep_level", "Active feature level of the centre, as this node knows it.", node.level),
+            gauge("esep_highest_level", "Highest feature level that this binary supports.", node.highestLevel),
             gauge("esep_uptime_seconds", "Time since the start of this node.", node.uptimeSeconds),
             gauge("esep_disk_free_bytes", "Free space on the disk of the node's directory.", node.diskFreeBytes),
             gauge(
@@ -52,7 +52,8 @@ package enum StatusMetrics {
                 "esep_database_damaged", "1 if SQLite found damage in this node's databases before the last backup.",
                 node.damage != nil),
             gauge(
-                "esep_unread_records", "Records with sealed data that do not open, although no act has closed them.",
+                "esep_unread_records",
+                "Records whose encrypted data cannot be decrypted, although they were not restricted or destroyed.",
                 node.unreadRecords ?? 0),
             gauge(
                 "esep_rehearsal_timestamp_seconds", "Time of the last rehearsed restore; 0 if there was none.",
@@ -62,10 +63,10 @@ package enum StatusMetrics {
                 node.rehearsal?.fault != nil),
             gauge("esep_warnings", "Number of warnings that `esep node status` prints.", UInt64(node.warnings.count)),
             MetricFamily(
-                "esep_refused_messages_total", .counter, "Refused messages and connections of other nodes.",
+                "esep_refused_messages_total", .counter, "Refused messages and connections from other nodes.",
                 [.init([], Double(node.refusedMessages))]),
             MetricFamily(
-                "esep_line_bytes_total", .counter, "Bytes on lines to other nodes, before and after compression.",
+                "esep_line_bytes_total", .counter, "Bytes on connections to other nodes, before and after compression.",
                 [
                     .init([.init("form", "raw")], Double(node.lineBytesRaw)),
                     .init([.init("form", "sent")], Double(node.lineBytesSent)),
@@ -78,7 +79,7 @@ package enum StatusMetrics {
             MetricFamily.Sample([.init("address", fault.address), .init("cause", fault.cause)], 1)
         }
         return MetricFamily(
-            "esep_line_fault", .gauge, "1 for each address of the centre that gives no line; 0 without a fault.",
+            "esep_line_fault", .gauge, "1 for each centre address to which the connection fails; 0 if none fails.",
             faults.isEmpty ? [.init([], 0)] : faults)
     }
 
@@ -90,9 +91,9 @@ package enum StatusMetrics {
 
     private static func own(_ health: HealthAnswer) -> [MetricFamily] {
         [
-            gauge("esep_ready", "1 if the node can register documents or answer questions.", health.hindrance == nil),
+            gauge("esep_ready", "1 if the node can register documents or serve queries.", health.hindrance == nil),
             gauge(
-                "esep_clock_ahead_seconds", "Lead of this machine's clock over those of other nodes.",
+                "esep_clock_ahead_seconds", "How far this machine's clock is ahead of the clocks of other nodes.",
                 health.clockAheadMilliseconds.map { Double($0) / 1000 }),
             gauge("esep_wal_bytes", "Bytes of the write-ahead logs of all databases.", health.logBytes),
             gauge("process_open_fds", "Open files and connections of this process.", health.openFiles),
@@ -128,11 +129,11 @@ package enum StatusMetrics {
     private static func group(_ node: NodeStatusAnswer) -> [MetricFamily] {
         guard let group = node.health?.group else { return [] }
         return [
-            gauge("esep_leads", "1 if this node leads the centre.", group.isLeader),
-            gauge("esep_term", "Term of the centre's group.", group.term),
+            gauge("esep_leads", "1 if this node is the Raft leader.", group.isLeader),
+            gauge("esep_term", "Current Raft term.", group.term),
             gauge(
                 "esep_derived_percent",
-                "Percentage of stored entries whose accounts follow the rules in force; 100 if none waits.",
+                "Percentage of stored entries whose register rows follow the current rules; 100 if none is pending.",
                 node.derivedPercent ?? 100),
             gauge("esep_committed_index", "Last committed index of the Raft log.", group.committed),
             gauge("esep_applied_index", "Last applied index of the Raft log.", group.applied),
@@ -151,11 +152,13 @@ package enum StatusMetrics {
                 })
         }
         return [
-            family("esep_territory_connected", "1 if the territory has a line to the centre.") {
+            family("esep_territory_connected", "1 if the territory is connected to the centre.") {
                 $0.state == "connected" ? 1 : 0
             },
-            family("esep_territory_stalled_seconds", "Time for which entries have waited on a line; 0 if they arrive.")
-            {
+            family(
+                "esep_territory_stalled_seconds",
+                "How long replication has stalled on an open connection; 0 if entries arrive."
+            ) {
                 $0.stalledSeconds ?? 0
             },
             family("esep_territory_fenced", "1 if the centre has fenced a copy of the territory's node.") {
@@ -167,7 +170,7 @@ package enum StatusMetrics {
             family("esep_territory_backlog", "Entries that the territory has not sent yet, by its own report.") {
                 $0.backlog
             },
-            family("esep_territory_last_contact_seconds", "Time since the last message of the territory.") {
+            family("esep_territory_last_contact_seconds", "Time since the last message from the territory.") {
                 $0.lastContactSeconds
             },
         ] + reports(open)
@@ -194,13 +197,13 @@ package enum StatusMetrics {
         }
         func seconds(_ moment: String?) -> Double { Double((NodeReportAnswer.milliseconds(moment) ?? 0) / 1_000) }
         return [
-            family("esep_territory_highest_level", "Highest level that the territory's program supports.") {
+            family("esep_territory_highest_level", "Highest feature level that the territory's binary supports.") {
                 Double($0.highestLevel)
             },
             family("esep_territory_disk_free_bytes", "Free space on the disk of the territory's node.") {
                 $0.diskFreeBytes.map { Double($0) }
             },
-            family("esep_territory_certificate_end_timestamp_seconds", "End of the certificate of the node.") {
+            family("esep_territory_certificate_end_timestamp_seconds", "Expiry time of the node's certificate.") {
                 $0.certificateEnd.map(seconds)
             },
             family(
@@ -211,7 +214,7 @@ package enum StatusMetrics {
                 "esep_territory_rehearsal_timestamp_seconds",
                 "Time of the last rehearsed restore of the territory's node; 0 if there is none."
             ) { report in report.rehearsal.map { seconds($0.succeededAt) } },
-            family("esep_territory_copies", "Disks that have a new number, for a node with a partner.") {
+            family("esep_territory_copies", "Copies of each new document, for a node with a partner.") {
                 $0.copies.map { Double($0) }
             },
             family("esep_territory_reported_timestamp_seconds", "Time of the last report of the territory's node.") {
@@ -223,7 +226,7 @@ package enum StatusMetrics {
     // MARK: Territory
 
     private static func copies(_ node: NodeStatusAnswer) -> MetricFamily {
-        gauge("esep_copies", "Disks that have a new number, if this node has a partner.", node.copies)
+        gauge("esep_copies", "Copies of each new document, if this node has a partner.", node.copies)
     }
 
     private static func line(_ territory: TerritoryStatusAnswer, _ health: HealthAnswer?) -> [MetricFamily] {
@@ -232,9 +235,10 @@ package enum StatusMetrics {
             gauge("esep_log_frontier", "Last entry that the centre has confirmed.", territory.frontier),
             gauge("esep_backlog", "Entries that the centre has not confirmed yet.", territory.backlog),
             gauge(
-                "esep_line_stalled_seconds", "Time for which entries have waited on the line; 0 if they arrive.",
+                "esep_line_stalled_seconds",
+                "How long replication has stalled on the open connection; 0 if entries arrive.",
                 health?.stalledSeconds ?? 0),
-            gauge("esep_line_connected", "1 if this territory has a line to the centre.", territory.isConnected),
+            gauge("esep_line_connected", "1 if this territory is connected to the centre.", territory.isConnected),
             gauge(
                 "esep_line_last_contact_seconds", "Time since the last contact with the centre.",
                 health?.lastContactSeconds),

@@ -333,7 +333,8 @@ extension NodeError {
         case .starting:
             self.init(
                 .starting, "The node has just started and waits for the centre. The document was not stored.",
-                remedy: "Submit it again in a few seconds. Without a line the node stops waiting after 5 seconds.")
+                remedy: "Submit it again in a few seconds. Without a connection the node stops waiting after 5 seconds."
+            )
         case .indexing:
             self.init(
                 .starting,

@@ -88,8 +88,8 @@ extension NodeError {
         remedy: "Try again in a moment. `esep cluster status` shows which nodes are connected.")
 
     package static let noLine = NodeError(
-        .noLine, "There is no line to the centre, and only the centre can answer this query.",
-        remedy: "Repeat the query when the line is back. The node's operator sees the state of the line.",
+        .noLine, "There is no connection to the centre, and only the centre can answer this query.",
+        remedy: "Repeat the query when the connection is back. The node's operator sees the state of the connection.",
         isDefinite: false)
 
     package static func wrongCursor(_ text: String) -> NodeError {

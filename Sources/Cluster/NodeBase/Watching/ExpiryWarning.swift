@@ -160,7 +160,8 @@ package struct ExpiryWarning: Hashable, Sendable {
     /// Returns the number of warnings of each kind.
     package static func family(of warnings: [ExpiryWarning]) -> MetricFamily {
         MetricFamily(
-            "esep_expiring", .gauge, "Certificates, tokens, logins and others that end soon or have ended, by kind.",
+            "esep_expiring", .gauge,
+            "Certificates, tokens, logins and other items that expire soon or have expired, by kind.",
             Kind.allCases.map { kind in
                 .init([.init("kind", kind.rawValue)], Double(warnings.count { $0.kind == kind }))
             })

@@ -12,14 +12,14 @@ package enum Instruments {
 
     /// Explanation of each name. `OPERATION` is an id of `ops/docs/reference/http-api.md`.
     package static let help = [
-        "esep_turn_duration_seconds": "Duration of turns that stored something.",
-        "esep_commit_duration_seconds": "Part of these turns that waited for the disk.",
-        "esep_documents_registered_total": "Documents that got a number.",
-        "esep_documents_repeated_total": "Documents that had a number already.",
+        "esep_turn_duration_seconds": "Duration of event-loop iterations that wrote data.",
+        "esep_commit_duration_seconds": "Time that event-loop iterations waited for the disk.",
+        "esep_documents_registered_total": "Documents registered.",
+        "esep_documents_repeated_total": "Resubmitted documents that were already registered.",
         "esep_documents_refused_total": "Refused documents by the first letter of the rule's code.",
-        "esep_state_differences_total": "Times that this node found other derived data at some voters of the centre.",
-        "esep_requests_total": "Answered requests by operation and HTTP status.",
-        "esep_request_duration_seconds": "Time until the end of an answer, by operation.",
+        "esep_state_differences_total": "Times that this node found derived data to differ between voters.",
+        "esep_requests_total": "Completed requests by operation and HTTP status.",
+        "esep_request_duration_seconds": "Request latency until the end of the response, by operation.",
         "esep_log_messages_total": "Log messages by level.",
     ]
 

@@ -54,7 +54,7 @@ package final class LookWatch: Sendable {
 extension MetricFamily {
     package static func unusualLookers(_ count: Int) -> MetricFamily {
         MetricFamily(
-            "esep_unusual_lookers", .gauge, "Officers who looked at unusually many persons today.",
+            "esep_unusual_lookers", .gauge, "Officers who read the data of unusually many persons today.",
             [.init([], Double(count))])
     }
 }

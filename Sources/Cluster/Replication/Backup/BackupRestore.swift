@@ -328,7 +328,7 @@ package struct BackupRestore {
         guard configuration.role == .centre else {
             return """
                 Start it: esep node start --data \(data)
-                Over its line it gets a new seat, and later entries back from the centre. Until then it only reads.
+                Once connected, it gets a new seat, and later entries back from the centre. Until then it is read-only.
                 """
         }
         do throws(NodeError) {

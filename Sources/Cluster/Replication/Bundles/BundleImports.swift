@@ -367,8 +367,10 @@ package struct BundleImports {
             "The centre has other entries of author \(frame.author) up to entry \(index). Either another copy of the "
                 + "node's directory has sent entries, or the directory was restored from a backup and then used.",
             remedy:
-                "Connect the node by a line, or carry a receipt to it: `esep bundle receipt --territory CODE --to "
-                + "FILE`. It then requests a new seat, and sends the entries that only it has under new numbers.",
+                """
+                Connect the node to the centre, or carry a receipt to it: `esep bundle receipt --territory CODE --to \
+                FILE`. It then requests a new seat, and sends the entries that only it has under new numbers.
+                """,
             field: "bundle")
     }
 

@@ -42,7 +42,7 @@ extension CentreLink {
         let answer = await answer(to: call, ticket: isRelayed ? tickets.removeValue(forKey: address) : nil)
         switch answer {
         case .leads(let line):
-            if isRelayed { logger.notice("the leader gives no direct line: the node at \(address) passes this one on") }
+            if isRelayed { logger.notice("no direct connection to the leader: the node at \(address) relays this one") }
             await converse(line)
             return nil
         case .renewed: return .renewed

@@ -74,7 +74,7 @@ package final class LineFaults: Sendable {
         // A follower is no fault while another node leads.
         guard isNew, fault.cause != .notLeader else { return }
         let name = node.isEmpty ? "the centre" : node
-        logger.notice("no line to \(name) at \(address): \(fault.reason)")
+        logger.notice("no connection to \(name) at \(address): \(fault.reason)")
     }
 
     /// Forgets the fault of an address that gives a line again.

@@ -80,8 +80,10 @@ extension AskedVoters {
         let silent = silent(centre, examined: examined)
         if !silent.isEmpty {
             warnings.append(
-                "no answer from \(silent.joined(separator: " and ")). If only the line is cut, they may still work as "
-                    + "the centre, and a recovery here would be void: make sure at their machines that they are lost")
+                """
+                no answer from \(silent.joined(separator: " and ")). If only the connection is down, they may still \
+                work as the centre, and a recovery here would be void: make sure at their machines that they are lost
+                """)
         }
         return warnings
     }

@@ -21,7 +21,7 @@ extension Centre {
                 endSessions(of: seat.author, "another seat has replaced author \(seat.author.number)", &turn)
             }
             // The cap is sent only at the start of a session, so a new session is forced.
-            if let before, before != seat.cap { endSessions(of: seat.author, "the line's cap was changed", &turn) }
+            if let before, before != seat.cap { endSessions(of: seat.author, "the bandwidth limit was changed", &turn) }
         }
         for one in result.entries {
             applied = max(applied, one.mark.index)

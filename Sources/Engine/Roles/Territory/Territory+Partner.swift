@@ -163,8 +163,8 @@ extension Territory {
         }
         guard let log = state.formers.first(where: { $0.author.number == hello.author }) else {
             return """
-                the node of seat \(seat.seat) does not know author \(hello.author) yet: it needs a line to the centre, \
-                or a receipt
+                the node of seat \(seat.seat) does not know author \(hello.author) yet: it needs a connection to the \
+                centre, or a receipt
                 """
         }
         guard log.kind == .partner else { return "seat \(log.seat) has ended: join its machine again with a token" }

@@ -20,7 +20,7 @@ extension Territory {
         case .linkDown(let lost) where lost == session:
             clock.lostLine()
             dialAgain(&work)
-            startServing(unconfirmedBecause: "the line to the centre closed before the first answer", &work)
+            startServing(unconfirmedBecause: "the connection to the centre closed before the first answer", &work)
         case .dialDue(let known) where session == nil: perform(dialling.begin(known, now: now, cap: cap), &work)
         case .called(let outcome) where session == nil: perform(dialling.called(outcome, now: now, cap: cap), &work)
         case .traffic(let sent, let received):

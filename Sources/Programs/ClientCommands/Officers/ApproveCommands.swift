@@ -6,11 +6,11 @@ import Terminal
 
 package struct ApproveCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "approve", abstract: "Carry out a request of another officer that needs your consent.",
+        commandName: "approve", abstract: "Review and approve requests that need two-person approval.",
         discussion: """
-            Some requests need two officers of the same role, once there are two. The first officer's command ends \
-            with exit code 3 and prints the command for the second officer. Nothing is done before that. Requests \
-            expire after seven days.
+            Some requests need two officers of the same role, as soon as the role has two. The first officer's command \
+            exits with status 3 and prints the command for the second officer. Nothing changes before the approval. \
+            Requests expire after seven days.
 
               esep approve list --data centre
               esep approve 7 --data centre
@@ -24,10 +24,10 @@ package struct ApproveCommands: AsyncParsableCommand {
 
 struct ApproveRequest: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "request", abstract: "Carry out a request. `esep approve 7` does the same.",
+        commandName: "request", abstract: "Approve and execute a request. `esep approve 7` does the same.",
         discussion: """
-            Prints what the original command would have printed. See the request first, with `esep approve list`. For \
-            a change of an officer, the command asks for your password and an unused one-time code.
+            Prints what the original command would have printed. Review the request first, with `esep approve list`. \
+            For a change to a user account, the command asks for your password and an unused TOTP code.
 
               esep approve request 7 --data centre
 
@@ -36,7 +36,8 @@ struct ApproveRequest: NodeCommand {
             """)
 
     @Argument(help: "The request's number in `esep approve list`.") var number: UInt32
-    @Option(help: ArgumentHelp("Write keys and passwords to this folder, for your account alone.", valueName: "dir"))
+    @Option(
+        help: ArgumentHelp("Write keys and passwords to this folder, readable only by your OS user.", valueName: "dir"))
     var out: String?
     @OptionGroup var own: OwnPassword
     @OptionGroup var target: NodeOptions
@@ -72,7 +73,7 @@ struct ApproveRequest: NodeCommand {
 
 struct ApproveWithdraw: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "withdraw", abstract: "End a request without carrying it out.",
+        commandName: "withdraw", abstract: "Reject or withdraw a request without executing it.",
         discussion: "esep approve withdraw 7 --data centre")
 
     @Argument(help: "The request's number in `esep approve list`.") var number: UInt32
@@ -88,7 +89,7 @@ struct ApproveWithdraw: NodeCommand {
 
 struct ApproveList: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list", abstract: "List the requests that need a second officer, with their content.",
+        commandName: "list", abstract: "List the requests that await approval, with their content.",
         discussion: "esep approve list --data centre")
 
     @OptionGroup var target: NodeOptions

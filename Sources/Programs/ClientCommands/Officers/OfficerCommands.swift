@@ -6,11 +6,11 @@ import Terminal
 
 package struct OfficerCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "officer", abstract: "Add, list and disable officers, and issue passwords and tokens.",
+        commandName: "officer", abstract: "Manage officers (user accounts), their passwords and API tokens.",
         discussion: """
             An officer signs in with `esep sign-in`. The role decides what the officer may do. Changes are made at the \
-            centre and reach every node, also over bundles. If you have signed in, each change asks for your password \
-            and an unused one-time code.
+            centre and reach every node, including those that exchange bundles. If you have signed in, each change \
+            asks for your password and an unused TOTP code.
             """,
         subcommands: [
             OfficerAdd.self, OfficerList.self, OfficerDisable.self, OfficerReset.self, OfficerToken.self,
@@ -25,7 +25,7 @@ struct OfficerOptions: ParsableArguments {
     @OptionGroup var act: ActOptions
     @OptionGroup var own: OwnPassword
     @OptionGroup var connection: Connection
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func send(_ request: OfficerChangeRequest) async throws {
         let answer: OfficerSecretsAnswer = try await own.proving { password, code in
@@ -61,7 +61,7 @@ struct OfficerDays: ParsableArguments {
 
 /// Person to whom a login belongs.
 struct OfficerPerson: ParsableArguments {
-    @Option(help: "The officer's IIN, or - to read it from standard input. Later, nodes have only a keyed hash.")
+    @Option(help: "The officer's IIN, or - to read it from standard input. Nodes keep only a keyed hash.")
     var iin: String?
 
     /// Call this once, because it may read standard input.
@@ -72,13 +72,13 @@ struct OfficerPerson: ParsableArguments {
 
 struct OfficerAdd: Command {
     static let configuration = CommandConfiguration(
-        commandName: "add", abstract: "Add an officer. At the centre; journaled.",
+        commandName: "add", abstract: "Add an officer. Centre only; audited.",
         discussion: """
-            Prints the officer's password once. All roles except registrar also get a secret for one-time codes. With \
-            --cert, the officer can sign in with this client certificate instead.
+            Prints the officer's password once. All roles except registrar also get a TOTP secret. With --cert, the \
+            officer can sign in with this client certificate instead.
 
-            Roles: registrar (documents of a territory), supervisor (records and decisions of the nation), analyst \
-            (figures), requester (searches for persons), dpo (protection of personal data), auditor (journal), \
+            Roles: registrar (documents of a territory), supervisor (national records and decisions), analyst \
+            (statistics), requester (searches for persons), dpo (protection of personal data), auditor (audit log), \
             operator (nodes and officers).
 
               esep officer add a.serikova --name "Serikova Aigerim" --post registrar \\
@@ -88,7 +88,7 @@ struct OfficerAdd: Command {
 
     @Argument(help: "The login: Latin letters, digits, dots and hyphens.") var login: String
     @Option(help: "The full name.") var name: String
-    @Option(help: "The post.") var post: String
+    @Option(help: "The job title.") var post: String
     @Option(help: "The office or agency.") var body: String
     @Option(help: "The role.") var role: String
     @Option(help: "The officer's territory, such as KZ-75. Default: an officer of the centre.") var territory: String?
@@ -119,12 +119,12 @@ struct OfficerAdd: Command {
 
 struct OfficerDisable: Command {
     static let configuration = CommandConfiguration(
-        commandName: "disable", abstract: "End an officer's access. At the centre; journaled.",
+        commandName: "disable", abstract: "Revoke an officer's access. Centre only; audited.",
         discussion: """
-            The officer's sessions, password, certificate and tokens end at every node that has received the decision. \
-            `esep officer reset` enables the officer again. An operator, a supervisor or a dpo is disabled when \
-            another operator agrees. For an operator, three days without an objection are enough. At a territory's \
-            node without a line, use `esep officer suspend`.
+            Each node invalidates the officer's sessions, password, certificate and tokens when it receives the \
+            change. `esep officer reset` enables the officer again. Disabling an operator, a supervisor or a dpo needs \
+            another operator's approval. To disable an operator, three days without an objection are enough. On an \
+            offline territory node, use `esep officer suspend`.
 
               esep officer disable a.serikova --act 30-k --basis "dismissal" \\
                 --data centre
@@ -140,10 +140,10 @@ struct OfficerDisable: Command {
 
 struct OfficerReset: Command {
     static let configuration = CommandConfiguration(
-        commandName: "reset", abstract: "Issue a new password and a new secret for one-time codes. At the centre.",
+        commandName: "reset", abstract: "Issue a new password and a new TOTP secret. Centre only.",
         discussion: """
-            For a lost password, a lost phone, or the return of a disabled officer. The old password, certificate and \
-            tokens end. Officers replace their own password with `esep officer password`.
+            Use this after a lost password, a lost phone, or the return of a disabled officer. The old password, \
+            certificate and tokens are revoked. Officers replace their own password with `esep officer password`.
 
               esep officer reset a.serikova --act 22-k --basis "lost phone" --data centre
             """)
@@ -165,18 +165,18 @@ struct OfficerReset: Command {
 
 struct OfficerToken: Command {
     static let configuration = CommandConfiguration(
-        commandName: "token", abstract: "Issue a token for an agency's program. At the centre; journaled.",
+        commandName: "token", abstract: "Issue an API token for an agency's client. Centre only; audited.",
         discussion: """
-            With the token, the program can only submit documents of one sender. The officer must be a registrar and \
-            answers for the program. An earlier token for the same sender ends a week later.
+            The token allows an API client to submit documents for one sender only. The officer must be a registrar \
+            and is responsible for the client. An earlier token for the same sender expires a week later.
 
               esep officer token police-75 --sender POLICE-75 --to 2027-12-31 \\
                 --act 23-k --basis "agreement 7" --data centre
             """)
 
-    @Argument(help: "The login of the registrar who answers for the program.") var login: String
+    @Argument(help: "The login of the registrar who is responsible for the API client.") var login: String
     @Option(help: "The code of the only sender whose documents are accepted.") var sender: String
-    @Option(help: "The last day of the token, such as 2027-12-31.") var to: String
+    @Option(help: "The last day on which the token is valid, such as 2027-12-31.") var to: String
     @OptionGroup var options: OfficerOptions
 
     mutating func validate() throws { try DayOption.check([("--to", to)]) }
@@ -191,13 +191,13 @@ struct OfficerPassword: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "password", abstract: "Get a new password for yourself, after you have signed in.",
         discussion: """
-            The command asks for your present password. If your role has one-time codes, it also needs one that you \
-            have not used yet. The program draws the new password. The old one and your sessions end. Your \
-            authenticator stays as it is.
+            The command asks for your current password and, if your role uses TOTP, an unused code. The new password \
+            is generated at random. The old password and your sessions are invalidated. Your TOTP secret does not \
+            change.
 
               esep officer password --data kz-75
 
-            With --password -, the present password is the first line of standard input, and the code is the second.
+            With --password -, the current password is the first line of standard input, and the code is the second.
             """)
 
     @OptionGroup var own: OwnPassword

@@ -46,17 +46,17 @@ struct OfficerListOptions: ParsableArguments {
 
 struct OfficerAddList: Command {
     static let configuration = CommandConfiguration(
-        commandName: "add-list", abstract: "Add the officers of a table, with one request. At the centre.",
+        commandName: "add-list", abstract: "Add officers in bulk from a table. Centre only.",
         discussion: """
             The table is a workbook (.xlsx, .ods) or CSV, with up to 1,000 officers. Its columns are the options of \
-            `esep officer add`: login, name, post, body, role, and if needed territory, iin, deputy-for, from, to. One \
-            wrong officer refuses the whole list.
+            `esep officer add`: login, name, post, body, role, and if needed territory, iin, deputy-for, from, to. If \
+            one row is invalid, the whole list is rejected.
 
               esep officer add-list officers.xlsx --out passwords --act 21-k \\
                 --basis "order on appointment" --data centre
 
-            If a second operator must agree, the folder gets the first halves of the passwords, and \
-            `esep approve N --out FOLDER` writes the second halves.
+            If a second operator must approve, the folder gets the first halves of the passwords, and `esep approve N \
+            --out FOLDER` writes the second halves.
             """)
 
     @Argument(help: "The table of officers.") var file: String
@@ -69,16 +69,17 @@ struct OfficerAddList: Command {
 
 struct OfficerResetList: Command {
     static let configuration = CommandConfiguration(
-        commandName: "reset-list", abstract: "Issue new passwords to many officers, with one request. At the centre.",
+        commandName: "reset-list", abstract: "Issue new passwords to many officers, with one request. Centre only.",
         discussion: """
-            Each officer gets a new password and a new secret for one-time codes. Certificates and tokens stay. The \
-            list cannot have disabled officers, or the two operators who decide it: use `esep officer reset` for them.
+            Each officer gets a new password and a new TOTP secret. Certificates and tokens remain valid. The list \
+            cannot include disabled officers, or the two operators who request and approve it: use `esep officer \
+            reset` for them.
 
               esep officer reset-list --territory KZ-75 --out passwords --act 22-k \\
                 --basis "stolen node" --data centre
 
-            If a second operator must agree, the folder gets the first halves of the passwords, and \
-            `esep approve N --out FOLDER` writes the second halves.
+            If a second operator must approve, the folder gets the first halves of the passwords, and `esep approve N \
+            --out FOLDER` writes the second halves.
             """)
 
     @Option(help: ArgumentHelp("A table with the column login, and if needed iin, from, to.", valueName: "file"))

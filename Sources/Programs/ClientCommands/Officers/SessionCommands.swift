@@ -8,15 +8,15 @@ package struct SignInCommand: Command {
     package static let configuration = CommandConfiguration(
         commandName: "sign-in", abstract: "Sign in to a node as an officer.",
         discussion: """
-            The command asks for your password and for the one-time code of your authenticator. Press Enter if your \
-            role needs no code. Later commands with the same --data or --address then run in your name, until you sign \
-            out, for 12 hours at most. The session also ends after 30 minutes without a command.
+            The command asks for your password and for the TOTP code of your authenticator. Press Enter if your role \
+            needs no code. Later commands with the same --data or --address then run in your name, until you sign out, \
+            for 12 hours at most. The session also expires after 30 minutes without a command.
 
               esep sign-in a.serikova --data kz-75
 
             With --password -, the password is the first line of standard input, and the code is the second.
 
-            Programs do not sign in. They use a token (esep officer token).
+            API clients do not sign in. They use a token (esep officer token).
             """)
 
     @Argument(help: "Your login.") var login: String
@@ -66,7 +66,7 @@ package struct SignInCommand: Command {
 
 /// Password and one-time code of the officer who runs the command.
 struct OwnPassword: ParsableArguments {
-    @Option(help: "Only -, which reads password and code from standard input. Default: ask on the terminal.")
+    @Option(help: "Give - to read the password and TOTP code from standard input. Default: prompt on the terminal.")
     var password: String?
 
     mutating func validate() throws {

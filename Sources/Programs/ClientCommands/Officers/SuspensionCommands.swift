@@ -4,11 +4,11 @@ import Terminal
 
 struct OfficerSuspend: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "suspend", abstract: "End an officer's access at one node of a territory. Journaled.",
+        commandName: "suspend", abstract: "Suspend an officer's access on one territory node. Audited.",
         discussion: """
-            For a node that cannot receive `esep officer disable` in time, because it has no line. The officer's \
-            sessions end, and this node refuses the password, the certificate and the tokens until `esep officer \
-            resume`. Other nodes, also a partner, are not changed.
+            Use this on a node that cannot receive `esep officer disable` in time, because it is offline. The \
+            officer's sessions end, and this node refuses the password, the certificate and the tokens until `esep \
+            officer resume`. Other nodes, including its partner, are not affected.
 
               esep officer suspend a.serikova --act 30-k --basis "dismissal" \\
                 --data kz-75
@@ -23,7 +23,7 @@ struct OfficerSuspend: NodeCommand {
 
 struct OfficerResume: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resume", abstract: "End the suspension of an officer at this node. Journaled.",
+        commandName: "resume", abstract: "Lift the suspension of an officer at this node. Audited.",
         discussion: """
             An officer whom the centre has disabled stays disabled.
 

@@ -13,9 +13,9 @@ package struct RegisterCommand: NodeCommand {
             Each document gets a provisional number as soon as the node has stored it on disk. This needs no \
             connection to the centre. Rejected documents are written to FILE.rejected.ndjson with line, code, field, \
             message and remedy. The other documents are still registered. All numbers are written to FILE.receipts, \
-            unless the documents come from stdin or --json is given. There "line" counts the documents. A "row" is \
-            added if the file has the document in another line or row. In both files, "sheet" names the sheet of a \
-            workbook.
+            unless the documents come from stdin or --json is given. In that file, "line" is the document's sequence \
+            number, and "row" is added if its line or row in the input differs. In both files, "sheet" names the sheet \
+            of a workbook.
 
             After an interruption, run the same command again. Documents that are registered already count as \
             duplicates and keep their numbers.
@@ -26,7 +26,7 @@ package struct RegisterCommand: NodeCommand {
                 esep register --kind auto --file - --data kz-75
 
             A table needs a header row with the names or labels of fields (esep catalogue show CR-1). Hidden rows, \
-            totals, notes and columns of your own are left out, and named before anything is sent. Separate several \
+            totals, notes and columns of your own are skipped, and reported before anything is sent. Separate several \
             codes or articles in one cell by commas. Or put the first article into the columns articles.code and \
             articles.part, the second into articles.2.code and articles.2.part, and so on. Write other sets as JSON in \
             one cell.
@@ -39,22 +39,23 @@ package struct RegisterCommand: NodeCommand {
             refused (V014) and none of its documents is registered. Documents from stdin are counted while they are \
             registered, and a difference is reported at the end.
 
-            With --check, nothing is registered and no node is needed. So a body can correct its cards before it hands \
-            them in. The edition is that of this program, or that of the node that you name.
+            With --check, nothing is registered and no node is needed. An agency can use this to correct its cards \
+            before it submits them. The check uses the built-in catalogue, or that of the node that you name.
 
               esep register --check --kind CR-1 --file march.xlsx
 
-            Exit: 0 all documents registered, 2 some rejected, 1 ended early (acknowledged documents are registered).
+            Exit status: 0 all documents registered, 2 some rejected, 1 ended early (acknowledged documents are \
+            registered).
             """)
 
     @Option(help: "The card kind of all documents, or auto if each names its own in form_code.") var kind: String
     @Option(
         help: ArgumentHelp(
-            "A workbook (.xlsx, .ods), CSV or JSON; - reads a card a line from stdin.", valueName: "file"))
+            "A workbook (.xlsx, .ods), CSV or JSON; - reads one card per line from stdin.", valueName: "file"))
     var file: String
     @Option(
         help: ArgumentHelp(
-            "Write the number of each registered document here, one JSON object a line. Default: FILE.receipts.",
+            "Write the number of each registered document here, one JSON object per line. Default: FILE.receipts.",
             valueName: "file"))
     var receipts: String?
     @Option(help: ArgumentHelp("Write rejected documents here. Default: FILE.rejected.ndjson.", valueName: "file"))

@@ -11,10 +11,11 @@ import Terminal
 
 struct BackupCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "backup", abstract: "Make encrypted backups of a running node, check them, and restore a node.",
+        commandName: "backup",
+        abstract: "Create and verify encrypted backups of a running node, and restore from them.",
         discussion: """
-            Make the key pair once, on a machine that is no node. Only the private key opens backups. Keep it, and the \
-            backups of the node's keys, apart from the backups of the data.
+            Generate the key pair once, on a machine that runs no node. Only the private key can decrypt backups. \
+            Store it and the backups of the node's keys separately from the data backups.
 
               esep backup key --to backup.key > backup.pub
               esep backup create --to /srv/backups/kz-75-1 --key backup.pub \\
@@ -30,9 +31,9 @@ struct BackupCommands: AsyncParsableCommand {
 
 struct BackupKeyCommand: Command {
     static let configuration = CommandConfiguration(
-        commandName: "key", abstract: "Make the key pair of backups: write the private key, print the public one.",
+        commandName: "key", abstract: "Generate the backup key pair: write the private key and print the public key.",
         discussion: """
-            Without the private key no backup can be opened. Keep two copies, and none on a node.
+            Without the private key no backup can be decrypted. Keep two copies, and none on a node.
 
               esep backup key --to backup.key > backup.pub
             """)
@@ -60,11 +61,11 @@ struct BackupKeyCommand: Command {
 
 struct BackupCreate: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "create", abstract: "Let a running node make a backup of its data, and of its keys.",
+        commandName: "create", abstract: "Back up the data and keys of a running node.",
         discussion: """
-            The node continues to work. It writes with its own system account, so this account must be able to write \
-            the folders. Each backup stores only what changed since the last one, and counts only after it was read \
-            back. Older ones are deleted after that.
+            The node keeps serving requests. It writes the backup itself, so its OS user needs write access to the \
+            folders. Backups are incremental. A backup is complete only after it has been read back, and older backups \
+            are deleted only then.
 
               esep backup create --to /srv/backups/kz-75-1 --key backup.pub \\
                 --keys-to /mnt/safe --keep 14 --data /var/lib/esep/kz-75-1
@@ -128,7 +129,7 @@ struct BackupList: Command {
             """)
 
     @Argument(help: "Folder of `esep backup create --to`.") var folder: String
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         let folder = BackupFolder(absolute(folder))
@@ -170,8 +171,9 @@ struct BackupVerify: Command {
     static let configuration = CommandConfiguration(
         commandName: "verify", abstract: "Read all backups in a folder and check that they can be restored.",
         discussion: """
-            Without a key, every byte is compared with its digest. With --key and --keys, every backup is also opened, \
-            and SQLite checks its database in a temporary file. Exit 1: at least one backup is damaged.
+            Without a key, every byte is compared with its digest. With --key and --keys, every backup is also \
+            decrypted, and SQLite checks its database in a temporary file. Exit status 1 means that at least one \
+            backup is damaged.
 
               esep backup verify /srv/backups/kz-75-1
             """)
@@ -182,7 +184,7 @@ struct BackupVerify: Command {
     var keys: String?
     @Option(help: ArgumentHelp("Folder for the temporary file. Default: TMPDIR or /tmp.", valueName: "dir"))
     var scratch: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     mutating func validate() throws {
         guard (key == nil) == (keys == nil) else { throw ValidationError("Give --key and --keys together.") }
@@ -225,9 +227,9 @@ struct BackupRestoreCommand: Command {
     static let configuration = CommandConfiguration(
         commandName: "restore", abstract: "Restore a node from a backup into a new directory.",
         discussion: """
-            Make sure that the old node does not run any more. The command ends with the next step: a restored \
-            territory gets a new seat, a centre with one voter goes on after esep node moved, and a member of a larger \
-            centre must join as a new node.
+            Make sure that the old node is no longer running. The command prints the next step. A restored territory \
+            node gets a new seat (its identity as the writer of one log). A single-voter centre continues after `esep \
+            node moved`. A member of a larger centre must join as a new node.
 
               esep backup restore /srv/backups/kz-75-1 --key backup.key --keys /mnt/safe \\
                 --to 2026-12-20T18:00 --data /var/lib/esep/kz-75-1 --dry-run
@@ -247,7 +249,7 @@ struct BackupRestoreCommand: Command {
     var secretFile: String?
     @Flag(help: "Restore the backup even if SQLite finds damage in its database.") var damaged = false
     @Flag(help: "Only show the chosen backup and what it lacks.") var dryRun = false
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         Secrecy.begin()

@@ -15,7 +15,7 @@ struct BackupRehearse: Command {
         discussion: """
             The folder needs room for the node's store, and holds its keys for a while: use a machine that you trust. \
             `esep node status` and the metrics of the node show the result after its next backup, or at once with \
-            --data. Exit 1: the backup cannot be restored.
+            --data. Exit status 1 means that the backup cannot be restored.
 
               esep backup rehearse /srv/backups/kz-75-1 --key backup.key --keys /mnt/safe
             """)
@@ -26,7 +26,7 @@ struct BackupRehearse: Command {
     var keys: String
     @Option(
         help: ArgumentHelp(
-            "Take the newest backup that is not after this time (UTC+5) or position. Default: the newest.",
+            "Use the newest backup that is not after this time (UTC+5) or position. Default: the newest.",
             valueName: "time|position"))
     var to: RestoreLimit?
     @Option(
@@ -36,7 +36,7 @@ struct BackupRehearse: Command {
     var data: String?
     @Option(help: ArgumentHelp("Folder for the temporary files. Default: TMPDIR or /tmp.", valueName: "dir"))
     var scratch: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         Secrecy.begin()

@@ -5,32 +5,33 @@ import Foundation
 
 struct BenchCommand: Command {
     static let configuration = CommandConfiguration(
-        commandName: "bench", abstract: "Measure nodes on this machine and compare them with the machine's limits.",
+        commandName: "bench", abstract: "Run benchmarks and compare the results with this machine's limits.",
         discussion: """
             Starts its own nodes in a temporary folder and stops them afterwards. Each result is shown with its goal \
-            and with the machine's limit in the same run: SQLite inserts of the same rows in one transaction, syncs a \
-            second, LZ4 and AES-GCM on the same bytes. Only a release build gives meaningful results.
+            and with the machine's limit in the same run: SQLite inserts of the same rows in one transaction, fsyncs \
+            per second, LZ4 and AES-GCM on the same bytes. Only a release build gives meaningful results.
 
-              registration   one NDJSON stream at an offline territory: documents a second, early and late
+              registration   one NDJSON stream at an offline territory: documents per second, early and late
               single         single documents over HTTP, 16 clients and one
-              partner        single documents and a stream at a node with a partner, beside a node without one
+              partner        single documents and a stream at a node with and without a partner
               catchup        a backlog after a reconnect: sent, archived, merged, accounted and acknowledged
               person         person find by IIN at the centre
-              report         all forms and a trend while cards arrive; beside DuckDB and PostgreSQL, if installed
+              report         all forms and a trend while cards arrive; against DuckDB and PostgreSQL, if installed
               accounts       node verify --accounts: all special accounts of the centre derived again
-              offline        a month's backlog arrives during queries for persons: total time and query times
+              offline        a month's backlog arrives during queries for persons: total time and query latency
               rebuild        a territory's shard restored to an empty disk
-              derive         processor time of a centre that applies cards, and that derives all of them again
+              derive         CPU time of a centre that applies cards, and that derives all of them again
               merge          corrections from other authors, merged in memory and into a full shard
               law            catalogue loaded, documents checked, a card compared with 50,000; without a node
               many           twenty territories reconnect at once, each with a backlog
-              centre         looks of 1 KB from h2load at a centre of three; beside three of etcd, if installed
+              centre         1 KB audited reads from h2load at three voters; against etcd, if installed
               destroy        personal data destroyed at a centre of three, while a territory registers documents
-              starts         starts of a centre and questions for persons, with the search index of a million cards
-              large          a backlog at a large centre and at an empty one; acts during a backlog; new voters
-              peers          a territory, etcd and PostgreSQL, which must be installed: they take turns in five rounds
+              starts         centre start-up and person queries, with the search index of a million cards
+              large          a backlog at a large centre and at an empty one; admin operations during a backlog; new \
+            voters
+              peers          a territory, etcd and PostgreSQL, which must be installed: five alternating rounds
               years          twenty territories over years of growing stores, until 5 million cards: corrections, weeks
-                             without a line, restarts, new editions. The folder esep-years stays for the next call.
+                             offline, restarts, new editions. The folder esep-years is kept for the next run.
 
               esep bench
               esep bench registration --count 300000
@@ -41,7 +42,10 @@ struct BenchCommand: Command {
     @Argument(help: "What to measure. Default: all but peers and years.") var cases: [BenchCase] = []
     @Option(help: "Number of documents for the named cases.") var count: Int?
     @Flag(help: "Measure at the goals' full size: a million documents, half an hour, 6 GB of disk.") var full = false
-    @Option(help: "The year after which the case years ends, 1 to 11. Default: 6. Year 11 ends with 10 million cards.")
+    @Option(
+        help: """
+            The last simulated year of the `years` benchmark, 1 to 11. Default: 6. Year 11 ends with 10 million cards.
+            """)
     var years: Int?
     @Option(help: ArgumentHelp("Also write the results here.", valueName: "file")) var json: String?
     @Option(name: .customLong("in"), help: ArgumentHelp("Where to create the temporary folder.", valueName: "dir"))

@@ -10,16 +10,17 @@ import Terminal
 struct BundleCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "bundle",
-        abstract: "Exchange entries and receipts with the centre as files, without a connection.",
+        abstract: "Replicate between an offline territory and the centre through files.",
         discussion: """
             A complete exchange, with files carried by hand:
               esep bundle export --to kz-75.bundle --data kz-75
               esep bundle import kz-75.bundle --receipt kz-75.receipt --data centre-1
               esep bundle import kz-75.receipt --data kz-75
-            A bundle is encrypted for the centre and signed by the node. A receipt is encrypted for the node and \
-            signed with the key of the centre's authority. Files can be imported in any order and more than once, even \
-            if the connection returns in between: every entry counts once. The same exchange brings a restored node \
-            its new seat, and a recovered centre what it has lost. Each command says if another trip is needed.
+            A bundle carries a territory's log entries. It is encrypted for the centre and signed by the node. A \
+            receipt is the centre's reply. It is encrypted for the node and signed with the cluster's CA key. Files \
+            can be imported in any order and more than once, even if the connection returns in between: every entry is \
+            applied once. The same exchange gives a restored node its new seat, and returns lost entries to a \
+            recovered centre. Each command says if another round trip is needed.
             """,
         subcommands: [
             BundleExport.self, BundleImportCommand.self, BundleReceiptCommand.self, BundleStatus.self, BundleRekey.self,
@@ -29,14 +30,15 @@ struct BundleCommands: AsyncParsableCommand {
 struct BundleExport: Command {
     static let configuration = CommandConfiguration(
         commandName: "export",
-        abstract: "Write the entries that the centre has not confirmed to a file. At a territory; journaled.",
+        abstract: "Write the entries that the centre has not confirmed to a file. Territory only; audited.",
         discussion: """
-            The bundle contains all entries that the centre has not confirmed by a receipt or over the line. Without \
-            new entries, it only requests a receipt. With --max-size the files are FILE.001, FILE.002, …; each can be \
-            imported by itself. The command never overwrites a file and never leaves an incomplete one under its name.
+            The bundle contains all entries that the centre has not confirmed by a receipt or over the network. \
+            Without new entries, it only requests a receipt. With --max-size the files are FILE.001, FILE.002, …; each \
+            can be imported by itself. The command never overwrites a file and never leaves an incomplete one under \
+            its name.
 
             After a loss of data, the centre can lack entries that it had confirmed. Its receipt makes the next bundle \
-            begin with them. Below level 5, `esep bundle import` names the first one: give it with --from.
+            begin with them. Below feature level 5, `esep bundle import` names the first one: give it with --from.
 
               esep bundle export --to /media/stick/kz-75.bundle --max-size 600M --data kz-75
             """)
@@ -46,7 +48,7 @@ struct BundleExport: Command {
     var maxSize: ByteSize?
     @Option(help: "First entry of the bundle. Default: the first one that the centre has not confirmed.")
     var from: UInt64?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
     @OptionGroup var connection: Connection
 
     private static let leastSize = 64 << 10
@@ -110,11 +112,11 @@ struct BundleExport: Command {
 struct BundleImportCommand: Command {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Import bundles at the centre, or a receipt at a territory. Journaled.",
+        abstract: "Import bundles at the centre, or a receipt at a territory. Audited.",
         discussion: """
             All files are checked first. If one is damaged, comes from another cluster, or is encrypted for a \
-            destroyed key, nothing is imported. Entries that continue the log are imported at once. Later entries are \
-            staged, and the command names the missing ones before them. Exit 2: entries are staged.
+            destroyed key, nothing is imported. Entries that continue the log are imported at once. Entries after a \
+            gap are staged, and the command reports the gap. Exit status 2 means that entries are staged.
 
             With --adopt, at a stopped node of a territory: copies entries that only a fenced copy of this node's \
             directory has, like `esep node adopt`. Name the whole directory of that copy. A bundle of the copy does \
@@ -132,7 +134,7 @@ struct BundleImportCommand: Command {
     @Option(help: ArgumentHelp("With --adopt: the operator's secret, if not in the directory.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Check the files without importing them.") var dryRun = false
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
     @OptionGroup var connection: Connection
 
     mutating func validate() throws {
@@ -282,11 +284,11 @@ struct BundleImportCommand: Command {
 struct BundleReceiptCommand: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "receipt",
-        abstract: "Write another receipt for a territory whose bundle was imported. At the centre; journaled.",
+        abstract: "Write another receipt for a territory whose bundle was imported. Centre only; audited.",
         discussion: """
             A receipt tells the territory which entries the centre has. It also contains confirmed numbers, entries of \
-            other territories on the same records, decisions, and a new key for bundles. Of several nodes, it is for \
-            the one with the newest bundle.
+            other territories on the same records, decisions, and a new key for bundles. If the territory has several \
+            nodes, the receipt is for the one with the newest bundle.
 
               esep bundle receipt --territory KZ-75 --to kz-75.receipt --data centre-1
             """)
@@ -374,11 +376,11 @@ struct BundleStatus: NodeCommand {
 
 struct BundleRekey: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rekey", abstract: "Create a new key for bundles. At the centre; journaled.",
+        commandName: "rekey", abstract: "Create a new key for bundles. Centre only; audited.",
         discussion: """
-            Territories receive the new key over their line or in a receipt. The centre can still import bundles for \
-            earlier keys, unless --close destroys these keys on every node of the centre. A territory must then \
-            receive the new key and export its bundle again.
+            Territories receive the new key over the network or in a receipt. The centre can still import bundles for \
+            earlier keys, unless --close destroys these keys on every centre node. A territory must then receive the \
+            new key and export its bundle again.
             """)
 
     @Flag(help: "Destroy all earlier keys.") var close = false

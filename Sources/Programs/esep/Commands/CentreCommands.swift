@@ -6,13 +6,14 @@ import Terminal
 
 struct CentreCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "centre", abstract: "Change the centre's group of nodes, and recover from a lost quorum.",
+        commandName: "centre", abstract: "Change the centre's Raft membership, and recover from a lost quorum.",
         subcommands: [MemberCommands.self, RecoverCommands.self])
 }
 
 struct MemberCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "member", abstract: "List and change the members of the centre's group, and transfer the lead.",
+        commandName: "member",
+        abstract: "List and change the members of the centre's Raft group, and transfer leadership.",
         discussion: """
             To extend a centre from one node to three in one change:
               token=$(esep cluster token --role centre --data centre-1)
@@ -22,7 +23,7 @@ struct MemberCommands: AsyncParsableCommand {
               … the same for centre-3 …
               esep centre member add centre-2 centre-3 --data centre-1
               esep centre member promote centre-2 centre-3 --data centre-1
-            Give nodes by name or number. --data can name any node of the centre: the request goes to the leader.
+            Give nodes by name or number. --data can name any centre node: the request goes to the leader.
             """,
         subcommands: [
             MemberList.self, MemberAdd.self, MemberPromote.self, MemberDemote.self, MemberRemove.self,
@@ -33,7 +34,7 @@ struct MemberCommands: AsyncParsableCommand {
 struct MemberList: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "List the members with role, state and position in the log.",
-        discussion: "With --json, the list always has the removed members, too.")
+        discussion: "With --json, the list always includes removed members.")
 
     @Flag(help: "Also show removed members, whose numbers are never used again.") var all = false
     @OptionGroup var target: NodeOptions
@@ -50,10 +51,10 @@ struct ChangeOptions: ParsableArguments {
     @Flag(help: "Show the result without changing anything.") var dryRun = false
     @Option(
         help: ArgumentHelp(
-            "Make the change although the group may stop: type \"\(MemberChangeRequest.sentence)\".",
+            "Force a change that may cost the quorum: type \"\(MemberChangeRequest.sentence)\".",
             valueName: "sentence"))
     var forceUnsafe: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     /// - Parameter wait: time within which new voters must catch up; nil for a change without new voters.
     func change(_ verb: MemberChangeRequest.Verb, _ nodes: [String], wait: Span? = nil) async throws {
@@ -69,7 +70,7 @@ struct ChangeOptions: ParsableArguments {
 
 /// Option of the commands that turn learners into voters.
 struct CatchUpOptions: ParsableArguments {
-    @Option(help: "Longest time to wait until the new voters have the whole log: 30s, 10m, 1h.")
+    @Option(help: "Maximum time to wait until the new voters have caught up: 30s, 10m, 1h.")
     var wait = Span(seconds: 600)
 }
 
@@ -84,7 +85,7 @@ struct MemberAdd: Command {
 struct MemberPromote: Command {
     static let configuration = CommandConfiguration(
         commandName: "promote",
-        abstract: "Make learners voters, all in one change. Waits until they have the whole log.")
+        abstract: "Promote learners to voters in one change. Waits until they have caught up.")
     @Argument(help: "Names or numbers.") var nodes: [String]
     @OptionGroup var catchUp: CatchUpOptions
     @OptionGroup var options: ChangeOptions
@@ -93,7 +94,7 @@ struct MemberPromote: Command {
 
 struct MemberDemote: Command {
     static let configuration = CommandConfiguration(
-        commandName: "demote", abstract: "Make voters learners.")
+        commandName: "demote", abstract: "Demote voters to learners.")
     @Argument(help: "Names or numbers.") var nodes: [String]
     @OptionGroup var options: ChangeOptions
     func execute() async throws { try await options.change(.demote, nodes) }
@@ -110,7 +111,7 @@ struct MemberRemove: Command {
 struct MemberReplace: Command {
     static let configuration = CommandConfiguration(
         commandName: "replace",
-        abstract: "Replace a voter by a learner, in one change. Waits until the learner has the whole log.")
+        abstract: "Replace a voter with a learner in one change. Waits until the learner has caught up.")
     @Argument(help: "The voter that leaves.") var old: String
     @Argument(help: "The learner that replaces it.") var new: String
     @OptionGroup var catchUp: CatchUpOptions
@@ -121,12 +122,13 @@ struct MemberReplace: Command {
 struct MemberRekey: Command {
     static let configuration = CommandConfiguration(
         commandName: "rekey",
-        abstract: "Replace the cluster's authority, after the theft of a node or before the authority ends.",
+        abstract:
+            "Rotate the cluster's certificate authority (CA), after the theft of a node or before the CA expires.",
         discussion: """
-            All nodes get certificates of the new authority by themselves: those without a line at their next \
-            connection, even after months. Name the stolen node: it gets none, and a node of the centre is removed \
-            from the group. If other nodes cannot get a certificate, the command lists them and changes nothing. The \
-            nodes of the centre restart.
+            All nodes get certificates from the new CA automatically. Offline nodes get theirs at their next \
+            connection, even after months. Name the stolen node: it gets none, and a centre node is removed from the \
+            group. If other nodes cannot get a certificate, the command lists them and changes nothing. The centre \
+            nodes restart.
 
               esep centre member rekey --dry-run --data centre-1
               esep centre member rekey centre-2 --data centre-1
@@ -139,11 +141,11 @@ struct MemberRekey: Command {
 struct MemberTransfer: Command {
     static let configuration = CommandConfiguration(
         commandName: "transfer",
-        abstract: "Transfer the lead to another voter. Default: the one with the most entries.")
+        abstract: "Transfer leadership to another voter. Default: the one with the most entries.")
     @Argument(help: "Name or number.") var node: String?
     @OptionGroup var connection: Connection
     @Flag(help: "Show the new leader without changing anything.") var dryRun = false
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         let request = TransferRequest(node: node, isDryRun: dryRun)

@@ -14,25 +14,25 @@ struct CertificateCommands: AsyncParsableCommand {
 
 struct CertificateIssue: Command {
     static let configuration = CommandConfiguration(
-        commandName: "issue", abstract: "Issue a certificate for the network API of a territory's node.",
+        commandName: "issue", abstract: "Issue a certificate for the network API of a territory node.",
         discussion: """
-            Only the centre has the key of the cluster's authority. Issue the certificate at one of its nodes, with \
-            the names by which people reach the territory's node:
+            Only the centre has the cluster's CA key. Issue the certificate at one of its nodes, with the names by \
+            which clients reach the territory's node:
 
               esep cert issue --name kz-75.example.kz --name 10.0.75.1 --out /media/stick \\
                 --data /var/lib/esep/centre-1
 
-            The node can run or be stopped. If officers are required, a second operator must agree at a running node, \
-            and `esep approve N --out FOLDER` writes the files.
+            The node can run or be stopped. If officers are required, a second operator must approve at a running \
+            node, and `esep approve N --out FOLDER` writes the files.
 
-            Copy the folder to the territory and start its node with the files. The centre renews the certificate \
-            over the line. Without a line, repeat the command within 403 days and copy the new files over the old \
-            ones. The node uses them without a restart.
+            Copy the folder to the territory and start its node with the files. The centre renews the certificate over \
+            the network or in a bundle receipt. If neither reaches the node, repeat the command within 403 days and \
+            copy the new files over the old ones. The node uses them without a restart.
 
               esep node start --http-cert cert.pem --http-key key.pem \\
                 --data /var/lib/esep/kz-75-1
 
-            A node of the centre signs its own certificate: see --http-name in `esep node start --help`.
+            A centre node signs its own certificate: see --http-name in `esep node start --help`.
             """)
 
     @Option(
@@ -40,7 +40,8 @@ struct CertificateIssue: Command {
     var name: [String]
     @Option(help: ArgumentHelp("Folder for cert.pem, key.pem and authority.pem.", valueName: "dir")) var out: String
     @Option(
-        help: ArgumentHelp("The operator's secret, if the node is stopped and it is not there.", valueName: "file"))
+        help: ArgumentHelp(
+            "The operator's secret, if the node is stopped and the secret is not in its directory.", valueName: "file"))
     var secretFile: String?
     @OptionGroup var connection: Connection
 
@@ -87,12 +88,12 @@ struct CertificateIssue: Command {
 
 struct CertificateRenew: Command {
     static let configuration = CommandConfiguration(
-        commandName: "renew", abstract: "Renew a certificate by hand, even after it has expired.",
+        commandName: "renew", abstract: "Renew a certificate manually, even after it has expired.",
         discussion: """
-            Nodes renew their certificates automatically after two thirds of the 403 days. A node of the centre also \
-            does so when it starts. A territory's node needs a connection to the centre or the receipt of a bundle. \
-            It can also renew an expired certificate. Use this command only if that is not possible. Stop a node of \
-            the centre, and renew its certificate:
+            Nodes renew their certificates automatically after two thirds of their 403-day lifetime. A centre node \
+            also does so when it starts. A territory node needs a connection to the centre or the receipt of a bundle. \
+            It can also renew an expired certificate. Use this command only if that is not possible. Stop a centre \
+            node, and renew its certificate:
 
               esep cert renew --data /var/lib/esep/centre-1
 
@@ -102,7 +103,7 @@ struct CertificateRenew: Command {
               esep cert renew --file /media/stick/cert.pem --data /var/lib/esep/centre-1
             """)
 
-    @Option(help: ArgumentHelp("The directory of a stopped node of the centre.", valueName: "dir")) var data: String
+    @Option(help: ArgumentHelp("The directory of a stopped centre node.", valueName: "dir")) var data: String
     @Option(help: ArgumentHelp("Renew this certificate of another node. Replaces the file.", valueName: "file"))
     var file: String?
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))

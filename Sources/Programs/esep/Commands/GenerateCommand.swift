@@ -10,20 +10,20 @@ struct GenerateCommand: Command {
     static let configuration = CommandConfiguration(
         commandName: "generate", abstract: "Generate synthetic, linked documents as NDJSON on stdout.",
         discussion: """
-            The same seed and catalogue give the same bytes. The command uses the catalogue in this program, or with \
-            --data or --address the node's catalogue. No real person can have the generated numbers. With --faults, a \
-            share of the documents is wrong in known ways. A few thousand documents break every rule that a document \
-            can break. For a cluster that has not reached the newest level, give --data or --address.
+            The same seed and catalogue give the same bytes. The command uses the built-in catalogue, or with --data \
+            or --address the node's catalogue. No real person can have the generated numbers. With --faults, a share \
+            of the documents is invalid in known ways. A few thousand documents break every rule that a document can \
+            break. For a cluster that has not reached the newest feature level, give --data or --address.
 
             Articles occur as often as in the territory's offences of a real year, and severities as often as in the \
             country. Without --from, the events lie in the last 60 days, and most cards are written on the last \
-            working day, so that they arrive within their terms.
+            working day, so that they arrive before their deadlines.
 
-            --beside creates a folder for data that does not fit into the lines. The first body of each kind signs its \
-            documents, with the certificate and key in senders/. control.txt contains the control totals. Cards RF-1 \
-            must be signed, so only runs with --beside contain them. With --faults, some signatures and the totals are \
-            wrong, and the folder also contains editions whose forms do not balance, and cards that arrive after their \
-            form was filed. steps.txt lists the commands that show each fault.
+            --beside creates a folder for data that does not fit into the NDJSON output. The first sender of each kind \
+            signs its documents, with the certificate and key in senders/. control.txt contains the control totals. \
+            Cards RF-1 must be signed, so only runs with --beside contain them. With --faults, some signatures and the \
+            totals are wrong, and the folder also contains editions whose forms do not balance, and cards that arrive \
+            after their form was filed. steps.txt lists the commands that show each fault.
 
               esep generate --kind all --territory KZ-75 --count 1000 --seed 1 \\
                 > cards.ndjson
@@ -49,12 +49,14 @@ struct GenerateCommand: Command {
     @Option(help: "Spread the dates of the documents from this day to --to. Most are late if they arrive at once.")
     var from: String?
     @Option(help: "The latest date of a document. Default: today.") var to: String?
-    @Option(help: "The people who occur often, 0 to 399. Give each of many large runs its own number.") var circle = 0
-    @Option(help: "The share of wrong documents, 0 to 1.") var faults = 0.0
+    @Option(help: "Selects the pool of recurring persons, 0 to 399. Give each large run its own number.") var circle = 0
+    @Option(help: "The share of invalid documents, 0 to 1.") var faults = 0.0
     @Option(
         help: ArgumentHelp(
-            "Write the line, card kind and broken rule of each wrong document here, as NDJSON; for files of --beside "
-                + "the file and the rule.",
+            """
+            Write the line, card kind and broken rule of each invalid document here, as NDJSON; for files of --beside \
+            the file and the rule.
+            """,
             valueName: "file"))
     var expected: String?
     @Option(help: ArgumentHelp("A new folder for keys, totals, faulty editions and late cards.", valueName: "dir"))

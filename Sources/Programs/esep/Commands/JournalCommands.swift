@@ -10,7 +10,7 @@ import Terminal
 struct JournalCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "journal",
-        abstract: "Show who did what, to which subject, on what basis, and prove that nothing was changed.",
+        abstract: "Query the audit log, and prove that it has not been altered.",
         subcommands: [
             JournalShow.self, JournalEvidence.self, JournalHeads.self, JournalProof.self, JournalCheckProof.self,
         ])
@@ -18,7 +18,7 @@ struct JournalCommands: AsyncParsableCommand {
 
 struct JournalProof: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "proof", abstract: "Make a proof that a document, look or decision stands in the logs.",
+        commandName: "proof", abstract: "Create an inclusion proof for a document, an audited read or a decision.",
         discussion: """
             The proof contains no personal data. `esep journal check-proof` checks it on any machine, without a node.
 
@@ -30,7 +30,8 @@ struct JournalProof: NodeCommand {
             """)
 
     @Argument(help: "Number of a document, or log and index of an entry: KZ-75/12.") var entry: String
-    @Option(help: ArgumentHelp("Head or proof that you have kept.", valueName: "file")) var head: String?
+    @Option(help: ArgumentHelp("A signed tree head or proof that you saved earlier.", valueName: "file")) var head:
+        String?
     @Option(help: ArgumentHelp("File for the proof. Default: standard output.", valueName: "file")) var to: String?
     @OptionGroup var target: NodeOptions
 
@@ -60,22 +61,23 @@ struct JournalProof: NodeCommand {
 
 struct JournalCheckProof: Command {
     static let configuration = CommandConfiguration(
-        commandName: "check-proof", abstract: "Check a proof, without a node and without a line.",
+        commandName: "check-proof", abstract: "Verify a proof offline, without a node.",
         discussion: """
-            Take the authority's certificate from a node that you trust, and compare its fingerprint. Exit 1: the \
-            proof does not hold, and the message says why.
+            Get the CA certificate from a node that you trust, and compare its fingerprint. Exit status 1 means that \
+            the proof is invalid, and the message says why.
 
               esep journal check-proof proof.txt --head kept.txt --authority authority.pem
             """)
 
-    @Argument(help: "File of `esep journal proof`.") var file: String
-    @Option(help: ArgumentHelp("Head or proof that you have kept.", valueName: "file")) var head: String?
-    @Option(help: ArgumentHelp("Certificate of the cluster's authority.", valueName: "pem")) var authority: String?
+    @Argument(help: "File written by `esep journal proof`.") var file: String
+    @Option(help: ArgumentHelp("A signed tree head or proof that you saved earlier.", valueName: "file")) var head:
+        String?
+    @Option(help: ArgumentHelp("The cluster's CA certificate.", valueName: "pem")) var authority: String?
     @Option(
         help: ArgumentHelp(
-            "Key of a territory's node, from cosigner.pub in its directory. Can be repeated.", valueName: "file"))
+            "Key of a territory node, from cosigner.pub in its directory. Can be repeated.", valueName: "file"))
     var cosigner: [String] = []
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         let check = try ProofCheck(

@@ -8,18 +8,18 @@ struct NodeAddress: Command {
     static let configuration = CommandConfiguration(
         commandName: "address", abstract: "Show or change the addresses of a node and of the centre.",
         discussion: """
-            Without an address, shows the present ones. The node may run. It listens at a new address after its next \
-            start. A running node of the centre sends its new address to the territories and to the other nodes of the \
-            centre within seconds, so change the address before the machine moves.
+            Without an address, shows the current ones. The node can be running. It listens at a new address after its \
+            next start. A running centre node sends its new address to the territories and to the other centre nodes \
+            within seconds, so change the address before the machine moves.
 
               esep node address 10.0.0.9:7510 --data /var/lib/esep/centre-1
 
-            If a node was offline during the change, set the new address there by hand; at a node of the centre before \
-            its start. A territory's node tries the new addresses first, then the old ones.
+            If a node was offline during the change, set the new address there manually. On a centre node, do so \
+            before you start it. A territory node tries the new addresses first, then the old ones.
 
               esep node address --centre 10.0.0.9:7510 --data /var/lib/esep/kz-75-1
 
-            A territory's node listens only for its partner. One of the two needs the address of the other.
+            A territory node listens only for its partner. One of the two needs the address of the other.
 
               esep node address 10.0.75.1:7511 --data /var/lib/esep/kz-75-1
               esep node address --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2

@@ -27,7 +27,7 @@ struct NodeAdopt: Command {
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
     @Flag(help: "Only compare the copies, without changing anything.") var dryRun = false
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         try await Adoption(copy: copy, data: data, secretFile: secretFile, isTrial: dryRun).run(json: json)

@@ -20,7 +20,7 @@ struct NodeCommands: AsyncParsableCommand {
 struct NodeInit: Command {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Create a new cluster: its certificate authority and the first node of the centre.",
+        abstract: "Create a new cluster: its certificate authority and the first centre node.",
         discussion: """
             esep node init --role centre --data /var/lib/esep/centre-1 \\
               --listen 10.0.0.1:7510
@@ -38,10 +38,10 @@ struct NodeInit: Command {
     var secretFile: String?
     @Option(
         help: ArgumentHelp(
-            "Accepted from earlier releases, without effect. Hold the node with `esep node start --highest-level`.",
+            "Accepted for compatibility and ignored. Pin the feature level with `esep node start --highest-level`.",
             valueName: "n"))
     var highestLevel: UInt32?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     mutating func validate() throws {
         guard role == "centre" else {
@@ -90,11 +90,11 @@ private func say(_ node: NodeIdentity, isChanged: Bool, json: Bool) {
 
 struct NodeJoin: Command {
     static let configuration = CommandConfiguration(
-        commandName: "join", abstract: "Create a node of a territory, or another node of the centre, with a token.",
+        commandName: "join", abstract: "Join a new territory node or centre node to the cluster with a token.",
         discussion: """
             The token contains the centre's address and the fingerprint of its certificate authority. It works once. \
             The node's key is created here and never leaves this machine. Create the directory in its final place: \
-            after a copy or a move, a territory's node assigns no numbers until it reaches the centre (see esep node \
+            after a copy or a move, a territory node assigns no numbers until it reaches the centre (see esep node \
             moved).
 
               token=$(esep cluster token --territory KZ-75 --data centre)
@@ -113,15 +113,15 @@ struct NodeJoin: Command {
             To replace it anyway, name it with --replace. The centre then fences it. Without --rebuild, --replace \
             replaces the named node alone, and restores only its records.
 
-            With --partner, the new node and a node of the same territory keep each other's logs, so that every \
-            number is on two disks. That node needs an address (`esep node address`), and must reach the centre once \
-            after the join, by line or bundle.
+            With --partner, the new node and a node of the same territory replicate each other's logs, so that every \
+            document is on two disks. That node needs an address (`esep node address`), and must reach the centre once \
+            after the join, over the network or by bundle.
 
               esep node join --token "$token" --listen 10.0.75.2:7511 \\
                 --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2
 
-            A node of the centre needs a name and an address. After the join, add it at a member of the centre. It \
-            then receives the group's keys.
+            A centre node needs a name and an address. After the join, add it at a member of the centre. It then \
+            receives the group's keys.
 
               token=$(esep cluster token --role centre --data centre-1)
               esep node join --token "$token" --name centre-2 --listen 10.0.0.2:7510 \\
@@ -154,7 +154,7 @@ struct NodeJoin: Command {
     var replace: String?
     @Option(help: ArgumentHelp("Store the operator's secret here instead of in the directory.", valueName: "file"))
     var secretFile: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     mutating func validate() throws {
         if let listen { try checkListening(listen, "--listen") }
@@ -198,10 +198,10 @@ struct NodeStop: Command {
 
 struct NodeStatusCommand: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "status", abstract: "Show the state, size, line and certificate of one node.",
+        commandName: "status", abstract: "Show the state, size, connection and certificate of one node.",
         discussion: """
-            With --nagios, exit 0: the node works; 1: it works, but an operator should act soon; 2: it cannot do its \
-            work, or does not run; 3: unknown, because the node refuses your request.
+            With --nagios, the exit status is 0 if the node is healthy, 1 if it works but needs attention soon, 2 if \
+            it is failing or not running, and 3 (unknown) if it refuses your request.
 
               esep node status --nagios --data kz-75-1
             """)
@@ -235,7 +235,7 @@ struct NodeStatusCommand: NodeCommand {
         let scope = status.territory == nil || status.seating == nil ? "" : " of this seat"
         table.add("records\(scope)", DisplayText.grouped(status.records))
         table.add("entries\(scope)", DisplayText.grouped(status.entries))
-        table.add("line", lineText(raw: status.lineBytesRaw, sent: status.lineBytesSent))
+        table.add("traffic", lineText(raw: status.lineBytesRaw, sent: status.lineBytesSent))
         for fault in status.lineFaults { table.add(LineFaultText.title, LineFaultText.text(fault)) }
         if let copies = status.copies, let partner = status.partner { Self.add(partner, copies: copies, to: &table) }
         if let cap = status.cap { table.add("cap", FreshnessText.text(cap)) }
@@ -268,20 +268,20 @@ struct NodeVerify: Command {
     static let configuration = CommandConfiguration(
         commandName: "verify", abstract: "Check all files of a node without changing them.",
         discussion: """
-            The node must be stopped. Only --accounts also works at a running centre, which then derives its accounts \
-            again in the background. --repair first makes damaged indexes again from their tables. Exit 1: something \
-            is wrong or could not be compared.
+            The node must be stopped. Only --accounts also works at a running centre, which then recomputes its \
+            registers in the background. --repair first rebuilds damaged indexes from their tables. Exit status 1 \
+            means that something is wrong or could not be compared.
 
               esep node verify --accounts --data centre
             """)
 
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String
-    @Flag(help: "Only derive all special accounts of a centre again and compare them with its tables.")
+    @Flag(help: "Only recompute the centre's registers and compare them with the stored tables.")
     var accounts = false
-    @Flag(help: "First mend damaged indexes. Changes nothing if a table is damaged.") var repair = false
+    @Flag(help: "First rebuild damaged indexes. Changes nothing if a table is damaged.") var repair = false
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
-    @Flag(help: "JSON for programs.") var json = false
+    @Flag(help: "Print JSON.") var json = false
 
     func execute() async throws {
         Secrecy.begin()

@@ -6,16 +6,18 @@ import Terminal
 
 struct NodeDowngrade: Command {
     static let configuration = CommandConfiguration(
-        commandName: "downgrade", abstract: "Give the files of a stopped node back to an older program.",
+        commandName: "downgrade", abstract: "Prepare the files of a stopped node for an older version of Esep.",
         discussion: """
-            Possible as long as the centre works at the older program's level or below: see --highest-level of \
-            esep node start. All documents, numbers and keys stay. A refusal changes nothing.
+            A downgrade is possible as long as the older version supports the centre's feature level: see \
+            --highest-level of `esep node start`. All documents, numbers and keys are kept. If the downgrade is \
+            refused, nothing changes.
 
               esep node downgrade --to-level 4 --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The stopped node's directory.", valueName: "dir")) var data: String
-    @Option(help: ArgumentHelp("The highest level of the older program.", valueName: "n")) var toLevel: UInt32
+    @Option(help: ArgumentHelp("The highest feature level that the older version supports.", valueName: "n"))
+    var toLevel: UInt32
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
 

@@ -10,7 +10,7 @@ import Terminal
 
 struct NodeReport: Command {
     static let configuration = CommandConfiguration(
-        commandName: "report", abstract: "Write a report for those who support you, without personal data.",
+        commandName: "report", abstract: "Write a diagnostic report for support, without personal data.",
         discussion: """
             The report is a text file. Read it before you pass it on: its first lines say what it contains. At a \
             stopped node it has the result of `esep node verify` instead of the state and the last log messages.
@@ -22,7 +22,8 @@ struct NodeReport: Command {
     @Option(help: ArgumentHelp("A new file for the report.", valueName: "file")) var to: String
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
-    @Flag(help: "Do not verify the files of a stopped node. This can take long.") var withoutVerify = false
+    @Flag(help: "Do not verify the files of a stopped node. Verification can take a long time.") var withoutVerify =
+        false
 
     func execute() async throws {
         Secrecy.begin()

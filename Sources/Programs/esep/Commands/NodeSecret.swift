@@ -8,7 +8,7 @@ struct NodeSecret: Command {
         commandName: "secret", abstract: "Move the operator's secret out of a node's directory.",
         discussion: """
             The secret decrypts the node's keys. While the secret is in the directory, anyone with a copy of the \
-            directory can read everything. The node may run. It finds the new file at its next start.
+            directory can read everything. The node can be running. It finds the new file at its next start.
 
               esep node secret --to /etc/esep/kz-75-1.secret --data /var/lib/esep/kz-75-1
             """)

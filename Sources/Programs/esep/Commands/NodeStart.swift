@@ -14,12 +14,12 @@ struct NodeStart: Command {
         commandName: "start", abstract: "Run a node in the foreground until it is stopped.",
         discussion: """
             Prints one line "ready …" on stdout when the node is ready. Logs go to stderr. SIGTERM and SIGINT stop the \
-            node cleanly. A territory's node waits up to five seconds for the centre. Until then it answers queries, \
-            and documents wait. If the node's files were copied, it refuses documents until the centre has assigned it \
-            a new seat.
+            node cleanly. A territory node waits up to five seconds for the centre. Until then it answers queries, and \
+            documents wait. If the node's files were copied, it refuses documents until the centre has assigned it a \
+            new seat.
 
-            The network API uses HTTPS beyond 127.0.0.1. A node of the centre signs its own certificate with the \
-            names by which people reach it. A territory's node needs files from `esep cert issue`.
+            The network API uses HTTPS beyond 127.0.0.1. A centre node signs its own certificate with the names by \
+            which clients reach it. A territory node needs files from `esep cert issue`.
 
               esep node start --http-name centre.example.kz --http-name 10.0.0.1 \\
                 --data centre-1
@@ -27,11 +27,11 @@ struct NodeStart: Command {
 
             A changed certificate is used without a restart.
 
-            If the partner of a territory's node is away, the node works on, and new numbers have one copy. With \
-            --copies 2 it refuses documents instead.
+            If the partner of a territory node is unreachable, the node continues, and new documents have only one \
+            copy. With --copies 2 it refuses documents instead.
 
-            During an upgrade, --highest-level holds the centre at the level of the older program, until \
-            `esep cluster config --level` raises it:
+            During an upgrade, --highest-level pins the centre to the feature level of the older version, until `esep \
+            cluster config --level` finalises the upgrade:
 
               esep node start --highest-level 4 --data centre-1
             """)
@@ -41,29 +41,35 @@ struct NodeStart: Command {
     var secretFile: String?
     @Option(
         help: ArgumentHelp(
-            "The centre's address, if it has changed. The node keeps it for later starts when the centre has answered "
-                + "there.", valueName: "host:port"))
+            "The centre's address, if it has changed. The node saves it once the centre has responded there.",
+            valueName: "host:port"))
     var peer: String?
     @Option(
         help: ArgumentHelp(
-            "Routes that the network API answers: public (catalogue, API description and status) or all.",
+            "Routes that the network API serves: public (catalogue, API description and status) or all.",
             valueName: "public|all"))
     var httpRoutes: String?
     @Option(
         help: ArgumentHelp(
-            "Require a certificate of this authority from clients of the network API. Until the nation has officers, "
-                + "needed beyond 127.0.0.1.", valueName: "pem"))
+            """
+            Require client certificates from this CA on the network API. Needed beyond 127.0.0.1 until the cluster has \
+            officers.
+            """, valueName: "pem"))
     var httpClients: String?
     @Option(
         help: ArgumentHelp(
-            "Name or IP address by which clients reach the network API. A node of the centre signs a certificate with "
-                + "it, and keeps the names for later starts. Can be repeated; '' removes the names.",
+            """
+            Name or IP address by which clients reach the network API. A centre node signs a certificate with it, and \
+            keeps the names for later starts. Can be repeated; '' removes the names.
+            """,
             valueName: "host"))
     var httpName: [String] = []
     @Option(
         help: ArgumentHelp(
-            "Authority that signs this certificate and those of `esep cert issue`: limited to their names, or that of "
-                + "the cluster, which release 3.0 used. A node of the centre keeps the choice for later starts.",
+            """
+            The CA that signs this certificate and those of `esep cert issue`: a CA limited to their names, or the \
+            cluster's CA. A centre node saves the choice for later starts.
+            """,
             valueName: "limited|cluster"))
     var httpAuthority: String?
     @Option(
@@ -73,18 +79,24 @@ struct NodeStart: Command {
     @Option(help: ArgumentHelp("The private key of --http-cert.", valueName: "pem")) var httpKey: String?
     @Option(
         help: ArgumentHelp(
-            "IP address of a web server in front of this node. Only its field X-Forwarded-For names the callers.",
+            "IP address of a reverse proxy in front of this node. X-Forwarded-For is trusted only from this address.",
             valueName: "address"))
     var httpBehind: String?
     @Option(
         help: ArgumentHelp(
-            "Hold the node at this level and below, so that the centre keeps its level and the way back to the older "
-                + "program stays open. Without this option, the node supports all levels of its program.",
+            """
+            Pin the node to at most this feature level, so that the centre keeps its level and a downgrade remains \
+            possible. Default: the highest level that this version supports.
+            """,
             valueName: "n"))
     var highestLevel: UInt32?
-    @Option(help: ArgumentHelp("At a territory: 2 refuses documents while the partner has no copy.", valueName: "1|2"))
+    @Option(
+        help: ArgumentHelp(
+            "At a territory: with 2, refuse documents while they cannot be replicated to the partner.", valueName: "1|2"
+        ))
     var copies = 1
-    @Flag(help: "At the centre: begin no deferred work and no raise of the level, because the node stops at them.")
+    @Flag(
+        help: "At the centre: start no deferred work and no feature level upgrade. Use this if either stops the node.")
     var holdWork = false
     @Option(help: "The least severe messages to log: debug, info, notice, warning, error.") var logLevel = "info"
 

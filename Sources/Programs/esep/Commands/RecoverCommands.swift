@@ -11,9 +11,9 @@ struct RecoverCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover", abstract: "Recover a centre that lost its quorum, from one remaining node.",
         discussion: """
-            Use this only if so many voters are lost for good that the others have no quorum. If enough voters can \
-            still be started, start them instead: then nothing is lost. The commands ask the last known voters and \
-            refuse while a quorum runs. Otherwise stop all remaining nodes of the centre, and:
+            Use this only if so many voters are permanently lost that the others have no quorum. If enough voters can \
+            still be started, start them instead: then nothing is lost. The commands contact the last known voters and \
+            refuse to proceed if a quorum is running. Otherwise stop all remaining centre nodes, and:
 
               1. On each machine: esep centre recover plan --data DIR --json > NAME.json. Bring the files together.
               2. esep centre recover plan --data DIR --summary NAME.json … shows which node has the most entries, what
@@ -40,8 +40,8 @@ struct RecoverOptions: ParsableArguments {
     @Option(help: "Continue from this node (name or number), even if another has more entries.") var node: String?
     @Option(help: ArgumentHelp("The operator's secret, if it is not in the directory.", valueName: "file"))
     var secretFile: String?
-    @Flag(help: "Show all lines of long lists.") var all = false
-    @Flag(help: "JSON for programs, and for --summary on another machine.") var json = false
+    @Flag(help: "Show all rows of long lists.") var all = false
+    @Flag(help: "Print JSON, which --summary reads on another machine.") var json = false
 
     func recovery() throws -> RecoveryOptions {
         RecoveryOptions(
@@ -171,16 +171,16 @@ struct RecoverApply: Command {
     static let configuration = CommandConfiguration(
         commandName: "apply", abstract: "Recover the centre from one node, in two steps.",
         discussion: """
-            Without --sentence, the command makes the plan again, copies the store and the identity files to \
-            before-recovery-N in the node's directory, and prints a sentence to confirm. With --sentence, it appends \
+            Without --sentence, the command recomputes the plan, copies the store and the identity files to \
+            before-recovery-N in the node's directory, and prints a confirmation sentence. With --sentence, it appends \
             the recovery to the log, with a new group of only this node under a new number, and gives the node a new \
             certificate. It does not rewrite the archive. If a step fails, repeat it.
 
             If all voters stop at an entry of the log that cannot be applied, add --leave-out with its number to the \
-            first step. A line of the journal then replaces this entry.
+            first step. An audit entry then replaces this entry.
 
             If officers are required (esep cluster config), two operators sign in during the second step, each with \
-            password and one-time code. If only one is left, that one signs in alone.
+            password and TOTP code. If only one is left, that one signs in alone.
 
               esep centre recover apply --data centre-3 --summary centre-2.json
               esep centre recover apply --data centre-3 \\
@@ -240,7 +240,7 @@ struct RecoverVerify: Command {
         commandName: "verify", abstract: "Check all files of the stopped node after a recovery.",
         discussion: """
             Does the same checks as esep node verify. If a recovery was prepared but not applied, this is reported \
-            first. Exit 1: something is wrong.
+            first. Exit status 1 means that something is wrong.
 
               esep centre recover verify --data centre-3
             """)

@@ -6,14 +6,14 @@ import Terminal
 
 struct RecoverGoOn: Command {
     static let configuration = CommandConfiguration(
-        commandName: "go-on", abstract: "Stop waiting for the reports of territories after a recovery.",
+        commandName: "go-on", abstract: "Stop waiting for territories to report their state after a recovery.",
         discussion: """
-            A recovered centre answers about persons only after the first report of a territory, and accepts no \
-            entries from bundles of a territory that has not reported. This command ends both waits. Documents in such \
-            bundles get new confirmed numbers. The act is journaled.
+            A recovered centre serves person queries only after the first territory has reported its state, and \
+            accepts no entries from bundles of a territory that has not reported. This command ends both waits. \
+            Documents in such bundles get new confirmed numbers. The operation is audited.
 
-            A centre below level 5 also assigns no new numbers until all have reported. After this command, the \
-            numbers of an absent territory may go to other records there.
+            A centre below feature level 5 also assigns no new numbers until all have reported. After this command, \
+            the numbers of an offline territory may be reassigned to other records at such a centre.
 
               esep centre recover go-on --dry-run --data centre-3
             """)

@@ -9,7 +9,7 @@ import Terminal
 
 struct SenderCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "sender", abstract: "Register, list and revoke senders, and sign their documents.",
+        commandName: "sender", abstract: "Manage senders (agencies that submit documents), and sign their documents.",
         subcommands: [
             SenderRegister.self, SenderList.self, SenderRevoke.self, SenderMissing.self, SenderLeague.self,
             SenderSample.self, SenderSign.self,
@@ -19,15 +19,15 @@ struct SenderCommands: AsyncParsableCommand {
 struct SenderRegister: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "register",
-        abstract: "Register a sender, or change its certificate and expected cards. At the centre.",
+        abstract: "Register a sender, or change its certificate and expected cards. Centre only.",
         discussion: """
             With --cert, the sender's documents must be signed (V002, V003). This applies at each territory as soon as \
             it has received the decision. With --owes, the sender must submit these cards or a zero report every month \
-            (V015), and a card written RF-1/quarter every quarter. With --territory, the form DISCIPLINE counts these \
+            (V015), and a card given as RF-1/quarter every quarter. With --territory, the form DISCIPLINE counts these \
             cards for that territory.
 
             With --before, the sender's cards that are dated before this day come from an earlier register. Reports \
-            count them on their own day, and none is late. Register such a sender first, and then its cards.
+            count them on their own date, and none is late. Register such a sender first, and then its cards.
 
               esep sender register POLICE-75 --cert police.pem --act 17-o \\
                 --basis "Order 25" --data centre
@@ -97,7 +97,7 @@ struct SenderList: NodeCommand {
 
 struct SenderRevoke: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "revoke", abstract: "Revoke a sender's certificates. At the centre.",
+        commandName: "revoke", abstract: "Revoke a sender's certificates. Centre only.",
         discussion: """
             Nodes that have received the revocation refuse all documents signed with the certificate (V002), whatever \
             their date.
@@ -142,7 +142,7 @@ struct SenderLeague: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "league", abstract: "Count the cards of each sender, with late and refused ones.",
         discussion: """
-            Refused cards are those that the sender's own program handed in. They are counted by month.
+            Refused cards are those that the sender's own API client submitted. They are counted by month.
 
               esep sender league --period 2026-11 --data centre-1
             """)
@@ -166,9 +166,10 @@ struct SenderLeague: NodeCommand {
 
 struct SenderSample: NodeCommand {
     static let configuration = CommandConfiguration(
-        commandName: "sample", abstract: "Draw cards of a sender by lot, to compare them with its papers.",
+        commandName: "sample",
+        abstract: "Draw a random sample of a sender's cards, to compare with its source documents.",
         discussion: """
-            Each call draws other cards, so print the list before the check begins.
+            Each call draws a new sample, so print the list before the check begins.
 
               esep sender sample POLICE-75 --period 2026-11 --data centre-1
             """)
@@ -193,7 +194,7 @@ struct SenderSign: Command {
     static let configuration = CommandConfiguration(
         commandName: "sign", abstract: "Sign documents with the key of a registered sender.",
         discussion: """
-            Reads one JSON document a line, adds cert_id and signature, and writes canonical JSON: members sorted by \
+            Reads one JSON document per line, adds cert_id and signature, and writes canonical JSON: members sorted by \
             the bytes of their names, no white space, as few escapes as possible. The signature covers these bytes \
             without the member signature. The command works offline, and the key never leaves this machine.
 

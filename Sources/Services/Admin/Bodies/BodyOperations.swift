@@ -163,7 +163,7 @@ package struct BodyOperations {
         do throws(StorageError) {
             return try store.seats().last { $0.territory == territory }?.cap
         } catch {
-            logger.error("the caps of lines cannot be read: \(error)")
+            logger.error("the bandwidth limits cannot be read: \(error)")
             return nil
         }
     }

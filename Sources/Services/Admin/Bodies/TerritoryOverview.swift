@@ -124,8 +124,8 @@ package struct TerritoryOverview {
             """
         var view = SeatingAnswer(state: "awaited", sentence: loss + effect)
         view.next = """
-            Check that \(seat.name) runs and has a line. Without a line, exchange bundles with it twice. To continue \
-            without it: `esep centre recover go-on`.
+            Check that \(seat.name) runs and is connected. If it is offline, exchange bundles with it twice. To \
+            continue without it: `esep centre recover go-on`.
             """
         return view
     }

@@ -215,13 +215,13 @@ package struct ApprovalOperations {
             let end = rules.objectionEnd(of: approval).text
             guard request.officerChange?.verb == OfficerRules.Verb.disable.rawValue else {
                 return """
-                    request \(approval.number) gives the operator \(login) a new password without consent from \
-                    \(end) on: see `esep approve list`
+                    request \(approval.number) gives the operator \(login) a new password without approval from \(end) \
+                    on: see `esep approve list`
                     """
             }
             return """
-                request \(approval.number) disables the operator \(login) without consent from \(end) on: see \
-                `esep approve list`
+                request \(approval.number) disables the operator \(login) without approval from \(end) on: see `esep \
+                approve list`
                 """
         }
     }

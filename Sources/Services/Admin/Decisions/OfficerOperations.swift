@@ -299,7 +299,7 @@ extension NodeError {
             + "`esep officer` of the present release asks for both.", field: "password")
 
     fileprivate static let consentLacksPassword = NodeError(
-        .invalid, "Your consent to a change of an officer needs your password. Nothing was changed.",
+        .invalid, "Your approval of a change of an officer needs your password. Nothing was changed.",
         remedy: "Send it as `password`, and an unused one-time code as `code`. "
             + "`esep approve` of the present release asks for both.", field: "password")
 }

@@ -311,7 +311,7 @@ package struct ReportOperations {
         }
         guard !Identification.containsIIN(note) else {
             throw NodeError(
-                .invalid, "The note has a person's number, and everybody can read it. The form was not placed.",
+                .invalid, "The note has a person's number, and everybody can read it. The form was not published.",
                 remedy: "Name nobody in the reason for a revision.", field: "note")
         }
         let question = ReportQuestion(form: key, period: text, whenComplete: true, isToPlace: true, note: note)
@@ -320,7 +320,7 @@ package struct ReportOperations {
         if let broken = answer.checks.first(where: { $0.severity == "E" && $0.code != "V906" }) {
             throw NodeError(
                 .refused,
-                "\(key) is not placed: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
+                "\(key) is not published: \(broken.code) \(broken.indicator) \(broken.territory), \(broken.message).",
                 remedy: "See `esep report run \(key) --period \(text)`.", field: "form")
         }
         // An act of an earlier level has no digests. The same figures then need no note, so this act has none either.

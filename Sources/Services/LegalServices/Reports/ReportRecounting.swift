@@ -46,7 +46,7 @@ struct ReportRecounting {
         if text == ReportRecount.filed {
             guard let newest = revisions.last else {
                 throw NodeError(
-                    .notFound, "Form \(question.form) for \(period.text) is not placed.",
+                    .notFound, "Form \(question.form) for \(period.text) is not published.",
                     remedy: "Give the position that an earlier answer names.", field: "at")
             }
             position = newest.report.position

@@ -78,8 +78,8 @@ extension LocalNodeFactory {
             switch self {
             case .renewal:
                 """
-                Start the node with a line to the centre. The centre then sends the next certificate, even if the old \
-                one has ended. `esep cert renew --help` describes renewal without a line.
+                Start the node with a connection to the centre. The centre then sends the next certificate, even if \
+                the old one has ended. `esep cert renew --help` describes renewal without a connection.
                 """
             case .another: "Run this command at a node of the centre, and carry the files to this node."
             }

@@ -237,8 +237,10 @@ extension LocalNodeFactory {
         }
         throw NodeError(
             .noLine, "No node of the centre could be joined: \(reasons.joined(separator: "; ")).",
-            remedy: "Check the line and the address. `--peer HOST:PORT` gives another address. "
-                + "Then repeat the command with the same token and directory.", isDefinite: false)
+            remedy: """
+                Check the connection and the address. `--peer HOST:PORT` gives another address. Then repeat the \
+                command with the same token and directory.
+                """, isDefinite: false)
     }
 
     /// Sends the request to one node.

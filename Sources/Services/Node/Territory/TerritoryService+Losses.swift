@@ -26,8 +26,8 @@ extension TerritoryService {
         {
             var view = SeatingAnswer(state: "restoring", sentence: reason)
             view.next = """
-                Nothing to do: the node requests a new seat as soon as it reaches the centre. Without a line, run \
-                `esep bundle export`: the receipt of that bundle brings the seat.
+                Nothing to do: the node requests a new seat as soon as it reaches the centre. Without a connection, \
+                run `esep bundle export`: the receipt of that bundle brings the seat.
                 """
             if standing.trust == .copied {
                 view.next += """
