@@ -73,14 +73,14 @@ struct ClaimActs {
                 ru: "сначала нужно исправить карточку лица, затем укажите номер исправления или оставьте поле пустым")
         case .blocked:
             Labels(
-                en: "block the data on the page «Blocks and destructions» first, then give that act's number or none",
+                en: "block the data on the page «Data restrictions» first, then give that act's number or none",
                 kk: "алдымен «Бұғаттау және жою» бетінде деректерді бұғаттаңыз, содан кейін сол актінің нөмірін "
                     + "жазыңыз не бос қалдырыңыз",
                 ru: "сначала заблокируйте данные на странице «Блокирование и уничтожение», затем укажите номер "
                     + "этого акта или оставьте поле пустым")
         case .destroyed:
             Labels(
-                en: "destroy the data on the page «Blocks and destructions» first, then give that act's number or none",
+                en: "destroy the data on the page «Data restrictions» first, then give that act's number or none",
                 kk: "алдымен «Бұғаттау және жою» бетінде деректерді жойыңыз, содан кейін сол актінің нөмірін "
                     + "жазыңыз не бос қалдырыңыз",
                 ru: "сначала уничтожьте данные на странице «Блокирование и уничтожение», затем укажите номер "
