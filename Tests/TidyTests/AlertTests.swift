@@ -5,7 +5,9 @@ import Testing
 struct AlertTests {
     @Test func eachAlertHasASectionAndACommandInTheManual() throws {
         let rules = try Repository.text(of: "ops/watching/alerts.yml").split(separator: "- alert: ").dropFirst()
-        let pages = try ["ops/docs/operating", "ops/docs/using"].flatMap { try Repository.files(under: $0, suffix: ".md") }
+        let pages = try ["ops/docs/operating", "ops/docs/using"].flatMap {
+            try Repository.files(under: $0, suffix: ".md")
+        }
         let manual = try pages.flatMap { try TidinessTests.lines(of: $0) }
         let watch = try TidinessTests.lines(of: "ops/docs/operating/monitoring.md")
         let table = watch.drop { $0 != "## Alerts" }.dropFirst().prefix { !$0.hasPrefix("## ") }

@@ -1,5 +1,6 @@
 ---
-# One line for each machine. The name of a host is the name of its node. ops/docs/operating/install.md describes the rest.
+# One line for each machine. The name of a host is the name of its node.
+# ops/docs/operating/install.md describes the rest.
 all:
   vars:
     esep_package: /srv/esep/esep_5.0.0_amd64.deb

@@ -19,8 +19,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, territory: KZ-75}
             exp_annotations:
-              summary: KZ-75 has had no line to any leader of the centre for a week.
-              manual: "Bundles: without a line"
+              summary: KZ-75 has had no connection to any leader of the centre for a week.
+              manual: Bundles
 
   - name: a territory that keeps an old program is reported a week after the level rose
     interval: 10m
@@ -52,4 +52,4 @@ tests:
           - exp_labels: {severity: warning, territory: KZ-75}
             exp_annotations:
               summary: KZ-75 has reported no verified backup of the last seven days.
-              manual: Backups and restoring
+              manual: Create backups

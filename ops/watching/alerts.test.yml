@@ -17,7 +17,7 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: {severity: critical, job: esep, instance: kz-75}
-            exp_annotations: {summary: kz-75 does not answer., manual: Errors at a start}
+            exp_annotations: {summary: kz-75 does not answer., manual: Startup errors}
 
   - name: only the leader reports an unreachable voter
     interval: 1m
@@ -72,8 +72,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, address: "a:1", cause: unknown-host}
             exp_annotations:
-              summary: a has no line to a:1. The cause is unknown-host.
-              manual: Missing lines
+              summary: a has no connection to a:1. Cause: unknown-host.
+              manual: Connection faults
 
   - name: weeks without a line are reported from the eighth day on
     interval: 1m # an hour of silence in each minute
@@ -89,8 +89,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, territory: KZ-75}
             exp_annotations:
-              summary: KZ-75 has had no line to the centre for 7d 12h 0m 0s.
-              manual: "Bundles: without a line"
+              summary: KZ-75 has had no connection to the centre for 7d 12h 0m 0s.
+              manual: Bundles
 
   - name: members that differ are reported for a day
     interval: 1h
@@ -120,14 +120,14 @@ tests:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: SQLite finds damage in the databases of a. No backup is made.
-              manual: Backups and restoring
+              manual: Damage
       - alertname: EsepRehearsalFailed
         eval_time: 8m
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The last rehearsed restore of a found a fault.
-              manual: Backups and restoring
+              manual: Rehearse a restore
 
   - name: a lost partner is reported, and the restart of a partner is not
     interval: 1m
@@ -180,7 +180,7 @@ tests:
           - exp_labels: {severity: warning, kind: token}
             exp_annotations:
               summary: 1 of the kind token end soon or have ended.
-              manual: What ends on a day
+              manual: Expiry dates
 
   - name: an officer who looks at too many persons is reported once for all nodes of the centre
     interval: 1m
@@ -214,7 +214,7 @@ tests:
           - exp_labels: {severity: warning, instance: slow}
             exp_annotations:
               summary: One of a hundred commits of slow takes 2.47s or more.
-              manual: Benchmarks and figures
+              manual: Alerts
 
   - name: probes of an unready node are no failed requests
     interval: 1m
@@ -253,4 +253,4 @@ tests:
           - exp_labels: {severity: warning, territory: KZ-75}
             exp_annotations:
               summary: The certificate of KZ-75 ends in 1d 0h 0m 0s.
-              manual: Certificates of nodes
+              manual: Node certificates

@@ -1,6 +1,6 @@
 # Alerts for Prometheus. The annotation `manual` names a heading in ops/docs/operating/ or ops/docs/using/. The section
-# "Alerts" of ops/docs/operating/monitoring.md has the command that answers each alert. A job of Prometheus must have a name that
-# begins with `esep`.
+# "Alerts" of ops/docs/operating/monitoring.md has the command that answers each alert. A job of Prometheus must have a
+# name that begins with `esep`.
 groups:
   - name: esep
     rules:
@@ -10,7 +10,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer."
-          manual: Errors at a start
+          manual: Startup errors
 
       - alert: EsepNotReady
         expr: esep_ready == 0
@@ -18,7 +18,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} runs, but cannot register documents or answer questions."
-          manual: States and what to do
+          manual: Node states
 
       - alert: EsepNoLeader
         expr: esep_leader_known == 0
@@ -73,8 +73,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.territory }} has had no line to the centre for {{ $value | humanizeDuration }}."
-          manual: "Bundles: without a line"
+          summary: "{{ $labels.territory }} has had no connection to the centre for {{ $value | humanizeDuration }}."
+          manual: Bundles
 
       # A node that has never reached the centre has no time of the last contact.
       - alert: EsepTerritoryAway
@@ -84,16 +84,16 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.territory }} has had no line to any leader of the centre for a week."
-          manual: "Bundles: without a line"
+          summary: "{{ $labels.territory }} has had no connection to any leader of the centre for a week."
+          manual: Bundles
 
       - alert: EsepLineNeedsOperator
         expr: esep_line_fault{cause=~"unknown-host|not-of-centre|certificate|clock|rejected"} > 0
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has no line to {{ $labels.address }}. The cause is {{ $labels.cause }}."
-          manual: Missing lines
+          summary: "{{ $labels.instance }} has no connection to {{ $labels.address }}. Cause: {{ $labels.cause }}."
+          manual: Connection faults
 
       - alert: EsepTerritoryFenced
         expr: esep_territory_fenced > 0
@@ -101,7 +101,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Two copies of the node of {{ $labels.territory }} ran. One of them is fenced."
-          manual: States and what to do
+          manual: Node states
 
       # The leader reports the last known values of all territories, also of those without a line. `max by` keeps the
       # alert when the leader changes.
@@ -127,7 +127,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.territory }} ends in {{ $value | humanizeDuration }}."
-          manual: Certificates of nodes
+          manual: Node certificates
 
       - alert: EsepTerritoryNoBackup
         expr: time() - max by (territory, seat) (esep_territory_backup_timestamp_seconds) > 7 * 86400
@@ -135,7 +135,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.territory }} has reported no verified backup of the last seven days."
-          manual: Backups and restoring
+          manual: Create backups
 
       - alert: EsepOneCopy
         expr: esep_copies < 2
@@ -158,8 +158,8 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.territory }} has a line, but nothing has arrived for {{ $value | humanizeDuration }}."
-          manual: States and what to do
+          summary: "{{ $labels.territory }} is connected, but nothing has arrived for {{ $value | humanizeDuration }}."
+          manual: Node states
 
       - alert: EsepDiskFillsUp
         expr: esep_disk_free_bytes < 1024 * 1024 * 1024
@@ -184,7 +184,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One of a hundred commits of {{ $labels.instance }} takes {{ $value | humanizeDuration }} or more."
-          manual: Benchmarks and figures
+          manual: Alerts
 
       - alert: EsepCertificateEnds
         expr: esep_certificate_remaining_seconds < 60 * 86400
@@ -192,7 +192,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}."
-          manual: Certificates of nodes
+          manual: Node certificates
 
       # Every node of the centre reports the whole list.
       - alert: EsepExpiring
@@ -201,7 +201,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} of the kind {{ $labels.kind }} end soon or have ended."
-          manual: What ends on a day
+          manual: Expiry dates
 
       # Every node of the centre reports the same number.
       - alert: EsepUnusualLooks
@@ -217,7 +217,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no verified backup of the last seven days."
-          manual: Backups and restoring
+          manual: Create backups
 
       - alert: EsepMembersDiffer
         expr: increase(esep_state_differences_total[1d]) > 0
@@ -231,7 +231,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "SQLite finds damage in the databases of {{ $labels.instance }}. No backup is made."
-          manual: Backups and restoring
+          manual: Damage
 
       - alert: EsepUnreadRecords
         expr: esep_unread_records > 0
@@ -245,7 +245,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last rehearsed restore of {{ $labels.instance }} found a fault."
-          manual: Backups and restoring
+          manual: Rehearse a restore
 
       - alert: EsepClockWrong
         expr: abs(esep_clock_ahead_seconds) > 300
