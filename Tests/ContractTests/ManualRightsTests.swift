@@ -70,6 +70,6 @@ struct ManualRightsTests {
                 return needs.contains(.secondOfficer) || needs.contains(.secondOfficerForSome)
             }
         }
-        #expect(try Set(Self.rows(of: "Second officer").keys) == Set(asking))
+        #expect(try Set(Self.rows(of: "Two-person approval").keys) == Set(asking))
     }
 }
