@@ -128,25 +128,24 @@ struct ManualTests {
         #expect(count > 40)
     }
 
-    /// The reference of the API, the duties of the law and the decisions are for look-up, and may be longer.
-    @Test func noPageOfTheManualHasOver6000Words() throws {
+    /// Reference tables are for look-up, and may be longer.
+    @Test func noPageOfTheManualHasOver3500Words() throws {
+        let tables = ["commands", "http-api", "legal-compliance", "metrics"].map { "ops/docs/reference/\($0).md" }
         var found: [String] = []
         var count = 0
-        for page in try Repository.files(under: "ops", suffix: ".md")
-        where page != "ops/docs/reference/http-api.md" && page != "ops/docs/reference/legal-compliance.md" && !page.hasPrefix("ops/docs/decisions/") {
+        for page in try Self.documents() where !tables.contains(page) {
             let words = try Repository.text(of: page).split(whereSeparator: { $0.isWhitespace }).count
             count += 1
-            if words > 6_000 { found.append("\(page): \(words) words") }
+            if words > 3_500 { found.append("\(page): \(words) words") }
         }
         #expect(found == [], "divide the page by reader and job")
         #expect(count > 10)
     }
 
-    /// Checks the section that leads a reader from file to file: the named files exist and declare the named functions.
+    /// Checks the page that leads a reader from file to file: the named files exist and declare the named functions.
     @Test func theWayOfADocumentNamesExistingFilesAndFunctions() throws {
         let sources = try TidinessTests.ours(under: "Sources")
-        let way = try TidinessTests.lines(of: "Sources/DESIGN.md")
-            .drop { !$0.hasPrefix("## The way of one document") }.prefix { !$0.hasPrefix("## Formats") }
+        let way = try TidinessTests.lines(of: "ops/docs/design/code-tour.md")
         var found: [String] = []
         var count = 0
         for row in way where row.hasPrefix("| `") {

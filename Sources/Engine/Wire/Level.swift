@@ -1,6 +1,6 @@
 /// A set of formats and rules that a program supports.
 ///
-/// Each program supports all levels up to `newest`. The centre's leader raises the group's level by a log entry when
+/// A centre runs at the levels from `oldest` to `newest`. Its leader raises the group's level by a log entry when
 /// all members support the next one. Code that changes a stored or sent format, or a rule that voters apply, must check
 /// the level in force first. Programs of different releases then derive the same rows from one log.
 package struct Level: Hashable, Comparable, Sendable {
