@@ -15,8 +15,10 @@ struct CoverageTableTests {
         var reason: Substring { proof.replacing(ManualTests.inCode, with: "") }
     }
 
+    private static let page = "ops/docs/reference/legal-compliance.md"
+
     private static func rows() throws -> [Row] {
-        try TidinessTests.lines(of: "ops/docs/reference/legal-compliance.md").compactMap { line in
+        try TidinessTests.lines(of: page).compactMap { line in
             line.wholeMatch(of: /\| ([A-K]-[0-9]{2}) \| .+ \| .+ \| (yes|outside|people) \| (.+) \|/).map {
                 Row(number: $0.output.1, state: $0.output.2, proof: $0.output.3)
             }
@@ -25,7 +27,7 @@ struct CoverageTableTests {
 
     @Test func eachDutyHasAStateAndItsProofOrReason() throws {
         let rows = try Self.rows()
-        let written = try TidinessTests.lines(of: "ops/docs/reference/legal-compliance.md").filter { $0.contains(/^\| [A-K]-/) }
+        let written = try TidinessTests.lines(of: Self.page).filter { $0.contains(/^\| [A-K]-/) }
         #expect(rows.count == written.count && rows.count > 220)
         #expect(Set(rows.map(\.number)).count == rows.count)
         for row in rows {
