@@ -20,6 +20,20 @@ extension ProcessTests {
             #expect(count > 50)
         }
 
+        /// The argument parser checks this only in a debug build.
+        @Test func noCommandHasTwoOptionsOfOneName() throws {
+            var commands = [try Program.run(["--experimental-dump-help"]).json["command"]]
+            var count = 0
+            while let command = commands.popLast() {
+                commands += command["subcommands"].list
+                let names = command["arguments"].list.flatMap { $0["names"].list }
+                    .map { "\($0["kind"].text ?? "") \($0["name"].text ?? "")" }
+                count += names.count
+                #expect(Set(names).count == names.count, "\(command["commandName"].text ?? ""): \(names)")
+            }
+            #expect(count > 500)
+        }
+
         /// Returns false for empty lines and for examples, which are indented.
         private static func isProse(_ line: Substring) -> Bool { !line.isEmpty && !line.hasPrefix(" ") }
 

@@ -1,8 +1,8 @@
-import Foundation
+import TestSupport
 import Testing
 
 /// Condition for long tests. Only `ops/test --full processes` and `release` run them.
 enum LongRun {
-    static let isWanted = ProcessInfo.processInfo.environment["ESEP_LONG"] == "1"
+    static let isWanted = Sweep.isLong
     static let reason: Comment = "only in `ops/test --full processes` and `release`"
 }

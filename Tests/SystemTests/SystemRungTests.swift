@@ -51,12 +51,21 @@ struct SystemRungTests {
         #expect(counts == [6, 18, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3])
     }
 
-    @Test func seedsThatOnceFailedStillPass() throws {
-        for (seed, reason) in try SeedTable.rows("system.txt") {
-            if let violation = SystemRung.report(try #require(UInt64(seed))).violation {
-                Issue.record("seed \(seed) (\(reason)): \(violation)")
-            }
-        }
+    /// Returns the first recorded seed of each thousand million, where the kinds of faults change, or all others.
+    private static func recordedSeeds(areFirst: Bool) throws -> [UInt64] {
+        var ranges: Set<UInt64> = []
+        let seeds = try SeedTable.rows("system.txt").map { try #require(UInt64($0.0)) }
+        return seeds.filter { ranges.insert($0 / 1_000_000_000).inserted == areFirst }
+    }
+
+    @Test(arguments: try recordedSeeds(areFirst: true))
+    func seedsThatOnceFailedStillPass(seed: UInt64) {
+        #expect(SystemRung.report(seed).violation == nil)
+    }
+
+    @Test(arguments: try recordedSeeds(areFirst: false))
+    func theOtherSeedsThatOnceFailedStillPass(seed: UInt64) {
+        #expect(SystemRung.report(seed).violation == nil)
     }
 
     /// Another process wrote the digests. Its sets and dictionaries had another order.

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Repeats a question until the answer is true. A short pause after each question leaves the processor to the nodes.
+/// Repeats a question until the answer is true. A growing pause after each one leaves the processor to the nodes.
 /// The limits only end a test that fails.
 ///
 /// A question that throws is repeated as well: a node that opens its files again accepts no connection for a moment.
@@ -23,7 +23,7 @@ package func untilTrue(
         } catch {
             failure = error
         }
-        poll(nil, 0, 10)
+        poll(nil, 0, Int32(min(200, 10 * asked)))
     }
     let last = failure.map { "; the last time: \($0)" } ?? ""
     throw Child.Failure(description: "\(file):\(line): not true after \(asked) tries: \(claim())\(last)")
