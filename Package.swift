@@ -205,12 +205,11 @@ for target in package.targets where target.type != .system && !["LawData", "Page
     target.swiftSettings = (target.swiftSettings ?? []) + strictness
 }
 
-// Tests and simulators spend their time in these: optimised in builds for tests, they run some twenty times faster.
-// Others are left out, because they take several times as long to compile if they are optimised: `CentreState` alone three
-// minutes more, in which no other module can be compiled.
+// Tests and simulators spend their time in these: optimised in builds for tests, they run several times faster.
+// The others would lose more time in the compiler than they gain in the tests.
 let calculating: Set<String> = [
     "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
-    "Generator", "Sheets", "Transport", "HandMade", "Simulation", "SystemSimulation",
+    "Generator", "Storage", "StoreBase", "TerritoryShard", "CentreState", "HandMade", "Simulation", "SystemSimulation",
 ]
 for target in package.targets where calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))

@@ -291,7 +291,7 @@ build_loop() { # MODULE…
     done
 }
 
-# Prints the path of the simulator. The stores are not optimised in this build.
+# Prints the path of the simulator.
 # Inside `$(…)` bash does not end at an error. Without `|| return`, a failed build would run the simulator before it.
 quick_simulate() {
     build_checked simulate --product simulate || return

@@ -58,8 +58,9 @@ import Testing
 
     /// Cards and answers come in any order, and cards of other persons come and are cancelled.
     @Test func theProgramAndTheModelAgreeInEveryOrder() throws {
-        let worlds = try (1...5).flatMap { try Self.worlds(2_000, seed: $0) }
-        #expect(worlds.count == 10_000)
+        let seeds = Sweep.of(1, long: 5)
+        let worlds = try (1...seeds).flatMap { try Self.worlds(2_000, seed: $0) }
+        #expect(worlds.count == 2_000 * seeds)
         var dice = Dice(seed: 39)
         var wrong: [String] = []
         for (place, world) in worlds.enumerated() where wrong.count < 5 {

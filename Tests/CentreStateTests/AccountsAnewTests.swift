@@ -13,7 +13,7 @@ import Wire
 
 /// Tests that stored accounts equal accounts derived again from the archive, after any history in any order of arrival.
 struct AccountsAnewTests {
-    @Test(arguments: [1, 2, 3, 4, 5, 112] as [UInt64])
+    @Test(arguments: Sweep.seeds(2, of: [1, 112, 2, 3, 4, 5]))
     func storedAccountsEqualDerivedOnes(seed: UInt64) throws {
         let fixture = try CentreFixture(at: seed.isMultiple(of: 2) ? .fourth : .newest)
         let history = try AccountHistory(seed: seed, fixture: fixture)
@@ -67,14 +67,14 @@ struct AccountsAnewTests {
     /// Corrections in this test keep the identifying fields of persons (number, names, birth date, document). The
     /// subject of a card is decided when the card arrives, by the subjects known then. An official decides about a
     /// correction that gives a card the number of another person (V109).
-    @Test(arguments: [UInt64](21...24))
+    @Test(arguments: Sweep.seeds(1, of: 21...24))
     func accountsDoNotDependOnTheOrderOfArrival(seed: UInt64) throws {
         try Self.expectTheSameInAnyOrder(seed: seed, corrections: .leavingPersons) { try Derived($0) }
     }
 
     /// If corrections change identifying fields, each record still causes the same events in any order. Only the
     /// subjects of the events can differ.
-    @Test(arguments: [UInt64](31...33))
+    @Test(arguments: Sweep.seeds(1, of: 31...33))
     func eventsDoNotDependOnTheOrderOfArrival(seed: UInt64) throws {
         try Self.expectTheSameInAnyOrder(seed: seed, corrections: .any) { try Derived($0).withoutSubjects }
     }
@@ -182,7 +182,8 @@ struct AccountsAnewTests {
         for number in 0..<3000 {
             territory.register(
                 "WN-1", "W\(number)",
-                [("wanted_ground", .text("INQ")), ("started", .day(Day(20_515)))] + person("Ким", "Олег"))
+                [("wanted_ground", .text("INQ")), ("started", .day(Day(20_515)))]
+                    + person("Ким", "Олег", birth: Day(year: 1980, month: 1, day: 1).adding(days: number).text))
         }
         try fixture.send(territory)
         let found = try fixture.store.check.accounts { _ in false }

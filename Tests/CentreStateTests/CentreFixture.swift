@@ -365,11 +365,12 @@ func personWithFather(
 extension TestTerritory {
     /// Registers a card that a person is wanted.
     @discardableResult
-    func registerWanted(_ document: String, iin: String = "850707100017") -> String {
-        register(
+    func registerWanted(_ document: String, iin: String = "850707100017", daysYounger: Int = 0) -> String {
+        let birth = Day(year: 1985, month: 7, day: 7).adding(days: daysYounger)
+        return register(
             "WN-1", document,
             [("wanted_ground", .text("INQ")), ("started", .day(Day(20_515))), ("case_no", .text("75-1"))]
-                + person(iin: iin, "Әбенова", "Әсел"))
+                + person(iin: iin, "Әбенова", "Әсел", birth: birth.text))
     }
 
     /// Registers that the person of another card was detained.

@@ -26,7 +26,8 @@ struct DownlinkPackingTests {
         func register(batches: Int) throws {
             for batch in 0..<batches {
                 let name = "\(batch)"
-                almaty.registerWanted("w" + name)
+                // Each card about one person would be compared with all earlier ones.
+                almaty.registerWanted("w" + name, iin: "85070710\(1_000 + batch)", daysYounger: batch)
                 switch batch % 8 {
                 case 1: almaty.amend(.cancel, "WN-1", record: ("MVD", "w" + name), "x" + name, [])
                 case 2: almaty.registerDetained("d" + name, of: "MVD/w" + name)

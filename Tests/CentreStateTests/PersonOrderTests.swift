@@ -110,7 +110,7 @@ struct PersonOrderTests {
         }
     }
 
-    @Test(arguments: [UInt64](1...12)) func theOrderOfArrivalDecidesNothing(seed: UInt64) throws {
+    @Test(arguments: Sweep.seeds(4, of: 1...12)) func theOrderOfArrivalDecidesNothing(seed: UInt64) throws {
         var dice = Dice(seed: seed)
         let cards = Self.cards(&dice)
         let answers = (0..<dice.below(3)).map { _ in
@@ -200,7 +200,7 @@ struct PersonOrderTests {
         #expect(try fixture.persons().count == 1)
     }
 
-    @Test(arguments: [UInt64](31...36)) func aRaisedGroupHasThePersonsOfANewOne(seed: UInt64) throws {
+    @Test(arguments: Sweep.seeds(2, of: 31...36)) func aRaisedGroupHasThePersonsOfANewOne(seed: UInt64) throws {
         var dice = Dice(seed: seed)
         let cards = Self.cards(&dice)
         let new = try Self.deliver(cards, [], &dice)
@@ -214,7 +214,8 @@ struct PersonOrderTests {
     }
 
     /// A transaction remembers who is one person, and its later cards can change that.
-    @Test(arguments: [UInt64](41...46)) func theNumberOfCardsInATransactionDecidesNothing(seed: UInt64) throws {
+    @Test(arguments: Sweep.seeds(3, of: 41...46)) func theNumberOfCardsInATransactionDecidesNothing(seed: UInt64) throws
+    {
         var dice = Dice(seed: seed)
         let cards = Self.cards(&dice)
         try Self.replay(try Self.deliver(cards, [], &dice), inGroupsOf: 12, seed)

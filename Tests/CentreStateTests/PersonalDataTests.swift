@@ -96,7 +96,7 @@ struct PersonalDataTests {
         return true
     }
 
-    @Test(arguments: [1, 2, 3, 4] as [UInt64])
+    @Test(arguments: Sweep.seeds(2, of: 1...4))
     func figuresAndAccountsStayWhenPersonsAreDestroyed(seed: UInt64) throws {
         let fixture = try CentreFixture()
         // No act may close the numbers of cases, on which accounts rest.

@@ -35,6 +35,24 @@ extension ProcessTests {
             #expect(link.carried > 200_000)
         }
 
+        @Test func aLostDiskIsRebuiltAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
+            let cluster = try TestCluster()
+            let lost = try cluster.join("KZ-75")
+            _ = try lost.register(try cluster.generate("KZ-75", count: 700, seed: 7))
+            try lost.waitForEmptyBacklog()
+            let count = try lost.records().count
+            lost.kill()
+            let port = try #require(cluster.centreAddress.split(separator: ":").last.flatMap { Int($0) })
+            let link = try Line(to: port, breaksAfter: 200_000)
+            defer { link.cut() }
+            let seat = Seat(name: "kz-75-2", directory: cluster.folder.path("kz-75-2"))
+            let token = try cluster.token("KZ-75")
+            _ = try seat.done(["node", "join", "--rebuild", "--token", token, "--peer", link.address])
+            try seat.start()
+            try untilTrue("all cards are back", tries: 1, seconds: 120) { try seat.records().count == count }
+            #expect(link.carried > 200_000)
+        }
+
         @Test func aNewPartnerCatchesUpAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
             let cluster = try TestCluster()
             try untilTrue("level 5") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 5 }

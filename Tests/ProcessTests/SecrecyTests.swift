@@ -18,6 +18,17 @@ extension ProcessTests {
             catalogue.range(of: Data(value.lowercased().utf8)) != nil
         }
 
+        /// `ops/test` lowers the cost for all other tests.
+        @Test func keysAreDerivedAtTheFullCostUnlessATestAsksForLess() throws {
+            let cluster = try TestCluster(environment: ["ESEP_INSECURE_TEST_KEYS": ""])
+            let seat = try cluster.join("KZ-75", environment: cluster.centre.environment)
+            _ = try seat.register(try cluster.generate("KZ-75", count: 1, seed: 1))
+            try seat.waitForEmptyBacklog()
+            for node in [cluster.centre, seat] {
+                #expect(try TestFile.bytes(node.directory + "/epoch.slot")[9] == 15, "log2 of scrypt's rounds")
+            }
+        }
+
         @Test func noGeneratedNameOrNumberStandsInAnyFileOfAnyNode() throws {
             let cluster = try TestCluster()
             let seats = try ["KZ-75", "KZ-10"].map { try cluster.join($0) }

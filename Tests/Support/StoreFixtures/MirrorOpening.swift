@@ -5,7 +5,7 @@ package import Records
 import Roles
 import Storage
 package import StoreBase
-package import TerritoryShard
+import TerritoryShard
 import Uplink
 package import Vault
 import Wire
