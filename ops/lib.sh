@@ -175,8 +175,8 @@ report_until_end() { # COMMAND…
 # Counts modules, because SwiftPM's own counter gives a small C file the weight of a whole module.
 build_progress() { # SCRATCH PRODUCT
     local all modules files
-    all=$(sed -n 's|\.build/[^/]*\.swift\.o.\?$||p' "$1"/*-linux-*/release/"$2".product/Objects.LinkFileList \
-        2>/dev/null | sort -u | wc -l)
+    all=$(grep -s -m 1 -A 2 -F "/$2.product/Objects.LinkFileList\":" "$1/release.yaml" | tr , '\n' |
+        sed -n 's|\.build/[^/]*\.swift\.o.*||p' | sort -u | wc -l)
     if [ "$all" -eq 0 ]; then say "  $(clock)  preparing the libraries"; return; fi
     modules=$(sed -n 's/.* Compiling \([^ ]*\) .*\.swift$/\1/p' "$1/build.log" | sort -u | wc -l)
     files=$(grep -cE ' Compiling .*\.(c|cc|S)$' "$1/build.log")
