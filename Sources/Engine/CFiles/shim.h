@@ -67,3 +67,9 @@ static inline void esep_fix_malloc_thresholds(int trim_bytes, int map_bytes) {
     mallopt(trim_threshold, trim_bytes);
     mallopt(mmap_threshold, map_bytes);
 }
+
+// Returns the free pages inside all arenas of malloc to the system.
+static inline void esep_trim_malloc(void) {
+    extern int malloc_trim(size_t pad);
+    malloc_trim(0);
+}
