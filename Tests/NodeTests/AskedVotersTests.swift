@@ -55,7 +55,7 @@ struct AskedVotersTests {
             alone.warnings.contains {
                 $0.contains("centre-2 runs at 10.0.0.2:7510 without a quorum, and its log ends at entry 812")
             })
-        #expect(alone.warnings.contains { $0.contains("no answer from centre-1. If only the line is cut") })
+        #expect(alone.warnings.contains { $0.contains("no answer from centre-1. If only the connection is down") })
         #expect(alone.sentence.hasPrefix("centre-1 did not answer, will never run again, and I give up"))
         let all = try RecoveryPlan([Self.node(), RecoveryPlanTests.centre("centre-2", 2, terms: [1])])
         #expect(all.silent == ["centre-1"])

@@ -26,7 +26,8 @@ struct ProceedingNameTests {
         #expect(codes.count > 20)
         var found: [String] = []
         for path in try TidinessTests.ours(under: "Sources") {
-            for (number, line) in try TidinessTests.lines(of: path).enumerated() {
+            for (number, line) in try TidinessTests.lines(of: path).enumerated()
+            where line.utf8.contains(UInt8(ascii: "\"")) {
                 let text = line.firstRange(of: "//").map { line[..<$0.lowerBound] } ?? line
                 for match in text.matches(of: /"([A-Z]+)"/) where codes.contains(String(match.output.1)) {
                     found.append("\(path):\(number + 1): \(match.output.1)")
