@@ -7,9 +7,13 @@ extension ProcessTests {
     @Suite(.serialized) struct Archives {
         static let files = ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0"].map { "Tests/Archive/\($0).tar.gz" }
 
-        @Test func whatEveryReleaseStoredOpensWholeAndGoesOn() throws {
+        @Test func whatTheLastReleaseStoredOpensWholeAndGoesOn() throws {
             #expect(try Repository.files(under: "Tests/Archive", suffix: ".tar.gz") == Self.files)
-            for file in Self.files { try Self.open(StoredCluster(file)) }
+            try Self.open(StoredCluster(#require(Self.files.last)))
+        }
+
+        @Test func whatEarlierReleasesStoredOpensWholeAndGoesOn() throws {
+            for file in Self.files.dropLast() { try Self.open(StoredCluster(file)) }
         }
 
         /// The clocks are 500 days ahead, so the certificates of the archive have ended, and the last entry no longer

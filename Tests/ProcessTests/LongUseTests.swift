@@ -50,7 +50,7 @@ extension ProcessTests {
             _ = try seat.done(["node", "join", "--rebuild", "--token", token, "--peer", link.address])
             try seat.start()
             try untilTrue("all cards are back", tries: 1, seconds: 120) { try seat.records().count == count }
-            #expect(link.carried > 200_000)
+            #expect(seat.log.ranges(of: "connected to the centre").count > 1)
         }
 
         @Test func aNewPartnerCatchesUpAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
