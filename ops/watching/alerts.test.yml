@@ -72,7 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, address: "a:1", cause: unknown-host}
             exp_annotations:
-              summary: a has no connection to a:1. Cause: unknown-host.
+              summary: "a has no connection to a:1. Cause: unknown-host."
               manual: Connection faults
 
   - name: weeks without a line are reported from the eighth day on
