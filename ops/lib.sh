@@ -144,10 +144,10 @@ need_versions() {
     elif [ Package.resolved -nt Package.swift ]; then
         return
     fi
-    local output
     say "fetching the libraries"
-    if ! output=$(swift package resolve 2>&1); then
-        say "$output"
+    mkdir -p .build
+    if ! swift package resolve 2>&1 | tee .build/resolve.log | report_until_end say "  still fetching"; then
+        cat .build/resolve.log >&2
         # Builds for tests then take the newest versions.
         rm -f Package.resolved
         return 1

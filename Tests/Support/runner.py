@@ -73,7 +73,7 @@ class Batch:
             results[self.log.stem + "/process"] = ("failed", 0.0)
         if failures(results):
             lines = self.log.read_text(errors="replace").splitlines()
-            print(*[line for line in lines if not line.startswith(("◇", "✔"))][-200:], sep="\n")
+            print(*[line for line in lines if not line.startswith(("◇", "✔", "↳ ///"))][-200:], sep="\n")
             print(f"The batch ended with status {self.process.returncode}. Its whole output is in {self.log}.")
         return results
 
