@@ -200,7 +200,7 @@ let isChecked = Context.environment["ESEP_CHECKS"] != nil
 if isChecked { strictness.append(.treatAllWarnings(as: .error)) }
 // A struct of the C library, such as `stat`, belongs to the first system module that the compiler reads. File by file
 // that is any of several, so no import satisfies this check. Builds of whole modules make it.
-if wantedTests == nil { strictness.append(.enableUpcomingFeature("MemberImportVisibility")) }
+strictness.append(.enableUpcomingFeature("MemberImportVisibility", .when(configuration: .release)))
 for target in package.targets where target.type != .system && !["LawData", "PageData"].contains(target.name) {
     target.swiftSettings = (target.swiftSettings ?? []) + strictness
 }
@@ -211,8 +211,8 @@ let calculating: Set<String> = [
     "Basics", "JSON", "Law", "Records", "Accounts", "Reports", "Vault", "Consensus", "Uplink", "Wire", "Roles",
     "Generator", "Storage", "StoreBase", "TerritoryShard", "CentreState", "HandMade", "Simulation", "SystemSimulation",
 ]
-for target in package.targets where calculating.contains(target.name) {
+for target in package.targets where isChecked && calculating.contains(target.name) {
     target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     // The scripts pass `-Onone` for all modules, which only a flag of the frontend overrides.
-    if isChecked { target.swiftSettings?.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))) }
+    target.swiftSettings?.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release)))
 }
