@@ -12,7 +12,8 @@ extension ProcessTests {
         private let cards: [[UInt8]]
 
         init() throws {
-            office = try OfficerSignIns.Office()
+            // Sign-ins load a node only if passwords are hashed at their real cost.
+            office = try OfficerSignIns.Office(environment: ["ESEP_INSECURE_TEST_KEYS": ""])
             clerk = try Browser(port: office.port, login: "a.serikova", password: office.addRegistrar())
             cards = try TestFile.lines(try office.cluster.generate("KZ-75", count: 40, seed: 71, kind: "CR-1"))
         }

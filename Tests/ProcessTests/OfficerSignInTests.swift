@@ -11,8 +11,8 @@ extension ProcessTests {
             let seat: Seat
             let port: Int
 
-            init() throws {
-                cluster = try TestCluster()
+            init(environment: [String: String] = [:]) throws {
+                cluster = try TestCluster(environment: environment)
                 port = try Ports.free()
                 seat = Seat(name: "kz-75-1", directory: cluster.folder.path("kz-75-1"))
                 let joined = try Program.run([
@@ -21,6 +21,7 @@ extension ProcessTests {
                     "--http", "127.0.0.1:\(port)",
                 ])
                 guard joined.status == 0 else { throw Child.Failure(description: "\(joined)") }
+                seat.environment = environment
                 try seat.start()
             }
 
