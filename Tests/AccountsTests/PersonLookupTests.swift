@@ -55,7 +55,7 @@ struct PersonLookupTests {
     }
 
     @Test func noFurtherCardOfAnybodyTakesASearchOutOfAnAnswer() throws {
-        let worlds: UInt64 = ProcessInfo.processInfo.environment["ESEP_LONG"] == nil ? 12 : 600
+        let worlds: UInt64 = Sweep.of(12, long: 600)
         let iins = ["800507100014", "800507100025", "800507100036", nil, nil, nil]
         // In world 219, only the list of the nearest persons has a search.
         for seed in Set(1...worlds).union([219]).sorted() {

@@ -4,6 +4,7 @@ import Foundation
 import Law
 import Records
 import Storage
+import TestSupport
 import Testing
 
 @testable import Admin
@@ -15,7 +16,7 @@ import Testing
 /// the other they are about strangers, so that both give the same national numbers. All papers must be equal.
 @Suite(.timeLimit(.minutes(10)))
 struct TwoWorldsTests {
-    @Test(arguments: ProcessInfo.processInfo.environment["ESEP_LONG"] == nil ? 0..<1 : 0..<8)
+    @Test(arguments: Sweep.of(0..<1, long: 0..<8))
     func aSecretCardChangesNoByteOfASheetOrANotice(seed: Int) async throws {
         var dice = Dice(state: UInt64(seed))
         let lives = Story.all.indices.map { Life(number: $0, story: Story.all[$0], &dice) }
