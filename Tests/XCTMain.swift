@@ -5,7 +5,8 @@ import Testing
     static func main() async {
         if CommandLine.arguments.contains("--dump-tests-json") {
             print(#"{"name":"All tests","tests":[]}"#)
-        } else if CommandLine.arguments.count == 1 {
+        } else if CommandLine.arguments.dropFirst().allSatisfy(\.isEmpty) {
+            // With `--filter`, SwiftPM passes the empty list of matching cases as one empty argument.
             print("There are no XCTest cases. `--testing-library swift-testing` runs the tests.")
         } else {
             await Testing.__swiftPMEntryPoint() as Never
