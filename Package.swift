@@ -120,7 +120,7 @@ let package = Package(
         // Programs. Commands that only ask a node do not wait for `Node` to be built.
         module(
             "Programs/ClientCommands",
-            ["Client", "Contract", "Law", "Pages", "Sheets", "Terminal", argumentParser, nioCore]),
+            ["Client", "Contract", "Law", "Pages", "Reports", "Sheets", "Terminal", argumentParser, nioCore]),
         module(
             "Programs/Bench",
             services + ["Client", "Generator", "Terminal", lifecycle, logging, nioCore]),

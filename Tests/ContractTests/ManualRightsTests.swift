@@ -23,8 +23,8 @@ struct ManualRightsTests {
         let hasPurpose =
             operation.row.query.contains { $0.name == "purpose" } || operation.row.example?["purpose"] != nil
         // The whole journal has numbers of subjects only. Who looked at one person is another right.
-        // The feed has no names either. The manual warns of its rows.
-        return hasPurpose && ![.showJournal, .feedFacts].contains(operation)
+        // The feed and queries have no names either. The manual warns of their rows.
+        return hasPurpose && ![.showJournal, .feedFacts, .runQuery, .listQueryCards].contains(operation)
     }
 
     /// - Parameter seen: what the manual says under "sees persons".

@@ -29,6 +29,8 @@ package struct CountPlan: Hashable, Sendable {
         case column(FactColumn)
         /// The elements of a set column. A row counts once for each element.
         case elements(of: FactColumn)
+        /// The first value of the range that contains a day, an age, or the day of a moment.
+        case buckets(of: FactColumn, FactBucket, isMoment: Bool)
     }
 
     /// The value of `kind` in a plan that counts the duties of senders (`DutyRow`).
@@ -44,6 +46,8 @@ package struct CountPlan: Hashable, Sendable {
     package var joins: [FactJoin]
     package var measure: Measure
     package var groups: [Group]
+    /// The count stops once it has more rows than this. Their values are then incomplete.
+    package var rowsMost = Int(Int32.max)
 
     package init(
         kind: String, test: FactTest, accounted: ClosedRange<Day>?, joins: [FactJoin], measure: Measure, groups: [Group]
@@ -136,7 +140,7 @@ package struct DutyRow: Hashable, Sendable {
                 case .territory: row.territory.isEmpty ? .absent : .text(row.territory)
                 case .sender: .text(row.sender)
                 case .kind: .text(row.kind)
-                case .column, .elements: .absent
+                case .column, .elements, .buckets: .absent
                 }
             }
             counts[key, default: 0] += 1

@@ -45,6 +45,19 @@ package struct SectionCounting: Sendable {
         self.rows = rows
     }
 
+    /// Returns the plans for the cards of one cell; nil if there is no such cell.
+    func cards(inRow code: String, column: Int) -> FigureCards? {
+        guard let row = rows.all.firstIndex(where: { $0.code == code }) else { return nil }
+        var cards = FigureCards(labels: rows.all[row].labels.prefixed(by: section.columns[column].labels), plans: [])
+        for (var plan, use) in zip(plans, uses) where use.column == column {
+            let field: FactColumn? = if case .column(let field)? = plan.groups.last { field } else { nil }
+            guard let test = rows.divisions[use.division].test(ofRow: row, in: field) else { continue }
+            plan.test = plan.test.and(test)
+            cards.plans.append((plan, use.sign < 0))
+        }
+        return cards.plans.isEmpty ? nil : cards
+    }
+
     /// - Parameter answers: one answer for each plan.
     package func table(answers: [[CountRow]]) -> SectionTable {
         precondition(answers.count == plans.count, "\(plans.count) plans have \(answers.count) answers")

@@ -16,6 +16,15 @@ struct SectionRows: Sendable {
         func rows(ofCardWith codes: [String]) -> Set<Int> {
             Set(codes.flatMap { rowsByCode[$0] ?? [] } + negated.filter { $0.codes.isDisjoint(with: codes) }.map(\.row))
         }
+
+        /// Returns the test for the cards of a row; nil for a row of another division.
+        func test(ofRow row: Int, in column: FactColumn?) -> FactTest? {
+            if let codes = negated.first(where: { $0.row == row })?.codes {
+                return column.map { .not(.isOneOf($0, codes.map(FactValue.text))) } ?? .always
+            }
+            let codes = rowsByCode.filter { $0.value.contains(row) }.keys
+            return codes.isEmpty ? nil : column.map { .isOneOf($0, codes.map(FactValue.text)) }
+        }
     }
 
     private(set) var all: [SectionTable.Row] = []

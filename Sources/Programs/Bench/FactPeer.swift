@@ -52,11 +52,8 @@ struct FactPeer {
     func count(
         _ form: FormCounting, by queries: [String], rounds: Int
     ) throws -> (milliseconds: [Double], figures: [Reports.Figure]) {
-        let clock = "SELECT 'clock', extract(epoch FROM now());"
-        let all = try rows(of: [clock] + (0..<rounds).flatMap { _ in queries + [clock] })
-        let moments = all.filter { $0[0] == "clock" }.compactMap { Double($0[1]) }
-        guard moments.count == rounds + 1 else { throw Failure("\(name) did not count the form \(form.form.key).") }
-        let answers = Dictionary(grouping: all.dropFirst().prefix { $0[0] != "clock" }) { Int($0[0]) }
+        let (milliseconds, rows) = try timed(queries, rounds: rounds)
+        let answers = Dictionary(grouping: rows) { Int($0[0]) }
         let report = form.report(territories: []) { plan in
             guard plan.groups.allSatisfy({ $0 == .territory }), let place = form.plans.firstIndex(of: plan) else {
                 return []
@@ -65,7 +62,17 @@ struct FactPeer {
                 CountRow(groups: plan.groups.map { _ in .text(String(row[2])) }, value: Int64(row[1]) ?? 0)
             }
         }
-        return (zip(moments, moments.dropFirst()).map { 1000 * ($1 - $0) }, report.figures.filter { $0.cut == nil })
+        return (milliseconds, report.figures.filter { $0.cut == nil })
+    }
+
+    /// Returns the milliseconds of each round, and the rows of the first one.
+    func timed(_ queries: [String], rounds: Int) throws -> (milliseconds: [Double], rows: [[Substring]]) {
+        let clock = "SELECT 'clock', extract(epoch FROM now());"
+        let all = try rows(of: [clock] + (0..<rounds).flatMap { _ in queries + [clock] })
+        let moments = all.filter { $0[0] == "clock" }.compactMap { Double($0[1]) }
+        guard moments.count == rounds + 1 else { throw Failure("\(name) did not finish its queries.") }
+        let first = Array(all.dropFirst().prefix { $0[0] != "clock" })
+        return (zip(moments, moments.dropFirst()).map { 1000 * ($1 - $0) }, first)
     }
 
     private func rows(of statements: [String]) throws -> [[Substring]] {

@@ -40,6 +40,7 @@ struct FormsBench {
             return try? FormCounting(form: form, edition: facts.edition, period: period)
         }
         let queries = forms.map { translation.queries(of: $0.plans) }
+        let query = try QueryBench(facts.edition, today: today, &translation)
         let peers = try await peers(with: facts, translation)
         try centre.start()
         try territory.start()
@@ -60,6 +61,7 @@ struct FormsBench {
             var figures: [Figure] = []
             for question in questions { figures += try await measure(question, client, beside: peers) }
             figures += try await trend(of: forms, until: today, client)
+            figures += try await query.measure(client, beside: peers)
             arrivals.cancel()
             let first = questions.map(\.firstMilliseconds)
             let filled = questions.count { Self.largestFigure(in: $0.answer) > 0 }

@@ -51,7 +51,8 @@ package struct Esep: AsyncParsableCommand {
             CommandGroup(
                 name: "National data",
                 subcommands: [
-                    PersonCommands.self, AccountCommands.self, ReportCommands.self, CollectionCommands.self,
+                    PersonCommands.self, AccountCommands.self, ReportCommands.self, QueryCommand.self,
+                    CollectionCommands.self,
                     ProductCommands.self, FeedCommand.self,
                 ]),
             CommandGroup(

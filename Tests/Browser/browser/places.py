@@ -46,6 +46,8 @@ CENTRE = {
     "journal/proofs": ["listHeads", "proveEntry"],
     "journal/evidence": ["showConfig", "listOfficers", "listRecords", "showJournal"],
     "forms": ["runReport"],
+    "query?kind=CR-1&by1=territory&by2=month": ["runQuery"],
+    "query/cards": ["listQueryCards"],
     "due": ["listDueReports"],
     "collections": ["listCollections"],
     "cluster": ["showStatus", "showNode"],

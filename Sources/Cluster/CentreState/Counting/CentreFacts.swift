@@ -118,10 +118,10 @@ package struct CentreFacts {
 
 /// Cards about persons whose data acts have blocked or destroyed.
 struct ClosedCards {
-    private let register: PersonalRegister
+    let register: PersonalRegister
     private let catalogue: Catalogue
     /// Common id of each record that shares its id with others.
-    private var shared: [RecordID: RecordID] = [:]
+    private(set) var shared: [RecordID: RecordID] = [:]
 
     init(store: CentreStore, _ connection: Connection) throws {
         let law = store.lawInForce.current

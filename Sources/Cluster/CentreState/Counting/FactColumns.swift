@@ -115,10 +115,11 @@ final class FactColumns {
 
 /// Columns that follow the commits of a store, for one count at a time.
 ///
-/// `lock` guards `columns` and `index`, and no reference to a column outlives a count. The compiler can check neither,
+/// `lock` guards its properties, and no reference to a column outlives a count. The compiler can check neither,
 /// so the class is `@unchecked`.
 final class PresentColumns: @unchecked Sendable {
     let columns: FactColumns
+    var hidden = HiddenRecords()
     private let lock = DispatchSemaphore(value: 1)
     /// Position of the log up to which the columns know of all changes.
     private var index: LogIndex = 0

@@ -35,6 +35,8 @@ struct FactCount {
     private let tables: [String: FactTable]
     private let source: FactSource
     private let connection: Connection
+    /// Anchors of the records to leave out, by card kind.
+    var hidden: [String: [Int64]] = [:]
 
     init(_ columns: FactColumns, of tables: [String: FactTable], from source: FactSource, _ connection: Connection) {
         self.columns = columns
@@ -53,6 +55,7 @@ struct FactCount {
     private struct Layout: Hashable {
         var measure: CountPlan.Measure
         var groups: [CountPlan.Group]
+        var rowsMost: Int
     }
 
     /// Returns the figures of each plan. A plan of a kind without a fact table gets none.
@@ -61,16 +64,17 @@ struct FactCount {
         try select(for: plans) { batch, selection, selector in
             let kind = batch.filters[0].kind
             let layouts = Dictionary(grouping: batch.uses) {
-                Layout(measure: plans[$0.plan].measure, groups: plans[$0.plan].groups)
+                Layout(
+                    measure: plans[$0.plan].measure, groups: plans[$0.plan].groups, rowsMost: plans[$0.plan].rowsMost)
             }
             for (layout, uses) in layouts {
                 let rows = selector.memory.scope {
                     GroupTally(
                         selection, lanes: uses.reduce(0) { $0 | 1 << Lanes($1.lane) },
-                        groups: layout.groups.map { group in
-                            .init(column: selector.column(group.cell, of: kind), isByElement: group.isByElement)
-                        }, measure: Self.measure(layout.measure, of: kind, selector), selector.memory
-                    ).rows()
+                        groups: layout.groups.map { .init($0, selector.column($0.cell, of: kind)) },
+                        measure: Self.measure(layout.measure, of: kind, selector),
+                        limit: layout.rowsMost * uses.count, selector.memory
+                    )?.rows()
                 }
                 guard let rows else {
                     let field = if case .sum(let column) = layout.measure { column.name } else { "" }
@@ -111,7 +115,7 @@ struct FactCount {
             columns.dropAll()
             throw error
         }
-        let selector = RowSelector(columns, tables)
+        let selector = RowSelector(columns, tables, hidden: hidden)
         defer { columns.memory.shrink(to: min(columns.budget / 8, 128 << 20)) }
         for batch in batches {
             try selector.memory.scope { try body(batch, selector.select(batch.filters), selector) }
@@ -197,11 +201,7 @@ extension CountPlan.Group {
         case .territory: FactCell(.territory)
         case .sender: FactCell(.sender)
         case .kind: preconditionFailure("a plan of records counts one kind")
-        case .column(let column), .elements(let column): column.cell
+        case .column(let column), .elements(let column), .buckets(let column, _, _): column.cell
         }
-    }
-
-    fileprivate var isByElement: Bool {
-        if case .elements(let column) = self { column.storage == .textSet } else { false }
     }
 }

@@ -7,9 +7,21 @@ struct GroupTally {
     struct Group {
         var column: CodeColumn
         /// True if a row counts once for each element of its set.
-        var isByElement: Bool
+        var isByElement = false
+        var values: ValueCodes
+        /// Code in `values` for each code of the column, if the group has ranges.
+        var buckets: [Int]?
 
-        var values: ValueCodes { (isByElement ? column.values.elements : nil) ?? column.values }
+        init(_ group: CountPlan.Group, _ column: CodeColumn) {
+            (self.column, values) = (column, column.values)
+            if case .elements = group, let elements = values.elements { (isByElement, values) = (true, elements) }
+            guard case .buckets(_, let bucket, let isMoment) = group else { return }
+            let starts = ValueCodes(.integer)
+            let codes = column.values.integers.dropFirst().map { value in
+                starts.insert(bucket.range(holding: isMoment ? FactBucket.day(ofMoment: value) : value).lowerBound)
+            }
+            (values, buckets) = (starts, [0] + codes)
+        }
     }
 
     enum Measure {
@@ -31,34 +43,39 @@ struct GroupTally {
     /// from some month on changes one number, not one for each month.
     private let steps: StepMemory.Buffer<Int128>
 
-    /// Counts the rows of a selection.
+    /// Counts the rows of a selection. Returns nil if the combinations of the groups do not fit into a key.
     ///
     /// - Parameters:
     ///   - wanted: lanes to count.
-    ///   - groups: at most three, and at most one by element.
-    init(_ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, _ memory: StepMemory) {
+    ///   - groups: at most three.
+    ///   - limit: number of combinations beyond which the count stops.
+    init?(
+        _ selection: Selection, lanes wanted: Lanes, groups: [Group], measure: Measure, limit: Int, _ memory: StepMemory
+    ) {
         precondition(groups.count <= 3, "a figure has \(groups.count) groups instead of at most 3")
+        guard let possible = Int(exactly: groups.reduce(Int128(1)) { $0 * Int128($1.values.count) }) else { return nil }
         self.groups = groups
         stride = Lanes.bitWidth - wanted.leadingZeroBitCount + 1
         factors = groups.indices.map { groups[($0 + 1)...].reduce(1) { $0 * $1.values.count } }
-        let possible = groups.reduce(1) { $0 * $1.values.count }
         let entries = Self.entries(of: selection, in: wanted, groups, factors, memory)
-        let most = min(possible, entries.count)
+        let most = min(possible, entries.count, limit + 1)
         places = PairNumbers(firsts: possible, most: most, memory)
         (keys, present, steps) = (
             memory.buffer(most + 1), memory.buffer(most + 1), memory.buffer((most + 1) * stride)
         )
         switch measure {
         case .rows:
-            for entry in entries { add(1, at: place(of: entry), in: entry.lanes) }
+            for entry in entries where places.count <= limit { add(1, at: place(of: entry), in: entry.lanes) }
         case .sum(let column):
             let (codes, amounts) = (column.codes, column.values.numbers)
-            for entry in entries { add(Int128(amounts[codes[Int(entry.row)]]), at: place(of: entry), in: entry.lanes) }
+            for entry in entries where places.count <= limit {
+                add(Int128(amounts[codes[Int(entry.row)]]), at: place(of: entry), in: entry.lanes)
+            }
         case .distinct(let column):
             let codes = column.codes
             var members = PairNumbers(firsts: column.values.count, most: entries.count, memory)
             let seen = memory.zeros(entries.count + 1, of: Lanes.self)
-            for entry in entries {
+            for entry in entries where places.count <= limit {
                 let (place, code) = (place(of: entry), codes[Int(entry.row)])
                 guard code != 0 else { continue }
                 let member = members.insert(code, place)
@@ -88,6 +105,12 @@ struct GroupTally {
         var entries = all.extracting(0..<count)
         for (group, factor) in zip(groups, factors) {
             let codes = group.column.codes
+            if let buckets = group.buckets {
+                for place in 0..<entries.count {
+                    entries[place].key &+= buckets[codes[Int(entries[place].row)]] &* factor
+                }
+                continue
+            }
             guard group.isByElement else {
                 for place in 0..<entries.count { entries[place].key &+= codes[Int(entries[place].row)] &* factor }
                 continue

@@ -49,9 +49,20 @@ extension Array {
 }
 
 extension FactColumn {
-    var cell: FactCell { FactCell(.column(self)) }
+    var cell: FactCell { FactCell(source) }
 
-    var key: FactCell { FactCell(.column(self), isKey: true) }
+    var key: FactCell { FactCell(source, isKey: true) }
+
+    private var source: FactCell.Source {
+        switch self {
+        case .accountingDay: .day
+        case .territory: .territory
+        case .sender: .sender
+        case .isLate: .isLate
+        case .cardName: .name
+        default: .column(self)
+        }
+    }
 }
 
 extension FactJoin {

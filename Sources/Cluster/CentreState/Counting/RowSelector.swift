@@ -53,13 +53,15 @@ final class RowSelector {
     let memory: StepMemory
     private let loaded: FactColumns
     private let tables: [String: FactTable]
+    private let hidden: [String: [Int64]]
     /// Columns of persons that this count has made from columns of subjects.
     private var persons: [ObjectIdentifier: CodeColumn] = [:]
 
     /// Share of a column's codes up to which a test counts as selective.
     static let selective = 0.25
 
-    init(_ loaded: FactColumns, _ tables: [String: FactTable]) {
+    init(_ loaded: FactColumns, _ tables: [String: FactTable], hidden: [String: [Int64]]) {
+        self.hidden = hidden
         memory = loaded.memory
         self.loaded = loaded
         self.tables = tables
@@ -107,6 +109,11 @@ final class RowSelector {
                     selection.keep { place, _ in passed[place] }
                 }
             }
+        }
+        if let anchors = hidden[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
+            let marks = memory.zeros(table.records.count, of: UInt8.self)
+            for anchor in anchors { if let row = table.find(anchor) { marks[row] = 1 } }
+            selection.keep { _, row in marks[row] == 0 ? .max : 0 }
         }
         return selection
     }

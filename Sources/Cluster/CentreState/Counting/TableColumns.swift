@@ -116,7 +116,7 @@ final class TableColumns {
         }
     }
 
-    private func find(_ anchor: Int64) -> Int? {
+    func find(_ anchor: Int64) -> Int? {
         guard sorted > 0, anchor <= records[sorted - 1] else { return later[anchor].map { Int($0) } }
         var (low, high) = (0, sorted - 1)
         while low < high {

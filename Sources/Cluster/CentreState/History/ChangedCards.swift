@@ -203,7 +203,7 @@ extension CountPlan.Group {
         case .territory: "territory"
         case .sender: "sender"
         case .kind: nil
-        case .column(let column), .elements(let column): column.quotedName
+        case .column(let column), .elements(let column), .buckets(let column, _, _): column.quotedName
         }
     }
 }

@@ -55,6 +55,8 @@ package enum AccessTable {
         listReports         T         N          N       -         -   N       -        -
         listDueReports      T         N          N       -         -   N       -        -
         runReport           T         N          N       -         -   N       -        -
+        runQuery            T         N          N       -         -   N       -        -
+        listQueryCards      Tb        Nb         -       -         Nb  Nb      -        -
         placeReport         -         Na         -       -         -   -       -        -
         feedFacts           -         N          N       -         -   -       -        -
         listCollections     -         N          N       -         -   N       -        -

@@ -91,7 +91,7 @@ package struct CentreActs {
     }
 
     /// Throws while a recovered centre does not know which data were destroyed after its last entry.
-    private func requireLostActs() throws(NodeError) {
+    package func requireLostActs() throws(NodeError) {
         let isAwaiting = try NodeError.translating { () throws(StorageError) in try node.awaitsLostActs() }
         guard isAwaiting else { return }
         throw NodeError(

@@ -1,7 +1,7 @@
-/// Pages for report forms, collections and due dates.
+/// Pages for report forms, queries, collections and due dates.
 enum FigurePages {
     static let all: [any Page] = [
         FormList(), FormChoice(), FormOfPeriod(), FormSheetPage(), FilingForm(), DueDates(),
-        CollectionList(), CollectionOfPeriod(),
+        CollectionList(), CollectionOfPeriod(), QueryPage(), QueryCardsPage(),
     ]
 }

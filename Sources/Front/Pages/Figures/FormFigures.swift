@@ -60,7 +60,7 @@ struct FormFigures: Sendable {
             // An answer about several periods says only of the last one whose data are missing.
             query["period"] = period.yearBefore.text
             earlier = await Self.optional(visit, names, query)
-            query["period"] = Trend.first(of: period, years: Trend.years(visit)).text + ".." + period.text
+            query["period"] = Trend.first(of: period, years: Trend.years(of: period, visit)).text + ".." + period.text
             query["indicator"] = chosen.code
             series = await Self.optional(visit, names, query)
         } else {

@@ -57,7 +57,7 @@ package struct FormSheet {
         paper.signer = OfficialPaper.signer(in: visit.language)
         paper.blocks = notes
         if let section = figures.report.section {
-            paper.blocks += SectionSheet(section: section, visit: visit).blocks
+            paper.blocks += SectionSheet(section: section, visit: visit, report: figures.report).blocks
             return paper
         }
         let all = periods.isEmpty ? [(name: "", table: tables.signed)] + tables.breakdowns : tables.periods

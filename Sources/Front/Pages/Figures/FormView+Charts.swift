@@ -23,21 +23,24 @@ extension FormView {
 
     /// Returns the choice of the years, the days from which on figures are not comparable, and the table of the chart.
     private func numbers(of trend: Trend) -> HTML {
-        let first = Trend.first(of: figures.period, years: Trend.years(visit))
+        let first = Trend.first(of: figures.period, years: Trend.years(of: figures.period, visit))
         let breaks: [HTML] = SeriesBreaks(
             form: figures.form.key, indicator: figures.chosen.code,
             territory: visit.visitor.territory ?? visit.query["territory"],
             days: first.firstDay...figures.period.lastDay, visit: visit
         ).sentences.map { "<p class=\"remark warn\">\($0)</p>" }
+        let table = trend.table(visit, caption: chosenName) { linked($0, figures.chosen.code, figures.whole, in: $1) }
         return """
             <div id="trend"><p class="note">\(spans)</p>\(breaks)<details\(" open", if: visit.query["years"] != nil)>\
-            <summary>\(visit(Self.inNumbers))</summary>\(trend.table(visit, caption: chosenName))</details></div>
+            <summary>\(visit(Self.inNumbers))</summary>\(table)</details></div>
             """
     }
 
     private var spans: HTML {
         let links: [HTML] = Trend.spans.map { years in
-            guard years != Trend.years(visit) else { return " <b class=\"span\" aria-current=\"true\">\(years)</b>" }
+            guard years != Trend.years(of: figures.period, visit) else {
+                return " <b class=\"span\" aria-current=\"true\">\(years)</b>"
+            }
             return " <a class=\"span\" href=\"\(link(years: years))#trend\">\(years)</a>"
         }
         return "\(visit(Self.yearsShown)):\(links)"
@@ -87,7 +90,7 @@ extension FormView {
 
     private func bars(_ cut: IndicatorHead.Cut, most: Int) -> HTML {
         var parts = figures.parts(cut.name).map {
-            (label: $0.codeLabel.capitalizedFirst, amount: Amount($0.figure.value))
+            (label: $0.codeLabel.capitalizedFirst, amount: Amount($0.figure.value), code: $0.code)
         }
         let isLong = parts.count > most
         // A long breakdown shows its largest parts; a short one keeps the order of its code list.
@@ -98,7 +101,7 @@ extension FormView {
         let rows: [HTML] = parts.prefix(most).map { part in
             let share = total.flatMap { total in part.amount.flatMap { Self.share($0, of: total) } }
             let bar = Ink.bar(largest > 0 ? (part.amount?.double ?? 0) / largest : 0)
-            let number = visit.amount(part.amount)
+            let number = linked(part.amount, code, figures.whole, in: figures.period, cut: cut.name + "=" + part.code)
             let percent: HTML = "<td>\(share.map { visit.amount($0) + "\u{A0}%" } ?? "")</td>"
             return """
                 <tr><th scope="row">\(part.label)</th><td>\(number)</td>\(percent)</tr>\
@@ -148,7 +151,10 @@ extension FormView {
         }
         guard !circles.isEmpty else { return .empty }
         let title = visit(Self.bySettlement)
-        let drawn = map.counts(circles, sentence: title + ": " + chosenName) { visit.number($0) }
+        let missing =
+            figures.report.unfinished.isEmpty
+            ? figures.incomplete : figures.incomplete.subtracting(figures.territories + [figures.whole])
+        let drawn = map.counts(circles, sentence: title + ": " + chosenName, missing: missing) { visit.number($0) }
         let count = visit.number(lost)
         let words = Labels(
             en:
@@ -158,7 +164,8 @@ extension FormView {
             ru:
                 "Один круг – один населённый пункт, площадь показывает число. Без населённого пункта: \(count)."
         )
-        return FigureDrawing(title: title, drawing: drawn, note: visit(words)).html
+        let note = visit(words) + (missing.isEmpty ? "" : " " + visit(RegionMap.missingWords))
+        return FigureDrawing(title: title, drawing: drawn, note: note).html
     }
 
     private static let bySettlement = Labels(
@@ -198,7 +205,7 @@ extension FormView {
         en: "Year-on-year change, %", kk: "Алдыңғы жылмен салыстырғандағы өзгеріс, %",
         ru: "Изменение к предыдущему году, %")
     private static let growing = Labels(en: "may still grow", kk: "өсуі мүмкін", ru: "может вырасти")
-    private static let notBoundaries = Labels(
+    static let notBoundaries = Labels(
         en: "The shapes group settlements by region. They are not boundaries.",
         kk: "Пішіндер елді мекендерді өңірлер бойынша топтайды. Олар шекара емес.",
         ru: "Фигуры объединяют населённые пункты по регионам. Это не границы.")

@@ -22,7 +22,7 @@ extension FormView {
             let linked: HTML = isPublic ? "\(name)" : "<a href=\"\(link(figure: head.code))\">\(name)</a>"
             let unit = figures.edition.unitLabels(head.unit)[visit.language]
             let now = written(head.code, figures.whole)
-            let before = visit.amount(figures.valueBefore(head.code, figures.whole))
+            let before = writtenBefore(head.code, figures.whole)
             let change = coloured(figures.change(head, figures.whole))
             let compared: HTML = "<td>\(before)</td><td>\(change)</td>"
             let cells: HTML = "<td>\(unit)</td><td>\(now)</td>\(compared, if: isCompared)"
@@ -57,7 +57,7 @@ extension FormView {
                 }, isBar: true),
         ]
         let compared = [
-            Column(name: earlierName, order: nil) { "\(visit.amount(figures.valueBefore(code, $0)))" },
+            Column(name: earlierName, order: nil) { writtenBefore(code, $0) },
             Column(name: visit(FormTexts.change), order: .change) { coloured(figures.change(chosen, $0)) },
         ]
         let further = others.map { head in

@@ -108,8 +108,26 @@ struct FormView {
     }
 
     /// Returns a figure of the period.
-    func written(_ indicator: String, _ territory: String) -> String {
-        visit.amount(figures.value(indicator, territory))
+    func written(_ indicator: String, _ territory: String) -> HTML {
+        linked(figures.value(indicator, territory), indicator, territory, in: figures.period)
+    }
+
+    func writtenBefore(_ indicator: String, _ territory: String) -> HTML {
+        linked(figures.valueBefore(indicator, territory), indicator, territory, in: figures.period.yearBefore)
+    }
+
+    /// Returns a figure as a link to its cards. Reporting duties are no cards.
+    func linked(
+        _ figure: Amount?, _ indicator: String, _ territory: String, in period: ReportPeriod, cut: String? = nil
+    ) -> HTML {
+        let sources = figures.form.indicators.first { $0.code == indicator }?.sources ?? []
+        guard !isPublic, sources.contains(where: { $0.measure != .shareHandedIn }) else {
+            return "\(visit.amount(figure))"
+        }
+        return QueryRequest(
+            form: figures.form.key, period: period.text, indicator: indicator, territory: territory, cut: cut
+        )
+        .linked(figure, visit)
     }
 
     func coloured(_ change: Amount?) -> HTML { Self.coloured(change, visit) }

@@ -6,6 +6,8 @@ import Law
 struct SectionSheet {
     let section: ReportSection
     let visit: Visit
+    /// Report to whose cards the figures link.
+    var report: ReportRunAnswer?
 
     static func title(code: String, name: String, _ visit: Visit) -> String {
         visit(Labels(en: "Section \(code). \(name)", kk: "\(code)-бөлім. \(name)", ru: "Раздел \(code). \(name)"))
@@ -18,13 +20,25 @@ struct SectionSheet {
         let columns = [visit(FormSheet.row)] + section.columns.map { String($0.number) }
         let rows = section.rows.map { row in
             PaperTable.Row(
-                cells: [.init(text: name(of: row))] + row.values.map { visit.cell($0.map { Amount($0) }) },
+                cells: [.init(text: name(of: row))] + cells(of: row),
                 isStrong: row.depth == 0)
         }
         return [
             .heading(Self.title(code: section.code, name: section.name, visit)), .legend(legend),
             .table(PaperTable(columns: columns.map { .init(name: $0) }, rows: rows)),
         ]
+    }
+
+    private func cells(of row: ReportSection.Row) -> [PaperTable.Cell] {
+        zip(section.columns, row.values).map { column, value in
+            var cell = visit.cell(value.map { Amount($0) })
+            guard let report else { return cell }
+            cell.link = QueryRequest(
+                form: report.form, period: report.period, indicator: "\(section.code).\(column.number)",
+                territory: section.territory, cut: "row=" + row.code
+            ).address(ofCardsBehind: cell.amount, visit)
+            return cell
+        }
     }
 
     private func name(of row: ReportSection.Row) -> String { Self.name(row.label, code: row.code) }

@@ -36,10 +36,12 @@ struct Trend {
     }
 
     /// Drops the first years if they have only zeros: the store cannot tell them from years before its first card.
-    /// Returns true if it dropped one.
+    /// Later zeros before the first value become unknown. Returns true if it dropped a year.
     mutating func dropEmptyYears() -> Bool {
         let empty = years.dropLast().prefix { $0.values.allSatisfy { $0?.unscaled ?? 0 == 0 } }.count
         years.removeFirst(empty)
+        let zeros = years.first?.values.firstIndex { $0?.unscaled ?? 0 != 0 } ?? (isOneLine ? periods.count - 1 : 0)
+        for place in 0..<zeros { years[0].values[place] = nil }
         return empty > 0
     }
 
@@ -47,16 +49,24 @@ struct Trend {
     static let spans = [2, 3, 5, 10]
 
     /// Returns the number of years that the address asks for.
-    static func years(_ visit: Visit) -> Int { spans.first { String($0) == visit.query["years"] } ?? spans[0] }
+    static func years(of period: ReportPeriod, _ visit: Visit) -> Int {
+        spans.first { String($0) == visit.query["years"] } ?? usualYears(of: period)
+    }
 
-    /// Returns the first period of a trend. Periods that a year has once need at least five years for a line.
-    static func first(of period: ReportPeriod, years: Int = spans[0]) -> ReportPeriod {
+    /// Periods that a year has once need more years for a line.
+    private static func usualYears(of period: ReportPeriod) -> Int {
+        PeriodWords.length(period) ?? .year == .year ? 5 : 2
+    }
+
+    /// Returns the first period of a trend.
+    static func first(of period: ReportPeriod, years: Int? = nil) -> ReportPeriod {
+        let years = years ?? usualYears(of: period)
         if let length = PeriodWords.length(period), length != .year,
             let first = ReportPeriod(year: period.year + 1 - years, length: length, ordinal: 1)
         {
             return first
         }
-        return (1..<max(5, years)).reduce(period) { period, _ in period.yearBefore }
+        return (1..<years).reduce(period) { period, _ in period.yearBefore }
     }
 
     /// True if the newest value is in the right half of the chart. In spring, the line of the year is at the left.
@@ -85,10 +95,13 @@ struct Trend {
     }
 
     /// Returns a table with a row for each period and a column for each year.
-    func table(_ visit: Visit, caption: String) -> HTML {
+    func table(_ visit: Visit, caption: String, write: (Amount?, ReportPeriod) -> HTML) -> HTML {
         let rows: [HTML] = periods.enumerated().map { place, period in
             let name = isOneLine ? visit.period(period) : PeriodWords.placeName(period)[visit.language].capitalizedFirst
-            let cells: [HTML] = years.map { "<td>\(visit.amount($0.values[place]))</td>" }
+            let cells: [HTML] = years.map { year, values in
+                let own = (0..<max(0, period.year - year)).reduce(period) { period, _ in period.yearBefore }
+                return "<td>\(write(values[place], own))</td>"
+            }
             return "<tr><th scope=\"row\">\(name)</th>\(cells)</tr>"
         }
         let heads: [HTML] = ["<td></td>"] + FigureTable.heads(years.map { String($0.year) })

@@ -60,8 +60,9 @@ extension Paper {
             guard row.cells.count > 1 else {
                 return "<tr class=\"whole\"><th scope=\"rowgroup\" colspan=\"\(table.width)\">\(name)</th></tr>"
             }
-            let cells: [HTML] = row.cells.dropFirst().map {
-                "<td\(" class=\"words\"", if: !$0.isFigure)>\($0.text)</td>"
+            let cells: [HTML] = row.cells.dropFirst().map { cell in
+                let content: HTML = cell.link.map { "<a href=\"\($0)\">\(cell.text)</a>" } ?? "\(cell.text)"
+                return "<td\(" class=\"words\"", if: !cell.isFigure)>\(content)</td>"
             }
             return "<tr\(" class=\"whole\"", if: row.isStrong)><th scope=\"row\">\(name)</th>\(cells)</tr>"
         }

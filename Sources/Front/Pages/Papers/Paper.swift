@@ -63,6 +63,8 @@ struct PaperTable {
         var amount: Amount?
         /// True for a figure, also for the sign of an unknown one.
         var isFigure = false
+        /// URL to which the cell links on a web page.
+        var link: String?
     }
 
     struct Row {

@@ -92,6 +92,16 @@ package enum NearestName {
         return best?.name
     }
 
+    /// Returns the known names, the most similar first. Names that contain the given one precede all others.
+    package static func ranked(for name: String, among known: [String]) -> [String] {
+        let name = String(name.lowercased().prefix(64))
+        let ranks = Set(known).map { candidate in
+            let other = candidate.lowercased()
+            return (other.contains(name) ? 0 : 1, distance(Array(name), Array(other)), candidate)
+        }
+        return ranks.sorted { $0 < $1 }.map(\.2)
+    }
+
     /// Computes the Levenshtein distance.
     private static func distance(_ left: [Character], _ right: [Character]) -> Int {
         var row = Array(0...right.count)

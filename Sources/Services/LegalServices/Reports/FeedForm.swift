@@ -1,4 +1,5 @@
 import Law
+import Reports
 import Vault
 
 /// Form in which a database outside the centre gets the values of a field.
@@ -46,7 +47,7 @@ enum FeedForm: Hashable {
         case (.hour, .integer(let time)):
             Self.isKnown(Self.start(of: time, by: Self.dayMilliseconds) / Self.dayMilliseconds)
                 ? Moments.value(milliseconds: Self.start(of: time, by: Self.hourMilliseconds)) : nil
-        case (.ageGroup, .integer(let age)): Self.ageGroups.first { age <= $0.last }?.name ?? "60+"
+        case (.ageGroup, .integer(let age)): FactBucket.age.code(holding: age)
         case (.decimal(let scale), .integer(let unscaled)): Decimals.text(unscaled: unscaled, scale: scale)
         case (_, .integer(let integer)): String(integer)
         }
@@ -64,12 +65,6 @@ enum FeedForm: Hashable {
         return "{" + quoted.joined(separator: ",") + "}"
     }
 
-    /// Groups of the report forms, with those below 16 for victims.
-    private static let ageGroups: [(last: Int64, name: String)] = [
-        (13, "0-13"), (15, "14-15"), (17, "16-17"), (20, "18-20"), (29, "21-29"), (39, "30-39"), (49, "40-49"),
-        (59, "50-59"),
-    ]
-
     private static let dayMilliseconds: Int64 = 86_400_000
     private static let hourMilliseconds: Int64 = 3_600_000
 
@@ -83,14 +78,6 @@ enum FeedForm: Hashable {
     private static func start(of time: Int64, by length: Int64) -> Int64 {
         let rest = time % length
         return time - (rest < 0 ? rest + length : rest)
-    }
-}
-
-extension Field {
-    /// True for the age of a person, computed or written by the sender.
-    fileprivate var isAge: Bool {
-        if case .age? = computed { return true }
-        return path.split { $0 == "." || $0 == "_" }.contains("age")
     }
 }
 

@@ -122,7 +122,7 @@ enum CopyText {
 extension Catalogue {
     /// Card kinds of claims, consents and questions about persons, with their steps. They show who has used a right, or
     /// in whom a body is interested, and no analysis needs that by person.
-    fileprivate var kindsWithoutPersonsInFeed: Set<String> {
+    var kindsWithoutPersonsInFeed: Set<String> {
         let proceedings = editions.flatMap(\.proceedings).filter { proceeding in
             proceeding.isAboutOwnData || proceeding.steps.contains { $0.answer?.content == .person }
         }

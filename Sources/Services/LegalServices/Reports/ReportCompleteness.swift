@@ -21,7 +21,13 @@ package struct ReportCompleteness: Hashable, Sendable {
     package static func behind(
         _ period: ReportPeriod, frontiers: [CountPosition.Frontier], contacts: [AuthorNumber: CentreContact]
     ) -> [ReportCompleteness] {
-        func isPast(_ milliseconds: UInt64) -> Bool { Day(milliseconds: milliseconds) > period.lastDay }
+        behind(period.lastDay, frontiers: frontiers, contacts: contacts)
+    }
+
+    static func behind(
+        _ lastDay: Day, frontiers: [CountPosition.Frontier], contacts: [AuthorNumber: CentreContact]
+    ) -> [ReportCompleteness] {
+        func isPast(_ milliseconds: UInt64) -> Bool { Day(milliseconds: milliseconds) > lastDay }
         return frontiers.compactMap { frontier in
             if frontier.isClosed { return nil }
             let contact = contacts[frontier.author]

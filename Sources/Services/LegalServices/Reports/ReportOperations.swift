@@ -131,7 +131,7 @@ package struct ReportOperations {
         remedy: "Request fewer periods, one indicator, or one territory.", field: "cuts")
 
     /// Thread of all counts. A count can take seconds while it loads columns, and the next one waits for it.
-    private static let counts = BlockingThread("esep.counts", qos: .default)
+    static let counts = BlockingThread("esep.counts", qos: .default)
 
     /// - Parameter recounting: earlier position to count at; nil for today.
     private func run(

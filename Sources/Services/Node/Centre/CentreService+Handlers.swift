@@ -24,6 +24,7 @@ extension CentreService {
         persons.add(to: &handlers)
         findings.add(to: &handlers)
         reports.add(to: &handlers)
+        QueryOperations(records: recordQueries, cards: cards).add(to: &handlers)
         FactFeed(store: store, law: law, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)

@@ -61,8 +61,10 @@ extension RegionMap {
 
     /// Returns a map with a circle for each settlement. The area of a circle shows the count.
     ///
-    /// - Parameter write: returns the text of a count.
-    func counts(_ circles: [Circle], sentence: String, write: (Int) -> String) -> HTML {
+    /// - Parameters:
+    ///   - missing: regions whose data are missing. They are dark grey.
+    ///   - write: returns the text of a count.
+    func counts(_ circles: [Circle], sentence: String, missing: Set<String> = [], write: (Int) -> String) -> HTML {
         let sorted = circles.filter { $0.count > 0 }.sorted {
             ($1.count, $0.settlement.id) < ($0.count, $1.settlement.id)
         }
@@ -85,7 +87,7 @@ extension RegionMap {
             names.add("\(circle.name) \(write(circle.count))", beside: place(MapPoint(circle.settlement)), radius)
         }
         let texts = names.placed.map { Self.text($0.text, $0.x, $0.y, anchor: $0.anchor, Ink.halo) }
-        let land = regions(fill: { _ in Ink.land }, title: name)
+        let land = regions(fill: { missing.contains($0) ? Self.unknown : Ink.land }, title: name)
         return drawing(sentence, "\(land)\(round)\(texts)\(scaleOfCircles(most: most, factor: factor, write: write))")
     }
 
@@ -124,7 +126,11 @@ extension RegionMap {
         Step(most: 14, words: "+5…+14", fill: "#e8c88f", ink: Ink.text),
         Step(most: .max, words: "≥ +15", fill: "#a8641c", ink: "#fff"),
     ]
-    private static let unknown = "#fff"
+    private static let unknown = Ink.pale
+    static let missingWords = Labels(
+        en: "Data of the dark grey regions are missing, wholly or in part.",
+        kk: "Қою сұр өңірлердің деректері толығымен не ішінара жоқ.",
+        ru: "По тёмно-серым регионам данных нет полностью или частично.")
 
     /// Returns the step of a change in whole percent. The colour follows from the number that is printed on it.
     private static func step(_ change: Int) -> Step { steps.first { change <= $0.most } ?? steps[2] }
@@ -132,7 +138,7 @@ extension RegionMap {
     /// Returns a map with the regions filled by their change.
     ///
     /// - Parameters:
-    ///   - changes: whole percent by region. A region without one stays white.
+    ///   - changes: whole percent by region. A region without one is dark grey.
     ///   - growing: regions whose figures may still grow. They are hatched.
     func changes(_ changes: [String: Int], growing: Set<String>, growingWords: String, sentence: String) -> HTML {
         func title(_ region: String) -> String {
