@@ -5,8 +5,8 @@ import Testing
     static func main() async {
         if CommandLine.arguments.contains("--dump-tests-json") {
             print(#"{"name":"All tests","tests":[]}"#)
-        } else if CommandLine.arguments.dropFirst().allSatisfy(\.isEmpty) {
-            // With `--filter`, SwiftPM passes the empty list of matching cases as one empty argument.
+        } else if !CommandLine.arguments.contains("--testing-library") {
+            // With `--filter`, SwiftPM also passes the matching XCTest cases, as `''`.
             print("There are no XCTest cases. `--testing-library swift-testing` runs the tests.")
         } else {
             await Testing.__swiftPMEntryPoint() as Never
