@@ -42,6 +42,8 @@ extension FakeNode {
         return Self.proceeding
     }
 
+    func auditSearch(finding lines: [RecordListAnswer.Line], _ caller: Caller) {}
+
     func clearValues(of numbers: [String], for caller: Caller) -> [JSONValue] {
         numbers.map { .members(["letter_no": .string($0)]) }
     }

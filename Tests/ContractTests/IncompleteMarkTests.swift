@@ -46,8 +46,9 @@ struct IncompleteMarkTests {
 
     @Test func theNumberOfBlocksReachesTheHeaderThroughATerritory() throws {
         let act = RestrictionAnswer(matter: 4, state: "blocked", act: "60-p", date: "2026-12-21")
-        let list = AccountListAnswer([], blocks: [act], namesBlocks: false)
+        let list = AccountListAnswer([], blocks: [act], namesBlocks: false).page(next: "a.1", total: 7)
         let reply = try #require(Forwarding.reply(Forwarding.bytes(Reply(.value(list), status: 200, copies: nil))))
+        #expect(reply.cursor == "a.1" && reply.total == 7)
         #expect(reply.blockCount == 1 && reply.body == Array("[]\n".utf8))
     }
 

@@ -62,6 +62,12 @@ struct PersonQuestionTests {
         #expect(questions.first(with: SubjectNumber(20)) == SubjectNumber(12))
         #expect(PairedQuestions(found, limit: 3).pairs == [found[0], found[2], found[3]], "no question is divided")
         #expect(PairedQuestions(found, limit: 2).pairs == [found[0], found[2]], "except one that is larger alone")
+        for limit in 1...4 {
+            let pages = sequence(first: PairedQuestions(found, limit: limit)) { page in
+                page.next.map { PairedQuestions(found, from: $0, limit: limit) }
+            }
+            #expect(pages.prefix(9).flatMap(\.pairs) == questions.pairs, "each pair is on one page")
+        }
         #expect(PairedQuestions([], limit: 2).pairs.isEmpty)
     }
 }

@@ -51,7 +51,7 @@ struct EarlierRegisterTests {
             filter.first = FirstDocument(sender: sender, document: "2010-1")
             for page in [try await node.records(filter), try await service.records(filter)] {
                 #expect(page.records.map(\.provisional) == [numbers[0]])
-                #expect((page.next == nil) == (sender != nil), "another sender can have a document with this id")
+                #expect(page.next == nil, "the index has the documents of every sender")
             }
         }
         try await territory.stop()

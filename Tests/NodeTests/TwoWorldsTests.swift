@@ -184,7 +184,7 @@ private struct World {
                 try await look(at: number, of: life, service)
             }
         }
-        _ = try await service.persons.accounts(AccountFilter(type: "3", limit: 100), caller: officer)
+        _ = try await service.persons.accounts(AccountFilter(type: "3"), limit: 100, caller: officer)
         for (number, _, card) in numbers where card.kind == "AD-1" || card.kind == "WN-1" {
             try await correct(card.kind == "AD-1" ? "body" : "initiator", of: number, nodes)
         }

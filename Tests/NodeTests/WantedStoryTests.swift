@@ -317,7 +317,7 @@ private final class Checkpoint {
     }
 
     func searches() async throws -> [AccountAnswer] {
-        try await nodes.service.persons.accounts(AccountFilter(type: "3", limit: 9), caller: officer)
+        try await nodes.service.persons.accounts(AccountFilter(type: "3"), limit: 9, caller: officer).entries
     }
 
     func block(_ iin: String) async throws {

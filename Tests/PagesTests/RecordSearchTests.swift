@@ -72,4 +72,11 @@ struct RecordSearchTests {
         let page = try CardDesk.content(try await RecordList().act(visit)).text
         #expect(page.contains("value=\"32.13\" aria-invalid=\"true\"") && page.contains("id=\"day-r\""))
     }
+
+    @Test func anUnfinishedSearchOffersToContinue() async throws {
+        let unfinished = RecordListAnswer(records: [], next: "77")
+        let page = try CardDesk.content(try await search("Ахметов", finding: unfinished, .en)).text
+        #expect(page.contains("not finished") && page.contains("name=\"after\" value=\"77\""))
+        #expect(!page.contains("Nothing was found") && !page.contains("find="))
+    }
 }

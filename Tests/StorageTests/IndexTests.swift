@@ -24,6 +24,18 @@ import Vault
         #expect(others.count < 50)
     }
 
+    @Test func rowsThatAnEarlierReleaseAddsAreRecognised() throws {
+        let scratch = try Scratch()
+        let index = try open(scratch, Self.small)
+        try index.insert([document(0)], upTo: [address(1)])
+        try index.close()
+        let again = try open(scratch, Self.small)
+        #expect(!index.hasRowsOfEarlierRelease && !again.hasRowsOfEarlierRelease)
+        try again.file.turn { try $0.execute("UPDATE covered SET upto = 2 WHERE author = 4") }
+        try again.close()
+        #expect(try open(scratch, Self.small).hasRowsOfEarlierRelease)
+    }
+
     @Test func lookupsAreExactThroughMemoryRunsAndMerges() throws {
         let scratch = try Scratch()
         let index = try open(scratch, Self.small)

@@ -23,4 +23,10 @@ package struct AccountListAnswer: ContractValue {
     package var json: JSONValue {
         .values(entries + (namesBlocks && !blocks.isEmpty ? [AccountAnswer(blockedBy: blocks)] : []))
     }
+
+    package func page(next: String? = nil, total: UInt64? = nil) -> ListPage {
+        var page = ListPage(json, next: next, total: total)
+        page.blockCount = UInt64(blocks.count)
+        return page
+    }
 }

@@ -20,6 +20,12 @@ package struct JournalAnswer: PlainAnswer, DescribedValue {
     package var position: UInt64
     /// True for a look on a day on which the officer looked unusually often.
     @DefaultedMember package var isUnusual = false
+    /// Cursor of the page that precedes this line. It is not a member of the JSON.
+    package var cursor = ""
+
+    private enum CodingKeys: String, CodingKey {
+        case author, seat, index, at, officer, action, subjects, records, basis, purpose, position, isUnusual
+    }
 
     package init(
         author: String, index: UInt64, at: String, officer: String, action: String, subjects: [String],

@@ -266,6 +266,9 @@ package struct AccountAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var tie: CardTie? = nil
     /// Name and IIN of the person on those other cards.
     @OptionalMember package var tiedTo: String? = nil
+    /// Territory of the card that opened the entry, and the first day of the entry. Only in a list with details.
+    @OptionalMember package var territory: String? = nil
+    @OptionalMember package var opened: String? = nil
     /// Number of records whose personal data the centre cannot read; nil if there are none.
     @OptionalMember package var unreadRecords: UInt64? = nil
 

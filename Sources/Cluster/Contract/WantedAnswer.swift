@@ -68,6 +68,10 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         case unknown
         case noOpenSearch = "no_open_search"
 
+        /// Order of the results for a list of persons, with nil for a line that was not checked. The first result
+        /// clears nobody unless the whole list is clear.
+        package static let listOrder: [State?] = [.wanted, .askFirst, .perhaps, nil, .unknown, .noOpenSearch]
+
         var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
     }
 

@@ -40,6 +40,8 @@ package struct TerritoryIndexing: Sendable {
         if store.recovered.mustRebuildIndex { try NodeIndex.remove(path: path) }
         let index = try NodeIndex(path: path, owner: owner, limits: limits)
         if store.growingLogs.contains(where: { index.indexedUpTo($0.author) > $0.index }) { try index.clear() }
+        // Earlier releases did not index document ids and normalised numbers, so lookups would miss their entries.
+        if index.hasRowsOfEarlierRelease { try index.clear() }
         let file = store.file
         index.makeStoreDurable = { () throws(StorageError) in try makeDurable(file) }
         return index
@@ -324,7 +326,9 @@ package struct TerritoryIndexing: Sendable {
                 write.value.map { FieldValue(field: write.field, value: $0) }
             })
         let edition = catalogue.edition(on: document.edition)
-        let terms = edition.kind(document.kind).map { edition.searchTerms(of: values, kind: $0) }
+        let terms = edition.kind(document.kind).map {
+            edition.searchTerms(of: values, kind: $0, document: document.document)
+        }
         return (terms ?? []).map { blind.token($0.domain, $0.text) }
     }
 }

@@ -58,8 +58,9 @@ package struct PersonalRegister: Hashable, Sendable {
     package var list: [Matter] { latest(matters.count) }
 
     /// Returns the last matters in ascending order of numbers, which have no gaps.
-    package func latest(_ limit: Int) -> [Matter] {
-        (max(0, matters.count - limit)..<matters.count).compactMap { matters[UInt32($0) + 1] }
+    package func latest(_ limit: Int, before number: Int = .max) -> [Matter] {
+        let end = min(matters.count, max(1, number) - 1)
+        return (max(0, end - limit)..<end).compactMap { matters[UInt32($0) + 1] }
     }
 
     /// The number of the next matter.

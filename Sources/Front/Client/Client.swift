@@ -166,14 +166,29 @@ package struct Client: Sendable {
         if let empty = operation.row.namesInPath.first(where: { names[$0, default: ""].isEmpty }) {
             throw Failure("The \(empty) is empty. Nothing was done.", remedy: "Give the \(empty).", exit: 64)
         }
-        return try await bytes(
-            operation.path(names) + Self.queryText(query), operation.row.method.rawValue, body: body)
+        return try await response(
+            operation.path(names) + Self.queryText(query), operation.row.method.rawValue, body: body
+        ).body
     }
 
     /// Returns the node's metrics in the text format of Prometheus.
-    package func metrics() async throws -> [UInt8] { try await bytes("/metrics", "GET", body: nil) }
+    package func metrics() async throws -> [UInt8] { try await response("/metrics", "GET", body: nil).body }
 
-    private func bytes(_ target: String, _ method: String, body: [UInt8]?) async throws -> [UInt8] {
+    /// Requests one page of a list.
+    package func page(
+        _ operation: Contract.Operation, _ request: (any ContractValue)? = nil, query: [(String, String?)]
+    ) async throws -> ListPage {
+        let (body, fields) = try await response(
+            operation.path() + Self.queryText(query), operation.row.method.rawValue, body: request?.bytes)
+        return try ListPage(
+            JSONReader.read(body), cursor: fields.first(name: ListPage.nextField),
+            total: fields.first(name: ListPage.totalField).flatMap { UInt64($0) }, of: operation,
+            query: Dictionary(query) { $1 }.compactMapValues(\.self))
+    }
+
+    private func response(
+        _ target: String, _ method: String, body: [UInt8]?
+    ) async throws -> (body: [UInt8], fields: HTTPHeaders) {
         var request = HTTPClientRequest(url: base + target)
         request.method = HTTPMethod(rawValue: method)
         request.headers = headers
@@ -187,7 +202,7 @@ package struct Client: Sendable {
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
             try Self.check(response.status, answer)
             if response.headers.contains(name: Contract.Operation.incompleteField) { Self.warnOfUnreadRecords() }
-            return answer
+            return (answer, response.headers)
         }
     }
 

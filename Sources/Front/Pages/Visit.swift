@@ -137,9 +137,21 @@ package protocol Asking: Sendable {
     func ask(
         _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
     ) async throws(ProblemAnswer) -> JSONValue
+
+    /// Requests one page of a list.
+    func page(
+        _ operation: Contract.Operation, query: [String: String], body: JSONValue?
+    ) async throws(ProblemAnswer) -> ListPage
 }
 
 extension Asking {
+    package func page(
+        _ operation: Contract.Operation, query: [String: String], body: JSONValue?
+    ) async throws(ProblemAnswer) -> ListPage {
+        let json = try await ask(operation, names: [:], query: query, body: body)
+        return try ListPage(json, cursor: nil, total: nil, of: operation, query: query)
+    }
+
     /// Asks for an answer of one type.
     package func ask<Answer: ContractValue>(
         _ operation: Contract.Operation, names: [String: String] = [:], query: [String: String] = [:],
@@ -166,7 +178,7 @@ package struct JSONBody: ContractValue {
 }
 
 extension ProblemAnswer {
-    fileprivate static func unreadable(_ operation: Contract.Operation, _ error: ContractError) -> ProblemAnswer {
+    static func unreadable(_ operation: Contract.Operation, _ error: ContractError) -> ProblemAnswer {
         ProblemAnswer(
             code: "inner", status: 500, title: "The answer cannot be read.",
             detail: "The answer to \(operation.id) has another form than expected: \(error)",

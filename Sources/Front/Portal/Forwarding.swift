@@ -105,6 +105,8 @@ package enum Forwarding {
         ]
         if reply.isIncomplete { head.append(.init("incomplete", .bool(true))) }
         if reply.blockCount > 0 { head.append(.init("blocks", .count(reply.blockCount))) }
+        if let cursor = reply.cursor { head.append(.init("next", .string(cursor))) }
+        if let total = reply.total { head.append(.init("total", .count(total))) }
         return JSONValue.object(head).bytes() + [UInt8(ascii: "\n")] + reply.body
     }
 
@@ -116,6 +118,7 @@ package enum Forwarding {
         var reply = Reply(status: Int(status), contentType: type, body: body)
         reply.isIncomplete = fields.value("incomplete") == .bool(true)
         reply.blockCount = (try? fields.count("blocks")) ?? 0
+        (reply.cursor, reply.total) = (try? fields.text("next"), try? fields.count("total"))
         return reply
     }
 

@@ -15,6 +15,9 @@ package struct Reply: Hashable, Sendable {
     package var isIncomplete = false
     /// Number of acts that block persons, if the answer is a list that leaves out their entries.
     package var blockCount: UInt64 = 0
+    /// Values of the header fields of a `ListPage`.
+    package var cursor: String?
+    package var total: UInt64?
     private let content: Content
 
     package init(status: Int, contentType: String, body: [UInt8]) {
@@ -61,7 +64,8 @@ extension Reply {
         switch answer {
         case .value(let value):
             self = .json(value, status: status)
-            blockCount = UInt64((value as? AccountListAnswer)?.blocks.count ?? 0)
+            guard let page = value as? ListPage else { return }
+            (cursor, total, blockCount) = (page.next ?? ListPage.end, page.total, page.blockCount)
         case .json(let json): self = .json(json, status: status)
         case .text(let bytes, let type): self.init(status: status, contentType: type, body: bytes)
         case .document(let outcome, let language): self = .acknowledgement(outcome, copies(), in: language)

@@ -207,6 +207,8 @@ extension Response {
         if reply.blockCount > 0, let field = HTTPField.Name(Contract.Operation.blocksField) {
             headers[field] = String(reply.blockCount)
         }
+        if let cursor = reply.cursor, let field = HTTPField.Name(ListPage.nextField) { headers[field] = cursor }
+        if let total = reply.total, let field = HTTPField.Name(ListPage.totalField) { headers[field] = String(total) }
         if reply.status == 401 { headers[.wwwAuthenticate] = "Bearer" }
         // Every cause of status 503 ends by itself, so the client can repeat the request.
         if reply.status == 503 { headers[.retryAfter] = "1" }

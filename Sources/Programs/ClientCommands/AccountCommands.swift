@@ -1,7 +1,9 @@
 package import ArgumentParser
 import Client
 import Contract
+import Foundation
 import Law
+import Pages
 import Terminal
 
 package struct AccountCommands: AsyncParsableCommand {
@@ -22,31 +24,75 @@ struct AccountList: NodeCommand {
     @Option(help: "Only entries in this state, such as ACCU.") var state: String?
     @Flag(help: "Only entries affected by the last rule change, with their previous states.")
     var changed = false
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @Option(help: "Only entries that a card of this territory opened.") var territory: String?
+    @Flag(help: "Only entries that have not ended.") var open = false
+    @Option(help: "Only entries opened on or after this day, such as 2026-03-01.") var from: DayWord?
+    @Option(help: "Only entries opened on or before this day.") var to: DayWord?
+    @Option(help: ArgumentHelp("Write up to 50,000 entries to this new workbook (.xlsx).", valueName: "file"))
+    var workbook: String?
+    @OptionGroup var paging: PageOptions
     @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 
-    func execute() async throws {
-        let query =
-            [("type", type), ("state", state), ("changed", changed ? "true" : nil), ("limit", String(limit))]
-            + [("blocks", "true")] + basis.given
-        try await connection.withClient { client in
-            let names = json ? nil : try await Names(words, connection)
-            if let names { try Self.prove(type, state, names) }
-            let list: AccountListAnswer = try await client.ask(.listAccounts, query: query)
-            basis.warnIfMissing()
-            let leftOut = "Entries of blocked persons are left out: \(RestrictionText.text(list.blocks))"
-            guard let names else {
-                if !list.blocks.isEmpty { Console.complain(leftOut) }
-                return Console.say(.values(list.entries))
-            }
-            let isUnchanged = changed && list.entries.isEmpty
-            let text = isUnchanged ? names.language.word(Self.nothingChanged) : Self.text(list.entries, names)
-            Console.say(text + Cut.text(list.entries.count, limit) + (list.blocks.isEmpty ? "" : "\n\n" + leftOut))
-            guard !isUnchanged else { return }
-            Console.say(await client.freshness() + DerivationText.note(list.entries.first?.derivedPercent))
+    mutating func validate() throws {
+        if workbook != nil, json || paging.limit != nil {
+            throw ValidationError("--workbook cannot be combined with --json or --limit.")
         }
+    }
+
+    private var query: [(String, String?)] {
+        let flags = [("changed", changed), ("open", open), ("blocks", true), ("details", !json)]
+        let values = [
+            ("type", type), ("state", state), ("territory", territory), ("from", from?.day.text), ("to", to?.day.text),
+        ]
+        return values + flags.map { name, isSet in (name, isSet ? "true" : nil) } + basis.given
+    }
+
+    func execute() async throws {
+        let names = json ? nil : try await Names(words, connection)
+        if let names { try Self.prove(type, state, names) }
+        if let workbook, let names { return try await write(to: workbook, names) }
+        var list = AccountListAnswer([], blocks: [])
+        var total: UInt64?
+        try await paging.read(.listAccounts, query: query, at: target) { page in
+            (list, total) = (try AccountListAnswer(json: page.json), total ?? page.total)
+            guard let names else { return paging.sayJSON(.values(list.entries)) }
+            let isUnchanged = changed && list.entries.isEmpty
+            Console.say(isUnchanged ? names.language.word(Self.nothingChanged) : Self.text(list.entries, names))
+        }
+        basis.warnIfMissing()
+        if let total, total > 0 {
+            Console.say("\(RegisterWorkbook.total[words.language]): \(DisplayText.grouped(total))")
+        }
+        if !list.blocks.isEmpty {
+            let leftOut = "Entries of blocked persons are left out: \(RestrictionText.text(list.blocks))"
+            if json { Console.complain(leftOut) } else { Console.say("\n" + leftOut) }
+        }
+        guard !json, !changed || !list.entries.isEmpty else { return }
+        let freshness = try await connection.withClient { await $0.freshness() }
+        Console.say(freshness + DerivationText.note(list.entries.first?.derivedPercent))
+    }
+
+    private func write(to path: String, _ names: Names) async throws {
+        let unwritten = Failure(
+            "The workbook \(path) was not written.", remedy: "Name a new file in a folder that you may write to.")
+        guard !FileManager.default.fileExists(atPath: path) else { throw unwritten }
+        let filter = Dictionary(query) { $1 }.compactMapValues(\.self)
+        var book = RegisterWorkbook(names.catalogue, names.language, filter: filter, after: paging.after, on: today)
+        let freshness = try await connection.withClient { client in
+            while let query = book.nextQuery {
+                try book.add(try await client.page(.listAccounts, query: query.map { ($0.key, $0.value) }))
+            }
+            return await client.freshness()
+        }
+        basis.warnIfMissing()
+        guard
+            FileManager.default.createFile(
+                atPath: path, contents: Data(book.bytes), attributes: [.posixPermissions: 0o600])
+        else { throw unwritten }
+        Console.say((["Wrote \(path)."] + book.notes + [freshness]).joined(separator: "\n"))
+        if let next = book.cursor { PageOptions.sayIncomplete("another file and --after \(next)", json: false) }
     }
 
     static let nothingChanged = """

@@ -6,4 +6,9 @@ enum Cut {
         guard count >= limit else { return "" }
         return "\nThe list ends at its limit of \(DisplayText.grouped(UInt64(limit))). For more, give a larger --limit."
     }
+
+    /// Writes the note to standard error, beside JSON.
+    static func warn(_ count: Int, _ limit: Int) {
+        if count >= limit { Console.complain(String(text(count, limit).dropFirst())) }
+    }
 }

@@ -27,11 +27,12 @@ struct FindingNarrowing: ParsableArguments {
     @Option(help: "Only cards of this kind.") var kind: String?
     @Flag(help: "Only findings that still need work.") var open = false
     @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @Option(help: "Number of rows to skip, for the next page.") var skip: Int?
 
     var query: [(String, String?)] {
         [
             ("territory", territory), ("body", body), ("code", code), ("kind", kind), ("open", open ? "true" : nil),
-            ("limit", String(limit)),
+            ("limit", String(limit)), ("skip", skip.map { String($0) }),
         ]
     }
 
@@ -41,6 +42,7 @@ struct FindingNarrowing: ParsableArguments {
     ) async throws {
         let query = query + [("held", isHeld ? "true" : nil)]
         let found: [FindingAnswer] = try await connection.withClient { try await $0.list(operation, query: query) }
+        if json { Cut.warn(found.count, limit) }
         guard !json else { return Console.say(.values(found)) }
         guard !found.isEmpty else { return Console.say(words.language.sentence(none)) }
         Console.say(Self.text(found, try await Names(words, connection)) + Cut.text(found.count, limit))

@@ -26,7 +26,7 @@ package struct JournalShow: NodeCommand {
     @Option(help: "Only entries up to this day (UTC+5).") var to: String?
     @Option(help: "The legal basis of your own query, for the audit log.") var ownBasis: String?
     @Option(help: "The purpose of your own query, for the audit log.") var purpose: String?
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @OptionGroup var paging: PageOptions
     @OptionGroup package var target: NodeOptions
 
     package init() {}
@@ -40,22 +40,22 @@ package struct JournalShow: NodeCommand {
         let number = try (person ?? iin).map { try SecretWord.read($0, person == nil ? "--iin" : "--person") }
         let filter: [(String, String?)] = [
             ("officer", officer), ("action", action), ("basis_text", basis), ("from", from), ("to", to),
-            ("limit", String(limit)),
         ]
         // The query parameter `basis` is the reason of the query itself, as in all other operations.
         let reasons: [(String, String?)] = [("basis", ownBasis), ("purpose", purpose)]
         let search = number.map { JournalSearchRequest(iin: $0, basis: ownBasis ?? "", purpose: purpose ?? "") }
-        let lines: [JournalAnswer]
+        let (operation, query): (Contract.Operation, _) =
+            search == nil ? (.showJournal, filter + reasons) : (.searchJournal, filter)
         do {
-            lines = try await connection.withClient { client -> [JournalAnswer] in
-                guard let search else { return try await client.list(.showJournal, query: filter + reasons) }
-                return try await client.list(.searchJournal, search, query: filter)
+            try await paging.read(operation, search, query: query, at: target) { page in
+                // Pages go back in time, so the whole log is in order only with the newest entry first.
+                let lines = try JournalAnswer.list(.array(paging.all ? page.rows.reversed() : page.rows))
+                if json { paging.sayJSON(.values(lines)) } else { Console.say(Self.table(lines)) }
             }
         } catch var problem as ProblemAnswer where problem.remedy.contains("--basis and --purpose") {
             problem.remedy = Sentence(problem.remedy.text.replacing("--basis", with: "--own-basis"))
             throw problem
         }
-        if json { Console.say(.values(lines)) } else { Console.say(Self.table(lines) + Cut.text(lines.count, limit)) }
     }
 
     static func table(_ lines: [JournalAnswer]) -> String {
@@ -107,7 +107,11 @@ package struct JournalEvidence: Command {
         let parts = try await connection.withClient { client -> [String] in
             let settings: ConfigAnswer = try await client.ask(.showConfig)
             let officers: [OfficerAnswer] = try await client.list(.listOfficers)
-            let cards: RecordListAnswer = try await client.ask(.listRecords, query: ofPolicies)
+            var cards: RecordListAnswer = try await client.ask(.listRecords, query: ofPolicies)
+            while let next = cards.next {
+                let page: RecordListAnswer = try await client.ask(.listRecords, query: ofPolicies + [("after", next)])
+                cards = RecordListAnswer(records: cards.records + page.records, next: page.next)
+            }
             let lines: [JournalAnswer] = try await client.list(.showJournal, query: ofJournal + basis.given)
             return [
                 "SETTINGS", ConfigText.text(settings), "OFFICERS", OfficerText.table(officers, on: today),

@@ -3,6 +3,7 @@ import Client
 import Contract
 import Law
 import Pages
+import Sheets
 import Terminal
 
 package struct PersonCommands: AsyncParsableCommand {
@@ -38,11 +39,13 @@ struct PersonFind: NodeCommand {
                 --purpose "before a trial" --data centre
               esep person find --surname Ахметов --name Ержан --birth 1985-07-07 --basis … \\
                 --purpose … --data kz-75
+              esep person find --file staff.xlsx --basis … --purpose … --data centre
               esep person find --document - --basis … --purpose … --data centre
             """)
 
     @Option(help: "Twelve digits, or - to read them from standard input.") var iin: String?
     @Option(help: "Twelve digits, or - to read them from standard input.") var bin: String?
+    @Option(help: "Check every IIN in this file: text, CSV or a workbook.") var file: String?
     @Option(help: "A current or previous surname, in Kazakh, Russian or Latin spelling.") var surname: String?
     @Option(help: "The first name or its initial, or - if the person has none.") var name: String?
     @Option(help: "The patronymic, in any form.") var patronymic: String?
@@ -57,6 +60,10 @@ struct PersonFind: NodeCommand {
     mutating func validate() throws {
         let names = [surname, name, patronymic].compactMap(\.self)
         let byFacts = !names.isEmpty || birth != nil || document != nil
+        if file != nil {
+            if byFacts || iin != nil || bin != nil { throw ValidationError("Give --file without other criteria.") }
+            return
+        }
         guard (bin != nil) != (iin != nil || byFacts) else {
             throw ValidationError("Give --bin alone, or any of --iin, --surname, --name, --birth and --document.")
         }
@@ -69,6 +76,7 @@ struct PersonFind: NodeCommand {
     }
 
     func execute() async throws {
+        if let file { return try await find(IINList.lines(in: fileBytes(file))) }
         let facts = [iin, bin, document, surname, name, patronymic, birth].compactMap(\.self)
         guard facts == ["-"] else {
             let person = try iin.map { try SecretWord.read($0, "--iin", before: document == "-" ? 1 : 0) }
@@ -76,12 +84,15 @@ struct PersonFind: NodeCommand {
             return try await find(request(iin: person, bin: bin, document: paper))
         }
         let list = try SecretWord.readList(iin != nil ? "--iin" : bin != nil ? "--bin" : "--document")
-        if list.count == 1 { try await find(request(for: list[0].value)) } else { try await find(list) }
+        if list.count == 1 { return try await find(request(for: list[0].value)) }
+        try await find(list.map { IINList.Line(line: $0.line, text: $0.value) })
     }
 
     /// Returns the query for one number of a list.
     func request(for number: String) -> PersonFindRequest {
-        request(iin: iin.map { _ in number }, bin: bin.map { _ in number }, document: document.map { _ in number })
+        request(
+            iin: (iin ?? file).map { _ in number }, bin: bin.map { _ in number }, document: document.map { _ in number }
+        )
     }
 
     private func request(iin: String?, bin: String?, document: String?) -> PersonFindRequest {

@@ -25,17 +25,20 @@ struct OutboxList: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "List the messages whose delivery is unconfirmed. Shows no personal data.")
 
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @OptionGroup var paging: PageOptions
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        guard let answer: OutboxAnswer = try await fetch(.listOutbox, query: [("limit", String(limit))]) else { return }
-        guard !answer.messages.isEmpty else { return Console.say("The outbox is empty.") }
+        try await paging.print(.listOutbox, at: target, text: Self.text)
+    }
+
+    private static func text(_ messages: [OutboxAnswer.Message]) -> String {
+        guard !messages.isEmpty else { return "The outbox is empty." }
         var table = Table(.text("message"), .text("about"), .text("day"), .text("until"), .text("state"))
-        for message in answer.messages {
+        for message in messages {
             table.add(message.id, message.kind, message.day, message.until, Self.state(of: message))
         }
-        Console.say(table.text)
+        return table.text
     }
 
     static func state(of message: OutboxAnswer.Message) -> String {

@@ -2,31 +2,30 @@ import ArgumentParser
 import Client
 import Contract
 import Law
+import Sheets
 import Terminal
 
 /// Check of a list of numbers. Each line is a query of its own, and so has its own audit entry.
 extension PersonFind {
     private struct Checked {
-        var line: Int
+        var place: String
         var number: String
         /// Nil if the line was not checked.
         var state: WantedAnswer.State?
         var text: String
     }
 
-    /// Order of the results. The first line of the output clears nobody unless the whole list is clear.
-    private static let urgency: [WantedAnswer.State?] = [.wanted, .askFirst, .perhaps, nil, .unknown, .noOpenSearch]
-
-    func find(_ list: [(line: Int, value: String)]) async throws {
+    func find(_ list: [IINList.Line]) async throws {
         let names = json ? nil : try await Names(words, connection)
         let mayDecide = try connection.mayUse(.decidePersons)
         var results: [Checked] = []
         func add(_ answer: PersonFindAnswer?, fault: String = "") {
-            let (line, number) = list[results.count]
-            var text = "\(Self.notChecked[words.language]): \(fault)"
+            let source = list[results.count]
+            let (line, number) = (source.line, source.text)
+            var text = "\(IINList.notChecked[words.language]): \(fault)"
             if let answer, let names { text = Self.text(answer, names, mayDecide: mayDecide) }
             results.append(
-                Checked(line: line, number: number, state: answer.map { WantedAnswer($0).state }, text: text))
+                Checked(place: source.place, number: number, state: answer.map { WantedAnswer($0).state }, text: text))
             guard json, case .object(let members) = answer?.json ?? .members(["error": .string(fault)]) else { return }
             Console.say(.object([.init("line", .integer(Int64(line))), .init("query", .string(number))] + members))
         }
@@ -37,9 +36,13 @@ extension PersonFind {
             if !json { Console.say(text(of: results) + note) }
         }
         try await connection.withClient { client in
-            for (_, number) in list {
+            for line in list {
+                guard line.isReadable else {
+                    add(nil, fault: IINList.unreadable[words.language])
+                    continue
+                }
                 do {
-                    add(try await client.ask(.findPersons, request(for: number)) as PersonFindAnswer)
+                    add(try await client.ask(.findPersons, request(for: line.text)) as PersonFindAnswer)
                 } catch let problem as ProblemAnswer where problem.code == "invalid" {
                     add(nil, fault: ProblemText.text(problem, in: words.language))
                 }
@@ -55,13 +58,12 @@ extension PersonFind {
     }
 
     private func text(of results: [Checked]) -> String {
-        Self.urgency.flatMap { state in results.filter { $0.state == state } }.map { one in
-            "\(DisplayText.printable(one.number)) (\(Self.line[words.language]) \(one.line)): \(one.text)"
+        WantedAnswer.State.listOrder.flatMap { state in results.filter { $0.state == state } }.map { one in
+            "\(DisplayText.printable(one.number)) (\(Self.line[words.language]) \(one.place)): \(one.text)"
         }.joined(separator: "\n\n\n")
     }
 
     private static let line = Labels(en: "line", kk: "жол", ru: "строка")
-    private static let notChecked = Labels(en: "NOT CHECKED", kk: "ТЕКСЕРІЛМЕДІ", ru: "НЕ ПРОВЕРЕНО")
     private static let interrupted = Labels(
         en: "an error has ended the check", kk: "тексеру қатеге байланысты тоқтатылды",
         ru: "проверка прервана из-за ошибки")

@@ -279,7 +279,7 @@ struct PersonalStatus: NodeCommand {
             "List recent restriction cases, or show one with the nodes that hold its data. Shows no personal data.")
 
     @Argument(help: "The number of a restriction case. Default: list the latest ones.") var matter: UInt64?
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @OptionGroup var paging: PageOptions
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
@@ -289,9 +289,11 @@ struct PersonalStatus: NodeCommand {
             }
             return json ? Console.say(answer.json) : Console.say(PersonalText.text(answer))
         }
-        guard let matters: [PersonalMatterAnswer] = try await fetchAll(.listPersonal, query: [("limit", String(limit))])
-        else { return }
-        guard !matters.isEmpty else { return Console.say("No personal data were blocked, destroyed or held.") }
+        try await paging.print(.listPersonal, at: target, text: Self.text)
+    }
+
+    private static func text(_ matters: [PersonalMatterAnswer]) -> String {
+        guard !matters.isEmpty else { return "No personal data were blocked, destroyed or held." }
         var table = Table(
             .number("matter"), .text("state"), .text("since"), .text("decide until"), .text("act"), .text("ground"),
             .number("records"))
@@ -300,7 +302,7 @@ struct PersonalStatus: NodeCommand {
                 String(one.matter), PersonalText.state(one), one.date, one.due ?? "", one.act, one.ground,
                 String(one.records.count + Int(one.recordsLeftOut + one.destroyedRecords)))
         }
-        Console.say(table.text + Cut.text(matters.count, limit))
+        return table.text
     }
 }
 

@@ -21,24 +21,33 @@ struct RecordList: Command {
     @Option(name: .customLong("case"), help: "Only records with this case number, current or earlier.")
     var caseNumber: String?
     @Option(help: "Only records with a document of this id (doc_id).") var document: String?
+    @Option(help: "Only records with this registration number, or another number of the card.") var number: String?
+    @Option(help: "Only records that name this number plate. The search is audited.") var plate: String?
     @Option(help: "Only records that this territory opened.") var territory: String?
     @Option(help: "Only records of this card kind.") var kind: String?
     @Option(help: "Maximum number of records. Default: 100; with --json, all.") var limit: Int?
+    @Option(help: ArgumentHelp("Continue a list with the cursor printed below it.", valueName: "cursor"))
+    var after: String?
+    @OptionGroup var basis: BasisOptions
     @OptionGroup var words: WordsOption
     @OptionGroup var connection: Connection
     @Flag(help: "Print one JSON object per line.") var json = false
 
     mutating func validate() throws {
         if let limit, limit < 1 { throw ValidationError("--limit is at least 1.") }
+        if plate == nil, basis.given.contains(where: { $0.1 != nil }) {
+            throw ValidationError("--basis and --purpose apply only to a search with --plate.")
+        }
     }
 
     func execute() async throws {
         var found: [RecordListAnswer.Line] = []
         var left = limit ?? (json ? Int.max : Limits.listLines)
         let after = try await connection.withClient { client in
-            var after: String?
+            var after = self.after
             repeat {
-                let page: RecordListAnswer = try await client.ask(.listRecords, query: query(after: after, left))
+                let page: RecordListAnswer = try await client.ask(
+                    plate == nil ? .listRecords : .findPlate, query: query(after: after, left) + basis.given)
                 left -= page.records.count
                 after = page.next
                 if json {
@@ -49,18 +58,25 @@ struct RecordList: Command {
             } while after != nil && left > 0
             return after
         }
-        guard !json else { return }
+        if plate != nil { basis.warnIfMissing() }
+        guard !json else {
+            if let after { PageOptions.sayIncomplete("--after \(after)", json: true) }
+            return
+        }
         Console.say(found.isEmpty ? words.language.sentence("No records.") : Self.table(found, words.language))
-        if after != nil {
+        if let after {
             Console.say(words.language.sentence("There may be older records: add a filter, or give a larger --limit."))
+            Console.say("\(Self.nextPage[words.language]): --after \(after)")
         }
     }
+
+    private static let nextPage = Labels(en: "Next page", kk: "Келесі бет", ru: "Следующая страница")
 
     private func query(after: String?, _ left: Int) -> [(String, String?)] {
         [
             ("territory", territory), ("kind", kind), ("day", day?.day.text), ("sender", sender),
             ("case", caseNumber), ("document", document), ("newest", json ? nil : "true"), ("after", after),
-            ("limit", String(min(left, Limits.listLinesMost))),
+            ("limit", String(min(left, Limits.listLinesMost))), ("number", number), ("plate", plate),
         ]
     }
 

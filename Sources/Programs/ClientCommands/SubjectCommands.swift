@@ -21,16 +21,18 @@ struct PersonConflicts: NodeCommand {
             """)
 
     @Flag(help: "Only persons who were treated as one below feature level 4.") var divided = false
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @OptionGroup var paging: PageOptions
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        guard
-            let conflicts: [ConflictAnswer] = try await fetchAll(
-                .listConflicts, query: [("divided", divided ? "true" : nil), ("limit", String(limit))], basis: basis)
-        else { return }
-        guard !conflicts.isEmpty else { return Console.say("No subjects need a decision.") }
+        let query = [("divided", divided ? "true" : nil)] + basis.given
+        try await paging.print(.listConflicts, query: query, at: target, text: Self.text)
+        basis.warnIfMissing()
+    }
+
+    private static func text(_ conflicts: [ConflictAnswer]) -> String {
+        guard !conflicts.isEmpty else { return "No subjects need a decision." }
         var table = Table(
             .text("since"), .text("rule"), .number("subject"), .text("name"), .number("subject"), .text("name"),
             .text("record"), .text("compared"))
@@ -40,7 +42,7 @@ struct PersonConflicts: NodeCommand {
                 one.day, one.code, first.subject, first.name, second.subject, second.name, one.record,
                 one.facts.map { FactWords.comparison($0, in: .en) } ?? "")
         }
-        Console.say(table.text + Cut.text(conflicts.count, limit))
+        return table.text
     }
 }
 
@@ -161,16 +163,16 @@ struct PersonCandidates: NodeCommand {
             """)
 
     @Argument(help: "A record's confirmed number. Default: show all pairs.") var number: String?
-    @Option(help: "Maximum number of rows.") var limit = Limits.listLines
+    @OptionGroup var paging: PageOptions
     @OptionGroup var basis: BasisOptions
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        guard
-            let pairs: [CandidateAnswer] = try await fetchAll(
-                .listCandidates, query: [("number", number), ("limit", String(limit))] + basis.given)
-        else { return }
-        guard !pairs.isEmpty else { return Console.say("No similar records.") }
+        try await paging.print(.listCandidates, query: [("number", number)] + basis.given, at: target, text: Self.text)
+    }
+
+    private static func text(_ pairs: [CandidateAnswer]) -> String {
+        guard !pairs.isEmpty else { return "No similar records." }
         var table = Table(
             .number("likeness"), .text("record"), .text("kind"), .text("record"), .text("kind"), .text("since"),
             .text("looked at"))
@@ -180,7 +182,7 @@ struct PersonCandidates: NodeCommand {
                 "\(pair.likeness) %", first.number, first.kind, second.number, second.kind, pair.day,
                 pair.isReviewed ? "yes" : "no")
         }
-        Console.say(table.text + Cut.text(pairs.count, limit))
+        return table.text
     }
 }
 

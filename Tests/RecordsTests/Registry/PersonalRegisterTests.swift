@@ -92,6 +92,7 @@ struct PersonalRegisterTests {
         #expect(before.matters[2_999]?.state == .blocked && register.matters[2_999]?.state == .destroyed)
         #expect(before != register && before.next == 3_001 && register.next == 3_001)
         #expect(register.list.map(\.number) == Array(1...3_000))
+        #expect(register.latest(5, before: 3).map(\.number) == [1, 2] && register.latest(5, before: .min).isEmpty)
         #expect(register.latest(2).map(\.number) == [2_999, 3_000])
         #expect((1...3_000).allSatisfy { register.matters(of: record($0)).map(\.number) == [$0] })
         #expect(register.matters[3_001] == nil && register.matters(of: Self.record).isEmpty)

@@ -176,12 +176,16 @@ extension CentreStore {
         package var likeness: Int
         package var day: Day
         package var verdict: SubjectAct.Verdict?
+        /// Likeness and the addresses of both records.
+        package var sortKey: [Int64] = []
     }
 
     /// Returns the pairs that were not rejected, the most alike first.
     ///
     /// - Parameter number: record whose pairs are returned. Nil for the pairs of all records.
-    package func candidates(of number: Serial?, limit: Int) throws(StorageError) -> [CandidatePair] {
+    package func candidates(of number: Serial?, after key: [Int64]? = nil, limit: Int) throws(StorageError)
+        -> [CandidatePair]
+    {
         try file.read { connection in
             var anchor: Int64?
             if let number {
@@ -196,14 +200,16 @@ extension CentreStore {
             let rows = try connection.statement(
                 """
                 SELECT one.kind, one.year, one.serial, other.kind, other.year, other.serial,
-                    pair.likeness, pair.day, pair.verdict
+                    pair.likeness, pair.day, pair.verdict, pair.first, pair.second
                 FROM (SELECT * FROM candidate
                         WHERE (verdict IS NULL OR verdict <> ?3) \(ofRecord)
+                            AND (likeness < ?4 OR likeness = ?4 AND (first, second) > (?5, ?6))
                         ORDER BY likeness DESC, first, second LIMIT ?2) AS pair
                     CROSS JOIN record AS one ON one.at = pair.first CROSS JOIN record AS other ON other.at = pair.second
                 ORDER BY pair.likeness DESC, pair.first, pair.second
                 """)
-            rows.bind(anchor, Int64(limit), SubjectAct.Verdict.rejected.rawValue)
+            let key = key ?? [.max, 0, 0]
+            rows.bind(anchor, Int64(limit), SubjectAct.Verdict.rejected.rawValue, key[0], key[1], key[2])
             var found: [CandidatePair] = []
             while try rows.next() {
                 func serial(_ column: Int32) -> Serial {
@@ -213,7 +219,8 @@ extension CentreStore {
                     CandidatePair(
                         kinds: [rows.text(0), rows.text(3)], numbers: [serial(1), serial(4)],
                         likeness: Int(rows.integer(6)), day: Day(Int32(rows.integer(7))),
-                        verdict: rows.isNull(8) ? nil : SubjectAct.Verdict(rawValue: rows.text(8))))
+                        verdict: rows.isNull(8) ? nil : SubjectAct.Verdict(rawValue: rows.text(8)),
+                        sortKey: [rows.integer(6), rows.integer(9), rows.integer(10)]))
             }
             return found
         }

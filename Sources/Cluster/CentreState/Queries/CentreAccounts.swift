@@ -38,9 +38,8 @@ package struct CentreAccounts {
 
     var file: DatabaseFile { store.file }
 
-    static let select = """
-        SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict FROM account
-        """
+    static let columns = "type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict"
+    static let select = "SELECT \(columns) FROM account"
 
     static func all(_ rows: Statement) throws -> [StoredAccount] {
         var accounts: [StoredAccount] = []
@@ -66,21 +65,7 @@ package struct CentreAccounts {
     package func list(
         type: String? = nil, state: String? = nil, limit: Int
     ) throws(StorageError) -> [StoredAccount] {
-        let termed = Set(law.nation.catalogue.allAccountTypes.filter { $0.termState == state }.map(\.code)).sorted()
-        return try file.readDerived { connection in
-            let day = try CentreStore.day(connection)
-            let list = termed.map { "'\($0)'" }.joined(separator: ",")
-            // With a condition for any type, SQLite would read the entries of all types before this one.
-            let rows = try connection.statement(
-                Self.select + """
-                     WHERE \(type == nil ? "" : "type = ?1 AND") (?2 IS NULL
-                        OR state = ?2 AND (is_ended OR until IS NULL OR until >= ?4)
-                        OR is_ended = 0 AND until < ?4 AND type IN (\(list)))
-                    ORDER BY type, scope, subject LIMIT ?3
-                    """)
-            rows.bind(type, state, Int64(limit), Int64(day.number))
-            return try Self.all(rows)
-        }
+        try list(AccountFilter(type: type, state: state), after: nil, limit: limit).map(\.account)
     }
 
     /// Returns the state of an account entry on a day.

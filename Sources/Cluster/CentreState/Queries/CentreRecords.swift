@@ -240,17 +240,40 @@ package struct CentreRecords {
         }
     }
 
-    /// Returns the records with a document of one of these senders that has this id, in the order of their opening.
-    package func list(
-        document: String, of senders: [String], territory: String?, kind: String?, holder: String?
-    ) throws(StorageError) -> [ListedRecord] {
+    /// Returns the records that have or had one of these terms; nil if the index cannot list them all.
+    package func anchors(with terms: [SearchTerm]) throws(StorageError) -> Set<Int64>? {
+        try store.index.allValues(of: terms.map { store.blind.token($0.domain, $0.text) })
+    }
+
+    /// Returns the records with a document of this id; nil while the index is incomplete. The key of the index is a
+    /// hash of sender and id, so each known sender is tried.
+    package func anchors(document: String, sender: String?) throws(StorageError) -> Set<Int64>? {
+        guard store.index.lacks == 0 else { return nil }
+        let active = try store.file.read { try $0.rows("SELECT DISTINCT sender FROM handed") { $0.text(0) } }
+        var senders = Set(active).union(store.lawInForce.current.senders.senders.keys)
+        if let sender { senders = senders.filter { LookAlikes.readSame($0, sender) }.union([sender]) }
         let names = store.names.withLock { $0 }
-        let ids = senders.flatMap { names.ids(of: RecordID(sender: $0, document: document)) }
-        var lines: [ListedRecord] = []
-        for anchor in Set(try store.index.known(ids).values.map(\.opening.packed)).sorted() {
-            lines += try list(territory: territory, kind: kind, holder: holder, after: anchor - 1, scanned: 1).lines
+        let ids = LookAlikes.spellings(of: document).flatMap { document in
+            senders.flatMap { names.ids(of: RecordID(sender: $0, document: document)) }
         }
-        return lines
+        return Set(try store.index.known(ids).values.map(\.opening.packed))
+    }
+
+    /// Returns these records in the order of `list`, each with its place there.
+    package func sorted(
+        _ anchors: Set<Int64>, after place: Int64?, isNewestFirst: Bool
+    ) throws(StorageError) -> [(anchor: Int64, place: Int64)] {
+        let rows: [(anchor: Int64, place: Int64)] = try store.file.read { connection in
+            try anchors.compactMap { anchor in
+                try connection.row("SELECT year << 32 | serial FROM record WHERE at = ?", anchor) {
+                    (anchor: anchor, place: isNewestFirst ? $0.integer(0) : anchor)
+                }
+            }
+        }
+        func precedes(_ one: Int64, _ other: Int64) -> Bool { isNewestFirst ? one > other : one < other }
+        return rows.filter { row in place.map { precedes($0, row.place) } ?? true }.sorted {
+            precedes($0.place, $1.place)
+        }
     }
 
     private static func listed(

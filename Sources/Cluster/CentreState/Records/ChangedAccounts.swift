@@ -97,7 +97,7 @@ extension CentreAccounts {
     ///
     /// - Parameter blocked: subjects whose entries are left out.
     package func changes(
-        type: String? = nil, except blocked: Set<SubjectNumber> = [], limit: Int
+        type: String? = nil, except blocked: Set<SubjectNumber> = [], after last: AccountNumber? = nil, limit: Int
     ) throws(StorageError) -> [Change] {
         try file.read { connection in
             guard try TableSet.all(in: connection) == [.present], try InPlaceDerivation.percent(connection) == nil
@@ -106,10 +106,11 @@ extension CentreAccounts {
                 """
                 SELECT type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict,
                     is_former
-                FROM changed_account WHERE ?1 IS NULL OR type = ?1
+                FROM changed_account
+                WHERE (?1 IS NULL OR type = ?1) AND (type, year << 32 | serial, part) > (?2, ?3, ?4)
                 ORDER BY type, year, serial, part, is_former DESC
                 """)
-            rows.bind(type)
+            rows.bind(type, last?.type ?? "", last?.serial.packed ?? 0, Int64(last?.part ?? 0))
             defer { rows.reset() }
             var changes: [Change] = []
             var next = try Self.next(rows)

@@ -143,7 +143,7 @@ extension Operation {
                 .optional("iin", "The same as person."),
                 .optional("basis_text", "Only entries whose basis contains this text."),
                 .optional("from", "First day (UTC+5), such as 2026-03-01."),
-                .optional("to", "Last day, inclusive."), .limit,
+                .optional("to", "Last day, inclusive."), .cursor, .limit,
                 .optional("basis", "The legal basis of this query itself, if the role needs one."), .purpose,
             ], answer: .list(JournalAnswer.self)))
     package static let searchJournal = Operation(

@@ -26,7 +26,7 @@ extension Operation {
         .get(
             "/v1/personal", .centre,
             "List recent restrictions, destructions and legal holds. Returns no personal data.",
-            query: [.limit], answer: .list(PersonalMatterAnswer.self)))
+            query: [.cursor, .limit], answer: .list(PersonalMatterAnswer.self)))
     package static let listExpired = Operation(
         "listExpired",
         .get(
@@ -45,7 +45,7 @@ extension Operation {
         "listOutbox",
         .get(
             "/v1/outbox", .centre, "List the messages to external recipients. Returns no personal data.",
-            traits: [.isLong], query: [.limit], answer: .one(OutboxAnswer.self)))
+            traits: [.isLong], query: [.cursor, .limit], answer: .one(OutboxAnswer.self)))
     package static let changeOutbox = Operation(
         "changeOutbox",
         .post(

@@ -30,6 +30,12 @@ extension Operation {
                 .flag("newest", "newest records first."),
                 .optional("after", "The value of next in the previous page."), .limit, .about,
             ], answer: .one(RecordListAnswer.self)))
+    package static let findPlate = Operation(
+        "findPlate",
+        .get(
+            "/v1/plates", .here, "List the records that name a number plate. Audited.",
+            query: [.required("plate", "The whole plate, such as 123ABC02.")] + listRecords.row.query
+                + [.basis, .purpose], answer: .one(RecordListAnswer.self)))
     package static let describeRecords = Operation(
         "describeRecords",
         .get(
@@ -103,7 +109,7 @@ extension Operation {
             answer: .one(DecisionAnswer.self)))
 
     static let records = [
-        submitDocuments, listRecords, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
+        submitDocuments, listRecords, findPlate, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
         listDiscrepancies,
         showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords,
     ]
@@ -123,7 +129,8 @@ extension Operation {
             "List possible duplicate persons that need a decision. Audited.", traits: [.isLong],
             query: [
                 .flag("divided", "persons who were treated as one below feature level 4."),
-                .optional("subjects", "Compare these subjects instead, such as 17,204."), .limit, .basis, .purpose,
+                .optional("subjects", "Compare these subjects instead, such as 17,204."), .cursor, .limit, .basis,
+                .purpose,
             ], answer: .list(ConflictAnswer.self)))
     package static let decidePersons = Operation(
         "decidePersons",
@@ -152,7 +159,8 @@ extension Operation {
             "/v1/persons/candidates", .operatorCentre,
             "List pairs of records that may describe one unnamed person, most similar first.", traits: [.isLong],
             query: [
-                .optional("number", "Only pairs with the record of this confirmed number."), .limit, .basis, .purpose,
+                .optional("number", "Only pairs with the record of this confirmed number."), .cursor, .limit, .basis,
+                .purpose,
             ],
             answer: .list(CandidateAnswer.self)))
     package static let reviewCandidate = Operation(
@@ -170,8 +178,14 @@ extension Operation {
             query: [
                 .optional("type", "Only this register type, such as 3."),
                 .optional("state", "Only entries in this state, such as ACCU."),
+                .optional("territory", "Only entries that a card of this territory opened."),
+                .flag("open", "only entries that have not ended."),
+                .optional("from", "Only entries opened on or after this day, such as 2026-03-01."),
+                .optional("to", "Only entries opened on or before this day."),
+                .flag("details", "entries have territory and opened, and the first page has the header Esep-Total."),
                 .flag("changed", "only entries affected by the last rule change."),
                 .flag("blocks", "a final element without a number lists the orders that restrict personal data."),
+                .cursor,
                 .limit,
                 .basis, .purpose,
             ], answer: .list(AccountAnswer.self)))

@@ -70,6 +70,8 @@ package struct OperationRow: Sendable {
         static let language = optional(
             "language", "Language of messages about refused documents: en, kk or ru. Default: en.")
         static let limit = optional("limit", "Maximum number of rows. Default: \(Limits.listLines).")
+        static let cursor = optional(
+            "after", "The header Esep-Next of the previous page. On the last page, that header is `end`.")
         static let skip = optional("skip", "Number of rows to skip.")
         static let basis = optional(
             "basis", "The legal basis of the query, for the audit log. The centre can require it.")

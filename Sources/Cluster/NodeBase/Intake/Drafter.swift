@@ -244,7 +244,7 @@ package struct Drafter {
         } catch {
             return .failed(error)
         }
-        let terms = document.edition.searchTerms(of: values, kind: document.kind)
+        let terms = document.edition.searchTerms(of: values, kind: document.kind, document: document.document)
         let tokens = terms.map { blind.token($0.domain, $0.text) }
         let draft = Draft(
             act: act, record: target ?? identity, identity: identity,

@@ -10,6 +10,7 @@ extension JournalLine {
         answer.seat = seat > 1 ? UInt64(seat) : nil
         answer.records = records
         answer.isUnusual = isUnusual
+        answer.cursor = cursor.text
         return answer
     }
 }

@@ -1,3 +1,4 @@
+import Contract
 package import Law
 
 /// Search in the journal.
@@ -13,6 +14,10 @@ package struct JournalFilter: Hashable, Sendable {
     package var to: Day?
     /// Largest number of lines. The answer has the latest lines, oldest first.
     package var limit: Int
+    /// Timestamp and address of the oldest line of the previous page.
+    package var before: ListCursor?
+    /// False if the caller sees no persons, so that some reasons are hidden.
+    package var seesPersons = true
 
     package init(
         officer: String? = nil, action: String? = nil, iin: String? = nil, basis: String? = nil, from: Day? = nil,
@@ -25,6 +30,13 @@ package struct JournalFilter: Hashable, Sendable {
         self.from = from
         self.to = to
         self.limit = limit
+    }
+
+    /// Returns true if the basis matches as the caller sees it. A match in a hidden text would reveal the text.
+    package func admits(basisOf line: @autoclosure () -> JournalLine) -> Bool {
+        guard basis != nil else { return true }
+        let line = line()
+        return admits(basis: line.basis) && (seesPersons || admits(basis: line.answer.nameless.basis))
     }
 
     /// Returns true if a basis contains the wanted text, in capital or small letters.
@@ -54,6 +66,8 @@ package struct JournalLine: Hashable, Sendable {
     package var ground = ""
     /// Raft index at which the answer was read; 0 if the entry belongs to no national query.
     package var position: UInt64
+    /// Timestamp and address of the entry.
+    package var cursor = ListCursor()
 
     package init(
         author: String, index: UInt64, atMilliseconds: UInt64, officer: String, action: String, subjects: [UInt64],

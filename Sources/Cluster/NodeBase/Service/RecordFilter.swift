@@ -1,4 +1,4 @@
-import Law
+package import Law
 package import Records
 
 /// Search for records.
@@ -15,13 +15,13 @@ package struct RecordFilter: Hashable, Sendable {
     package var reach = Caller.Reach.nation
     /// Largest number of entries that one page searches. This takes less than a second.
     package var scanned = 20_000
-    /// Cards that the index has found already, so that the list leaves them out.
-    package var found: SoughtCards?
+    /// Number plate that the record must name.
+    package var plate: String?
 
     package init(
         territory: String? = nil, kind: String? = nil, after: String? = nil, limit: Int,
         first: FirstDocument = FirstDocument(), isNewestFirst: Bool = false, reach: Caller.Reach = Caller.Reach.nation,
-        scanned: Int = 20_000, found: SoughtCards? = nil
+        scanned: Int = 20_000
     ) {
         self.territory = territory
         self.kind = kind
@@ -31,7 +31,6 @@ package struct RecordFilter: Hashable, Sendable {
         self.isNewestFirst = isNewestFirst
         self.reach = reach
         self.scanned = scanned
-        self.found = found
     }
 
     /// Number of entries to read in one step. A search reads more entries than it shows.
@@ -40,9 +39,20 @@ package struct RecordFilter: Hashable, Sendable {
         return min(scanned, isSearch ? 1_000 : max(limit, 100))
     }
 
-    /// True if a record with these documents belongs on the list.
-    package func admits(_ documents: [FirstDocument]) -> Bool {
-        first.admits(documents) && !(found?.include(documents) ?? false)
+    /// Returns index terms of which every matching record has one; nil if the search names no number or plate.
+    package func terms(in catalogue: Catalogue) -> [SearchTerm]? {
+        if let plate { return [.plate(plate)] }
+        // An empty case number matches the records without one, which have no term.
+        guard let number = first.caseNumber ?? first.numbers.first, !number.isEmpty else { return nil }
+        let kinds = catalogue.editions.flatMap(\.kinds).filter { kind == nil || $0.code == kind }
+        return Array(Set(kinds.flatMap { $0.searchTerms(number: number, isOfCase: first.caseNumber != nil) }))
+    }
+
+    /// True unless the search names a plate that the record does not show. The index also has the plates of corrected,
+    /// restricted and destroyed data.
+    package func admitsPlate(of record: () throws(NodeError) -> ReadRecord?) throws(NodeError) -> Bool {
+        guard let plate else { return true }
+        return try record().map { $0.kind.searchTerms(of: $0.values).contains(.plate(plate)) } ?? false
     }
 
     /// True if neither this confirmed number nor any lower one can match.
@@ -52,30 +62,6 @@ package struct RecordFilter: Hashable, Sendable {
     package func endsBefore(_ number: Serial) -> Bool {
         guard isNewestFirst, let day = first.day else { return false }
         return Int(number.year) < day.civil.year
-    }
-}
-
-/// Cards of earlier registers with the document id of a search. The index finds them, because an earlier register can
-/// have tens of millions of cards, too many for a search.
-package struct SoughtCards: Hashable, Sendable {
-    package let document: String
-    /// Senders with an earlier register.
-    package let senders: [String]
-    /// True if the search is for one of these senders, so that no other card matches.
-    package let areAll: Bool
-
-    /// Returns nil if the search names no document, or if no sender has an earlier register.
-    package init?(_ filter: RecordFilter, _ register: SenderRegister) {
-        let senders = register.sendersOfEarlierRegisters
-        guard let document = filter.first.document, !senders.isEmpty else { return nil }
-        self.document = document
-        self.senders = senders
-        areAll = filter.first.sender.map { senders.contains($0) } ?? false
-    }
-
-    /// True if the index finds the record with these documents.
-    func include(_ documents: [FirstDocument]) -> Bool {
-        documents.contains { one in one.document == document && senders.contains { $0 == one.sender } }
     }
 }
 

@@ -51,7 +51,7 @@ struct JournalScan {
         guard !hasLines else { return }
         let isWanted =
             filter.officer.map(JournalName(line.officer).matches) ?? true
-            && (filter.action ?? line.action) == line.action && filter.admits(basis: line.basis)
+            && (filter.action ?? line.action) == line.action && filter.admits(basisOf: line)
         if isWanted || line.action == JournalLine.unreadable { lines.append(line) }
         hasLines = lines.count >= filter.limit
     }

@@ -27,15 +27,24 @@ package struct TerritoryJournal: Sendable {
         }
         var scan = JournalScan(filter)
         var reader = JournalReader(node.store)
+        var awaited = filter.before?.numbers.last
         while !scan.isComplete, let line = try NodeError.translating({ () throws(StorageError) in try reader.next() }) {
-            try add(line, to: &scan)
+            if awaited == nil {
+                try add(line, to: &scan)
+            } else if let entry = line.entry {
+                // Reads on earlier pages count for the marks of unusual days.
+                _ = scan.take(entry, in: node.seat.territory)
+            }
+            if awaited == line.at.packed { awaited = nil }
         }
+        guard awaited == nil else { throw .staleCursor }
         return scan.lines.reversed().marked(where: scan.looks.areUnusual)
     }
 
     private func add(_ read: JournalReader.Line, to scan: inout JournalScan) throws(NodeError) {
         let (address, salt) = (read.at, read.salt)
         let seat = node.formers.first { $0.author == address.author }?.seat ?? node.seat.seat
+        let cursor = ListCursor([Int64(clamping: read.entry?.stamp.bits ?? 0), address.packed])
         guard let entry = read.entry else {
             // Entries that cannot be read are always listed, because one of them may be the wanted entry.
             var line = JournalLine(
@@ -43,7 +52,7 @@ package struct TerritoryJournal: Sendable {
                 atMilliseconds: scan.lastMilliseconds ?? SystemClock.wallMilliseconds,
                 officer: "", action: JournalLine.unreadable, subjects: [], basis: "",
                 purpose: "run `esep node verify`, or install the release that wrote it", position: 0)
-            line.seat = seat
+            (line.seat, line.cursor) = (seat, cursor)
             return scan.add(line)
         }
         guard scan.take(entry, in: node.seat.territory) else { return }
@@ -56,7 +65,7 @@ package struct TerritoryJournal: Sendable {
             }
         }
         guard var line = JournalLine(entry, at: address, author: node.seat.territory, notes: notes) else { return }
-        line.seat = seat
+        (line.seat, line.cursor) = (seat, cursor)
         scan.add(line)
     }
 

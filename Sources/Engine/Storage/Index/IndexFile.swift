@@ -9,6 +9,8 @@ extension AuthorNumber {
     package static let derived = AuthorNumber(firstMark.number + 1)
     /// Last position of a territory's downlink whose entries the index has.
     static let downlink = AuthorNumber(firstMark.number + 2)
+    /// Sum of the last indexed entries of all authors. Releases before feature level 6 do not update it.
+    static let coveredSum = AuthorNumber(firstMark.number + 3)
 }
 
 /// Tables in the file of an index.
@@ -133,6 +135,9 @@ enum IndexFile {
         for (author, index) in covered {
             try cover.run(Int64(author.number), Int64(index))
         }
+        try connection.statement(
+            "INSERT OR REPLACE INTO covered SELECT ?, coalesce(sum(upto), 0) FROM covered WHERE author < ?"
+        ).run(Int64(AuthorNumber.coveredSum.number), Int64(AuthorNumber.firstMark.number))
         let kind = try connection.statement("INSERT OR IGNORE INTO kinds(number, code) VALUES(?, ?)")
         for (number, code) in kinds.enumerated() {
             try kind.run(Int64(number), code)

@@ -25,6 +25,8 @@ package final class NodeIndex: Sendable {
     package let limits: IndexLimits
     /// Reason why the file was deleted at this opening, so that everything is indexed again. Nil if it was not.
     package let deletion: String?
+    /// True if a release before feature level 6 was the last to add rows to the file before this opening.
+    package let hasRowsOfEarlierRelease: Bool
     /// Makes the store's rows durable, if the store does not sync them itself. After a power loss the index file would
     /// otherwise contain documents that the store has lost.
     package var makeStoreDurable: (@Sendable () throws(StorageError) -> Void)? {
@@ -98,6 +100,9 @@ package final class NodeIndex: Sendable {
                 throw error
             }
         }
+        let covered = contents.state.covered
+        hasRowsOfEarlierRelease =
+            covered.filter { $0.key < .firstMark }.values.reduce(0, &+) != covered[.coveredSum] ?? 0
         self.scratch = scratch
         self.isReadOnly = isReadOnly
         self.limits = limits
@@ -280,6 +285,13 @@ package final class NodeIndex: Sendable {
 
     /// True if full lots wait because the disk is full. Otherwise the thread that inserted them has written them.
     var awaitsSpace: Bool { state.withLock { $0.waiting.count > IndexLimits.waitingLots } }
+
+    /// Returns every number that the tokens find; nil if the index is incomplete or a token has too many numbers.
+    package func allValues(of tokens: [Token]) throws(StorageError) -> Set<Int64>? {
+        guard lacks == 0 else { return nil }
+        let found = try values(of: tokens)
+        return found.contains { $0.count >= IndexLimits.values } ? nil : Set(found.joined().map { Int64(clamping: $0) })
+    }
 
     /// Returns the last entry of an author that a restart need not index again.
     package func indexedUpTo(_ author: AuthorNumber) -> EntryIndex {

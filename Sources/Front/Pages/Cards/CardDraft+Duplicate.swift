@@ -5,7 +5,7 @@ import Law
 enum Duplicate: Hashable, Sendable {
     /// Number of another record with a number that only one card may have.
     case record(String)
-    /// The search has failed, so such a record may exist.
+    /// The search has failed or is unfinished, so such a record may exist.
     case unknown
 
     /// Value of the hidden field after the officer was asked.
@@ -26,6 +26,7 @@ extension CardDraft {
                 let found: RecordListAnswer = try await visit.node.ask(.listRecords, query: query)
                 // A double click sends the same document again.
                 let other = found.records.first { $0.state != "cancelled" && $0.document != documentID }
+                if found.next != nil { duplicate = .unknown }
                 guard let number = other?.provisional else { continue }
                 duplicate = .record(number)
                 break
@@ -36,8 +37,7 @@ extension CardDraft {
         return duplicate?.mark == typed[Self.askedDuplicate] ? nil : duplicate
     }
 
-    /// Returns the same while the officer is typing. A search reads thousands of records, so only another number than
-    /// before, or a failure, leads to one.
+    /// Returns the same while the officer is typing. Only a changed number or a failure leads to a new search.
     func duplicateWhileTyping() async -> Duplicate? {
         let former = visit.unsent.form(of: self)
         let isSame = ownNumbers.allSatisfy { typed[$0.path] == former?.typed[$0.path] ?? "" }

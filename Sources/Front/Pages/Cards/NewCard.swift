@@ -134,7 +134,6 @@ extension CardDraft {
     /// Returns the number of the record that was registered with this document id; nil if there is none.
     func knownNumber() async -> String? {
         guard visit.may(.listRecords) else { return nil }
-        // The record is mostly one of the newest, and a search reads a limited part of a long list.
         let query = ["document": documentID, "kind": kind.code, "newest": "true", "limit": "1"]
         let found: RecordListAnswer? = try? await visit.node.ask(.listRecords, query: query)
         return found?.records.first?.provisional

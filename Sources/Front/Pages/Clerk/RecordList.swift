@@ -25,7 +25,8 @@ struct RecordList: Page {
         if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         let found = try await records(search)
         let isKnown = search.text.isEmpty || (!found.records.isEmpty && !search.isForPerson)
-        return isKnown && !search.isDayWrong ? .redirect(search.address()) : await page(found, search)
+        return isKnown && !search.isDayWrong
+            ? .redirect(search.address(after: search.filter["after"])) : await page(found, search)
     }
 
     private func page(_ found: RecordListAnswer, _ search: RecordSearch) async -> PageReply {
@@ -34,12 +35,16 @@ struct RecordList: Page {
         let cards = await ListedCards(visit, lookingAt: found.records.map { ListedCards.Line($0) })
         let rows = found.records.map { Self.row($0, words, cards) }
         let empty: HTML = "<p>\(visit(search.text.isEmpty ? Self.none : Self.notFound))</p>"
-        let list = rows.isEmpty ? empty : Self.table(rows, caption: visit(Self.title), words)
-        let next = search.isForPerson ? nil : found.next
-        let older: HTML =
-            next.map { "<p class=\"note\"><a href=\"\(search.address(after: $0))\">\(visit(Self.older))</a></p>" }
-            ?? .empty
-        let content: HTML = "\(cards.note)<div class=\"panel\">\(list)\(older)</div>"
+        let table = Self.table(rows, caption: visit(Self.title), words)
+        let list = rows.isEmpty ? (found.next == nil ? empty : .empty) : table
+        var older = HTML.empty
+        if let next = found.next {
+            let link: HTML = "<p class=\"note\"><a href=\"\(search.address(after: next))\">\(visit(Self.older))</a></p>"
+            older = rows.isEmpty || search.isForPerson ? search.continuation(after: next) : link
+        }
+        let plates: HTML = "<p><a href=\"\(visit.link(PlatePage().path))\">\(visit(PlatePage.name))</a></p>"
+        let content: HTML =
+            "\(plates, if: visit.may(.findPlate))\(cards.note)<div class=\"panel\">\(list)\(older)</div>"
         let title = visit(Self.title)
         return .page(
             title: title, "\(words.head(title))<div class=\"wide\">\(search.form)\(words.closedRecords)\(content)</div>"
@@ -54,13 +59,15 @@ struct RecordList: Page {
         query["limit"] = String(Self.lines)
         let node = search.visit.node
         guard !search.text.isEmpty else { return try await node.ask(.listRecords, query: query) }
-        // The text can be the number of a case, or the number that the sender gave to the document.
-        for name in search.visit.may(.showRecord) ? ["case", "document"] : ["document"] {
+        // The text can be a case number, a registration number or a document id. Their cursors are interchangeable.
+        var missed = none
+        for name in search.visit.may(.showRecord) ? ["case", "number", "document"] : ["document"] {
             let found: RecordListAnswer = try await node.ask(
                 .listRecords, query: query.merging([name: search.text]) { $1 })
             if !found.records.isEmpty { return found }
+            missed.next = missed.next ?? found.next
         }
-        return none
+        return missed
     }
 
     // MARK: Table

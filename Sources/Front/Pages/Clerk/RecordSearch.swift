@@ -78,6 +78,20 @@ struct RecordSearch {
         return visit.form(to: "records", "\(line)\(remark, if: isDayWrong)")
     }
 
+    /// Returns the note that the search is unfinished, with a button to continue. The text stays out of the address.
+    func continuation(after cursor: String) -> HTML {
+        let fields = (Self.filterFields + [Self.textField, "day"]).map { LookForm.hidden($0, value($0)) }
+        let button: HTML = "<button class=\"button\">\(visit(Self.searchOlder))</button>"
+        let form = visit.form(to: "records", "\(fields)\(LookForm.hidden("after", cursor))\(button)")
+        return "<p class=\"remark warn\">\(visit(Self.unfinished))</p>\(form)"
+    }
+
+    private static let unfinished = Labels(
+        en: "The search is not finished. Older records may match.",
+        kk: "Іздеу аяқталған жоқ. Бұрынғы жазбалар сәйкес келуі мүмкін.",
+        ru: "Поиск не завершён. Совпадения могут быть в более ранних записях.")
+    private static let searchOlder = Labels(en: "Continue the search", kk: "Іздеуді жалғастыру", ru: "Продолжить поиск")
+
     private func value(_ name: String) -> String { (values[name] ?? "").trimmed }
 
     private func field(_ name: String, _ label: Labels, _ control: HTML) -> HTML {

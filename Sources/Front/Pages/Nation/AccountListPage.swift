@@ -24,23 +24,45 @@ struct AccountListPage: LookPage {
         guard type != Self.allChanged else { return LineLimit.row(form) }
         let states = (words.accountType(type)?.states ?? []).map { ($0.code, words.state($0.code, of: type)) }
         let changed = (Self.changedByRules, visit(Self.changed))
+        let groups = [("", visit(Self.anyState)), (Self.notEnded, visit(Self.onlyOpen)), changed]
         return """
-            \(form.choice("state", Self.state, [("", visit(Self.anyState)), changed] + states))\(LineLimit.row(form))
+            \(form.choice("state", Self.state, groups + states))\(form.territory("territory", CommonWords.territory))\
+            \(form.day("from", Self.from))\(form.day("to", Self.to))\(LineLimit.row(form))
             """
     }
 
-    func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
+    func problems(_ visit: Visit) -> [LookProblem] { JournalPage.wrongDays(visit) }
+
+    private func query(_ visit: Visit) -> [String: String] {
+        var query = JournalPage.days(visit).merging(["blocks": "true", "territory": visit.field("territory")]) { $1 }
         let isOfAll = visit.name("type") == Self.allChanged
-        let isChanged = isOfAll || visit.field("state") == Self.changedByRules
-        let query = [
-            "type": isOfAll ? "" : visit.name("type"), "state": isChanged ? "" : visit.field("state"),
-            "changed": isChanged ? "true" : "", "blocks": "true",
-        ]
-        return try await visit.node.ask(look, names: [:], query: LookQuery.of(visit, query), body: nil)
+        if !isOfAll { query["type"] = visit.name("type") }
+        switch isOfAll ? Self.changedByRules : visit.field("state") {
+        case Self.changedByRules: query["changed"] = "true"
+        case Self.notEnded: query["open"] = "true"
+        case let state: query["state"] = state
+        }
+        if query["changed"] == nil { query["details"] = "true" }
+        return LookQuery.of(visit, query)
+    }
+
+    func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
+        Paging.stored(try await visit.node.page(look, query: query(visit), body: nil))
+    }
+
+    func download(_ visit: Visit) async throws(ProblemAnswer) -> PageReply? {
+        guard visit.field("do") == "workbook" else { return nil }
+        var book = RegisterWorkbook(visit.catalogue, visit.language, filter: query(visit), after: nil, on: visit.today)
+        while let query = book.nextQuery {
+            let page = try await visit.node.page(look, query: query, body: nil)
+            do { try book.add(page) } catch { throw .unreadable(look, error) }
+        }
+        return .workbook(name: "register-\(visit.name("type"))-\(visit.today.text).xlsx", book.bytes)
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        let list = try AccountListAnswer(json: kept.answer)
+        let page = try Paging.page(kept.answer)
+        let list = try AccountListAnswer(json: page.json)
         let (entries, blocks, visit) = (list.entries, list.blocks, form.visit)
         let leftOut: HTML = "<p class=\"remark\">\(visit(Self.leftOut)) \(LookWords(visit).blocked(by: blocks))</p>"
         let isOfAll = visit.name("type") == Self.allChanged
@@ -51,8 +73,10 @@ struct AccountListPage: LookPage {
             let stated = entry.subject.isEmpty ? "–" : WantedWords.subject(of: entry, in: visit.language)
             let name = acts.isEmpty ? stated : LookWords(visit).blocked(by: acts)
             let subject: HTML = "\(name)\(account, if: isOfAll)"
+            let place = entry.territory.map(LookWords(visit).territory) ?? ""
+            let opened: HTML = "<td>\(entry.opened.map(LookWords(visit).day) ?? "–")<br>\(place)</td>"
             return """
-                <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td><td><details>\
+                <tr><th scope="row">\(subject)</th><td>\(AccountView.state(entry, visit))</td>\(opened)<td><details>\
                 <summary class="num">\(entry.number)</summary>\(LookWords(visit).about(entry.substance))\
                 \(WantedView(visit).card(entry.search, nil))\(history)\
                 </details></td></tr>
@@ -62,11 +86,15 @@ struct AccountListPage: LookPage {
             return "<div class=\"panel\"><h2>\(visit(Self.none))</h2>\(leftOut, if: !blocks.isEmpty)</div>"
         }
         let name = isOfAll ? visit(Self.changedEntries) : LookWords(visit).account(visit.name("type"))
-        let table = LookText.table(name, [Self.subject, Self.state, Self.entry], rows, visit)
+        let table = LookText.table(name, [Self.subject, Self.state, Self.opened, Self.entry], rows, visit)
         let derivation = LookWords(visit).derivation(entries.first?.derivedPercent)
+        // Only the first page counts the register.
+        let total = page.total.map { String($0) } ?? kept.field("total")
+        let count: HTML = Int(total).map { "<h2>\(visit(RegisterWorkbook.total)): \(visit.number($0))</h2>" } ?? .empty
+        let download = Paging.button(Self.workbook, ["do": "workbook"], kept, visit)
         return """
-            <div class="panel">\(derivation)\(table)\(leftOut, if: !blocks.isEmpty)\
-            \(LineLimit.note(entries.count, kept, visit))</div>
+            <div class="panel">\(count)\(download)\(derivation)\(table)\(leftOut, if: !blocks.isEmpty)\
+            \(Paging.next(page.next, with: ["total": total], kept, visit))</div>
             """
     }
 
@@ -80,12 +108,20 @@ struct AccountListPage: LookPage {
     private static let changed = Labels(
         en: "Changed by new rules", kk: "Жаңа қағидалармен өзгерген", ru: "Изменилось по новым правилам")
     private static let state = Labels(en: "State", kk: "Жай-күйі", ru: "Состояние")
+    /// Choice for all states that are not final.
+    private static let notEnded = "~open"
+    static let onlyOpen = Labels(en: "Open entries", kk: "Ашық жазбалар", ru: "Открытые записи")
+    static let opened = Labels(en: "Opened", kk: "Ашылған", ru: "Открыта")
+    static let from = Labels(en: "Opened on or after", kk: "Осы күннен бастап ашылған", ru: "Открыта не ранее")
+    static let to = Labels(en: "Opened on or before", kk: "Осы күнге дейін ашылған", ru: "Открыта не позднее")
+    private static let workbook = Labels(
+        en: "Download as a workbook", kk: "Excel кітабын жүктеп алу", ru: "Скачать книгу Excel")
     private static let anyState = Labels(en: "Any state", kk: "Кез келген", ru: "Любое")
-    private static let subject = Labels(
+    static let subject = Labels(
         en: "Person or organisation", kk: "Адам немесе ұйым", ru: "Лицо или организация")
     private static let entry = Labels(en: "Number and history", kk: "Нөмірі мен тарихы", ru: "Номер и история")
     private static let none = Labels(en: "No entries", kk: "Жазба жоқ", ru: "Записей нет")
-    private static let leftOut = Labels(
+    static let leftOut = Labels(
         en: "Entries of some persons are not shown.", kk: "Кейбір адамдардың жазбалары көрсетілмейді.",
         ru: "Записи некоторых лиц не показаны.")
 }
@@ -167,7 +203,7 @@ enum AccountView {
         return "<ol class=\"steps\">\(steps)</ol>"
     }
 
-    private static let disagrees = Labels(
+    static let disagrees = Labels(
         en: "A card contradicts this state: compare the documents.",
         kk: "Бір карточка бұл жай-күймен сәйкес келмейді: құжаттарды салыстырыңыз.",
         ru: "Одна из карточек противоречит этому состоянию: сверьте документы.")

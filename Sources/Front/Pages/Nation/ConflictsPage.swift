@@ -26,26 +26,30 @@ struct ConflictsPage: LookPage {
 
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue {
         let (divided, number) = (visit.field("divided"), visit.field("number"))
-        var lists: [JSONValue] = [.array([]), .array([])]
-        if number.isEmpty {
-            let query = LookQuery.of(visit, ["divided": divided])
-            lists[0] = try await visit.node.ask(look, names: [:], query: query, body: nil)
+        var (subjects, records) = (ListPage(json: .array([])), ListPage(json: .array([])))
+        let hasSubjects = number.isEmpty && visit.field("list") != "records"
+        if hasSubjects {
+            subjects = try await visit.node.page(look, query: LookQuery.of(visit, ["divided": divided]), body: nil)
         }
-        if divided.isEmpty || !number.isEmpty {
-            let query = LookQuery.of(visit, ["number": number])
-            lists[1] = try await visit.node.ask(.listCandidates, names: [:], query: query, body: nil)
+        // Similar records begin on the last page of the subjects.
+        if subjects.next == nil, divided.isEmpty || !number.isEmpty {
+            var query = LookQuery.of(visit, ["number": number])
+            if hasSubjects { query["after"] = nil }
+            records = try await visit.node.page(.listCandidates, query: query, body: nil)
         }
-        return .members(["subjects": lists[0], "records": lists[1]])
+        return .members(["subjects": Paging.stored(subjects), "records": Paging.stored(records)])
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        let pairs = try ConflictAnswer.list(kept.answer["subjects"] ?? .null)
-        let similar = try CandidateAnswer.list(kept.answer["records"] ?? .null)
+        let (subjects, records) = (try Paging.page(kept.answer["subjects"]), try Paging.page(kept.answer["records"]))
+        let (pairs, similar) = (try ConflictAnswer.list(subjects.json), try CandidateAnswer.list(records.json))
         let visit = form.visit
         let rows = Self.questions(pairs).map { row($0, kept, visit) } + similar.map { row($0, kept, visit) }
         guard !rows.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
         let table = LookText.table(visit(Self.question), [Self.who, Self.why, Self.since, nil], rows, visit)
-        return "<div class=\"panel\">\(table)</div>\(LineLimit.note(max(pairs.count, similar.count), kept, visit))"
+        let next =
+            Paging.next(subjects.next, kept, visit) + Paging.next(records.next, with: ["list": "records"], kept, visit)
+        return "<div class=\"panel\">\(table)\(next)</div>"
     }
 
     /// Groups the pairs that one decision answers. A question about too many persons is asked pair by pair.

@@ -36,10 +36,15 @@ struct EvidencePage: LookPage {
         func part(_ name: String) -> JSONValue { kept.answer[name] ?? .null }
         let settings = try ConfigAnswer(json: part("settings"))
         let officers = try OfficerAnswer.list(part("officers"))
-        let cards = try RecordListAnswer(json: part("policies")).records.map { RecordList.row($0, words) }
+        let found = try RecordListAnswer(json: part("policies"))
+        let cards = found.records.map { RecordList.row($0, words) }
         let lines = try JournalAnswer.list(part("journal"))
-        let none: HTML = "<p>\(visit(RecordList.none))</p>"
-        let policies = cards.isEmpty ? none : RecordList.table(cards, caption: visit(Self.policies), words)
+        let none: HTML = found.next == nil ? "<p>\(visit(RecordList.none))</p>" : .empty
+        var policies = cards.isEmpty ? none : RecordList.table(cards, caption: visit(Self.policies), words)
+        if let next = found.next {
+            let kind = visit.catalogue.edition(on: visit.today).presentation.policies
+            policies += RecordSearch(visit, ["kind": kind]).continuation(after: next)
+        }
         let parts: [(String, HTML)] = [
             (visit(ClusterSettings.title), ClusterSettings.list(settings, visit)),
             (visit(OfficersPage.name), OfficersPage.table(officers, visit)),

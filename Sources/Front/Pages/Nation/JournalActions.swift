@@ -2,12 +2,15 @@ import Law
 
 /// Names of the journal's actions. `JournalTexts` has the sentences that the node writes beside them.
 enum JournalActions {
-    /// Actions that show persons and records, for the choice in the form. `act.naming` finds acts that name a person.
+    /// Actions that show persons and records. `act.naming` finds acts that name a person.
     static let looks = [
         "person.find", "record.show", "record.list", "record.history", "account.show", "account.list",
         "discrepancy.show", "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose",
         "journal.show", "feed.read", "officer.signed-in", "officer.refused", "act.naming",
     ]
+
+    /// Choices of the filter by action.
+    static let filters = looks + ["access.refused", "approval.given"]
 
     /// Returns the name of an action. An unknown action keeps its code.
     static func name(_ action: String, _ visit: Visit) -> String {

@@ -21,7 +21,8 @@ struct JournalPage: LookPage {
 
     func fields(_ form: LookForm) -> HTML {
         let visit = form.visit
-        let actions = [("", visit(Self.anyAction))] + JournalActions.looks.map { ($0, JournalActions.name($0, visit)) }
+        let actions =
+            [("", visit(Self.anyAction))] + JournalActions.filters.map { ($0, JournalActions.name($0, visit)) }
         return """
             \(personRows(form))\(form.row("officer", Self.officer, hint: Self.loginHint, isOptional: true))\
             \(form.choice("action", Self.action, actions))\
@@ -82,21 +83,22 @@ struct JournalPage: LookPage {
         query["officer"] = Self.login(in: visit.field("officer"))
         query = LookQuery.of(visit, query)
         guard let number = Self.read(visit.field("iin")) else {
-            return try await visit.node.ask(look, names: [:], query: query, body: nil)
+            return Paging.stored(try await visit.node.page(look, query: query, body: nil))
         }
         let request = JournalSearchRequest(
             iin: number, basis: query.removeValue(forKey: "basis") ?? "",
             purpose: query.removeValue(forKey: "purpose") ?? "")
-        return try await visit.node.ask(.searchJournal, names: [:], query: query, body: request.json)
+        return Paging.stored(try await visit.node.page(.searchJournal, query: query, body: request.json))
     }
 
     func answer(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML {
-        let lines = try JournalAnswer.list(kept.answer)
+        let page = try Paging.page(kept.answer)
+        let lines = try JournalAnswer.list(page.json)
         let visit = form.visit
         guard !lines.isEmpty else { return "<div class=\"panel\"><h2>\(visit(Self.none))</h2></div>" }
         return """
             <div class="panel">\(purposes(of: lines, LookWords(visit)))\(Self.table(lines, visit))\
-            \(LineLimit.note(lines.count, kept, visit))</div>
+            \(Paging.next(page.next, kept, visit))</div>
             """
     }
 

@@ -10,6 +10,8 @@ protocol LookPage: Page {
     var look: Contract.Operation { get }
     /// Text of the button that asks.
     var button: Labels { get }
+    /// True if the form has a field for a file.
+    var sendsFiles: Bool { get }
     /// Title of the page. Browsers keep titles, so it names no person.
     func title(_ visit: Visit) throws(ProblemAnswer) -> String
     /// Sentence under the title; empty if the form needs none.
@@ -19,6 +21,8 @@ protocol LookPage: Page {
     /// Returns problems of the submitted fields that are visible without the node.
     func problems(_ visit: Visit) -> [LookProblem]
     func ask(_ visit: Visit) async throws(ProblemAnswer) -> JSONValue
+    /// Returns the file that the submitted form requests; nil if it requests a page.
+    func download(_ visit: Visit) async throws(ProblemAnswer) -> PageReply?
     /// Returns the part of the answer that has the heading of the page; empty if the title is the heading.
     func headline(_ kept: KeptAnswers.Kept, _ form: LookForm) throws(ContractError) -> HTML
     /// Returns the answer as a page. The form has the problems of a refused decision.
@@ -30,7 +34,9 @@ protocol LookPage: Page {
 extension LookPage {
     var operations: [Contract.Operation] { [look] }
     var button: Labels { LookText.show }
+    var sendsFiles: Bool { false }
 
+    func download(_ visit: Visit) async throws(ProblemAnswer) -> PageReply? { nil }
     func intro(_ visit: Visit) -> HTML { "" }
     func fields(_ form: LookForm) -> HTML { "" }
     func problems(_ visit: Visit) -> [LookProblem] { [] }
@@ -69,6 +75,7 @@ extension LookPage {
         form.problems = problems(visit) + LookForm.missingReasons(for: look, visit)
         guard form.problems.isEmpty else { return .page(title: title, question(title, form), status: 422) }
         do throws(ProblemAnswer) {
+            if let file = try await download(visit) { return file }
             let acts = visit.unsent.acts
             let key = await visit.answers.keep(try await ask(visit), for: visit, acts: acts)
             if let matter = visit.matter, !visit.field("basis").isEmpty {
@@ -114,9 +121,10 @@ extension LookPage {
             \("<section>\(rows)</section>", if: !rows.isEmpty)\(form.reasons(for: look))\(matter)\
             <div class="bar"><button class="button first">\(visit(button))</button></div>
             """
+        let sheet: HTML = "<div class=\"sheet\">\(content)</div>"
         return """
             \(LookText.head(title, intro(visit)))<div class="wide">\(above)\(form.summary)\
-            \(visit.form(to: LookText.path(visit), "<div class=\"sheet\">\(content)</div>"))</div>
+            \(visit.form(to: LookText.path(visit), sendsFiles: sendsFiles, sheet))</div>
             """
     }
 

@@ -6,7 +6,7 @@ enum LookQuery {
     /// Returns the given values and the reasons, without empty ones.
     static func of(_ visit: Visit, _ values: [String: String] = [:]) -> [String: String] {
         var query = values
-        for name in ["basis", "purpose", "limit"] { query[name] = visit.field(name) }
+        for name in ["basis", "purpose", "limit", "after"] { query[name] = visit.field(name) }
         return query.filter { !$0.value.isEmpty }
     }
 }

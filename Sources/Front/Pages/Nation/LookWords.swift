@@ -159,7 +159,7 @@ struct LookWords {
     static let wrongDay = Labels(
         en: "Enter the date in the format 31.05.1985.", kk: "Күнді 31.05.1985 түрінде жазыңыз.",
         ru: "Напишите день так: 31.05.1985.")
-    private static let cancelled = Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулировано")
+    static let cancelled = Labels(en: "cancelled", kk: "күші жойылды", ru: "аннулировано")
     private static let fresh = Labels(
         en: "Territories that sent data in the last hour", kk: "Соңғы сағатта дерек жіберген аумақтар",
         ru: "Территории, приславшие данные за последний час")

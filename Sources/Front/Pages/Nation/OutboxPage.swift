@@ -49,7 +49,9 @@ struct OutboxPage: Page {
         _ form: LookForm, above: HTML, taken: [OutboxAnswer.Message] = []
     ) async throws(ProblemAnswer) -> HTML {
         let visit = form.visit
-        let answer: OutboxAnswer = try await visit.node.ask(.listOutbox)
+        let page = try await visit.node.page(.listOutbox, query: visit.query.filter { $0.key == "after" }, body: nil)
+        let answer: OutboxAnswer
+        do { answer = try OutboxAnswer(json: page.json) } catch { throw .unreadable(.listOutbox, error) }
         let mayChange = visit.may(.changeOutbox)
         let rows = answer.messages.map { message in
             Self.row(message, papers: taken.first { $0.id == message.id }?.papers ?? [], visit, hasBox: mayChange)
@@ -64,7 +66,7 @@ struct OutboxPage: Page {
         let acts: HTML = visit.form(to: path, new) + addressees(of: answer, visit)
         return """
             \(LookText.head(visit(Self.name), "\(visit(Self.meaning))"))<div class="wide answered">\(above)\
-            \(acts, if: mayChange)\(list)</div>
+            \(acts, if: mayChange)\(list)\(Paging.link(page.next, visit))</div>
             """
     }
 

@@ -15,6 +15,10 @@ struct PersonPage: LookPage {
                 ru: "Поиск лица или организации"))
     }
 
+    func intro(_ visit: Visit) -> HTML {
+        "<a href=\"\(visit.link(PersonListPage().path))\">\(visit(PersonListPage.name))</a>"
+    }
+
     func fields(_ form: LookForm) -> HTML {
         let visit = form.visit
         let digits: HTML = " inputmode=\"numeric\" data-kind="

@@ -44,5 +44,5 @@ struct WantedView {
     }
 
     /// Heading on pages. The API keeps its own English text.
-    private static let notWanted = Labels(en: "Not wanted", kk: "Іздеуде жоқ", ru: "В розыске не значится")
+    static let notWanted = Labels(en: "Not wanted", kk: "Іздеуде жоқ", ru: "В розыске не значится")
 }

@@ -21,6 +21,19 @@ struct PageNode: Asking {
     func ask(
         _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
     ) async throws(ProblemAnswer) -> JSONValue {
+        try await reply(operation, names: names, query: query, body: body).json
+    }
+
+    func page(
+        _ operation: Contract.Operation, query: [String: String], body: JSONValue?
+    ) async throws(ProblemAnswer) -> ListPage {
+        let (json, reply) = try await reply(operation, names: [:], query: query, body: body)
+        return try ListPage(json, cursor: reply.cursor, total: reply.total, of: operation, query: query)
+    }
+
+    private func reply(
+        _ operation: Contract.Operation, names: [String: String], query: [String: String], body: JSONValue?
+    ) async throws(ProblemAnswer) -> (json: JSONValue, reply: Reply) {
         // Another node finds the operation by its path again. With one more word, it can be the path of another one.
         let path = OperationMatch.find(method: operation.row.method.rawValue, segments: operation.segments(names))
         guard (try? path.get())?.operation == operation else { throw .invalid("The number or name cannot be read.") }
@@ -44,7 +57,7 @@ struct PageNode: Asking {
             ).problem
         }
         if let problem { throw problem }
-        return json
+        return (json, reply)
     }
 
     /// Returns the officer with the present role. An import asks for hours after its page was sent, and the officer can

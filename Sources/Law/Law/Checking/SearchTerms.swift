@@ -1,14 +1,29 @@
 extension SearchTerm {
     /// Domain of the terms that find the opening cards of a proceeding by its code.
     package static let proceeding = "proceeding"
+
+    /// Returns the term that finds a document of any sender in a territory's index.
+    package static func documentID(_ id: String) -> SearchTerm {
+        SearchTerm(domain: "doc_id", text: LookAlikes.folded(id))
+    }
+
+    package static func plate(_ text: String) -> SearchTerm { SearchTerm(domain: "plate", text: compact(text)) }
 }
 
 extension Edition {
-    /// Returns all terms that find a record of this kind at a territory: those of its values, and the proceeding that
-    /// it opens.
-    package func searchTerms(of values: Values, kind: CardKind) -> [SearchTerm] {
+    /// Returns all terms that find a record of this kind at a territory: its values, the document id, and the
+    /// proceeding that it opens.
+    package func searchTerms(of values: Values, kind: CardKind, document: String) -> [SearchTerm] {
         let opened = proceeding(openedBy: kind.code).map { [SearchTerm(domain: SearchTerm.proceeding, text: $0.code)] }
-        return kind.searchTerms(of: values) + (opened ?? [])
+        var terms = kind.searchTerms(of: values) + (opened ?? [])
+        terms.append(.documentID(document))
+        for (path, domain, isPlate) in kind.searchFields where !isPlate && kind.keyTexts.contains(path.field) {
+            for case .text(let text) in path.values(in: values) {
+                let form = WrittenNumbers.compared(text)
+                if form != text { terms.append(SearchTerm(domain: domain, text: form)) }
+            }
+        }
+        return terms
     }
 }
 
@@ -39,6 +54,14 @@ extension CardKind {
             }
         }
         return parties.count < 2 ? parties : parties.sorted { $0.slot < $1.slot }
+    }
+
+    /// Returns the terms that find a case number, or else another number of this kind of card.
+    package func searchTerms(number: String, isOfCase: Bool) -> [SearchTerm] {
+        let forms = Set([number, WrittenNumbers.compared(number)]).sorted()
+        return keyTexts.compactMap { field($0) }.filter { ($0.role == .caseNumber) == isOfCase }.flatMap { field in
+            forms.map { SearchTerm(domain: code + "." + field.path, text: $0) }
+        }
     }
 
     /// Returns the day of the event that a document or merged record is about.

@@ -15,6 +15,22 @@ package enum LookAlikes {
         }
     }
 
+    /// Returns a form that is equal for all texts that read the same.
+    package static func folded(_ text: String) -> String {
+        var folded = String.UnicodeScalarView()
+        for scalar in text.unicodeScalars { folded.append(Unicode.Scalar(plain(scalar)) ?? scalar) }
+        return String(folded)
+    }
+
+    /// Returns the text as typed, and in capital and small letters of either alphabet.
+    package static func spellings(of text: String) -> Set<String> {
+        let inLatin = folded(text)
+        let letters = inLatin.unicodeScalars.map { letter in latin.firstIndex(of: letter).map { cyrillic[$0] } ?? letter
+        }
+        let forms = [text, inLatin, String(String.UnicodeScalarView(letters))]
+        return Set(forms.flatMap { [$0, $0.uppercased(), $0.lowercased()] })
+    }
+
     /// Returns the number of letters at the beginning that read the same in two texts.
     static func commonPrefix(_ left: String, _ right: String) -> Int {
         zip(left.unicodeScalars, right.unicodeScalars).prefix { plain($0) == plain($1) }.count

@@ -84,7 +84,7 @@ package struct JournalQueries {
             if let marks, ![row.act?.number, row.act?.basis].contains(where: { marks.isAnybodyNamed(in: $0 ?? "") }) {
                 return false
             }
-            return (filter.basis == nil || filter.admits(basis: JournalLine(row).basis)) && isWanted(row)
+            return filter.admits(row) && isWanted(row)
         }
     }
 
@@ -102,7 +102,7 @@ package struct JournalQueries {
             at: known.territories, officer: filter.officer, action: filter.action, in: part, limit: filter.limit
         ) { row in
             AccessNote.records(of: row.action, in: row.opened).contains { known.numbers.contains($0) }
-                && filter.admits(basis: JournalLine(row).basis) && isWanted(row)
+                && filter.admits(row) && isWanted(row)
         }
         return (named + looks).sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }.suffix(filter.limit)
             .map(JournalLine.init)
@@ -118,6 +118,18 @@ extension CentreJournal.Part {
         self.init(
             from: filter.from?.firstMillisecond ?? 0, to: filter.to?.adding(days: 1).firstMillisecond ?? .max,
             territory: territory)
+        // A timestamp has 16 bits below its milliseconds.
+        if let stamp = filter.before?.numbers.first { to = min(to, UInt64(clamping: stamp >> 16) + 1) }
+    }
+}
+
+extension CentreJournal.Row {
+    fileprivate var sortKey: [Int64] { [Int64(clamping: stamp.bits), at.packed] }
+}
+
+extension JournalFilter {
+    fileprivate func admits(_ row: CentreJournal.Row) -> Bool {
+        before.map { row.sortKey.lexicographicallyPrecedes($0.numbers) } ?? true && admits(basisOf: JournalLine(row))
     }
 }
 
@@ -131,6 +143,7 @@ extension JournalLine {
             basis: row.act?.basis ?? AccessNote.text(AccessNote.basis, in: notes),
             purpose: row.act.map { "act \($0.number) of \($0.date.text)" }
                 ?? row.leftOut ?? AccessNote.text(AccessNote.purpose, in: notes), position: row.position)
+        cursor = ListCursor(row.sortKey)
         seat = row.author?.seat ?? 1
         records = AccessNote.records(of: row.action, in: row.opened)
         ground = AccessNote.text(AccessNote.ground, in: row.opened)

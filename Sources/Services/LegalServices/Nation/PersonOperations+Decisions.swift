@@ -53,23 +53,27 @@ extension PersonOperations {
         return DecisionAnswer(joinedBy: decision.isOne ? [] : joining.map(SubjectPair.init))
     }
 
-    func candidates(of number: String?, limit: Int, caller: Caller) async throws(NodeError) -> [CandidateAnswer] {
+    func candidates(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let (number, caller) = (call.query["number"], call.caller)
         let position = try await acts.vouched(.cards)
         let wanted = try number.map { text throws(NodeError) in try serial(text) }
-        let found = try NodeError.translating { () throws(StorageError) in
-            try store.candidates(of: wanted, limit: limit)
-        }
+        let found = try ListCursor.page(
+            after: call.cursor(numbers: 3), limit: call.limit(),
+            key: { (pair: CentreStore.CandidatePair) in ListCursor(pair.sortKey) },
+            read: { cursor, limit throws(NodeError) in
+                try NodeError.translated(store.candidates(of: wanted, after: cursor?.numbers, limit: limit))
+            }, isVisible: { pair throws(NodeError) in try !isBlocked(pair) })
         // The answer names records, but no subjects.
         try await acts.journal(
             "person.candidates", [], at: position, terms: number ?? "pairs that wait", caller)
         var pairs: [CandidateAnswer] = []
-        for pair in found where try !isBlocked(pair) {
+        for pair in found.rows {
             pairs.append(
                 CandidateAnswer(
                     sides: zip(pair.numbers, pair.kinds).map { .init(number: ConfirmedNumber($0).text, kind: $1) },
                     likeness: UInt64(max(0, pair.likeness)), day: pair.day.text, isReviewed: pair.verdict != nil))
         }
-        return pairs
+        return .page(pairs, next: found.next)
     }
 
     private func isBlocked(_ pair: CentreStore.CandidatePair) throws(NodeError) -> Bool {

@@ -10,32 +10,33 @@ import Storage
 
 /// Questions to officials about persons whose cards contradict each other.
 extension PersonOperations {
-    /// Pairs that are read beyond the limit, so that the last question is complete.
-    private static let furtherPairs = 100
+    /// Pairs that are read beyond the limit, so that questions are complete and all pages group them alike.
+    private static let furtherPairs = 10_000
     /// Newest cards that are shown of each person.
     private static let shownCards = 5
 
     /// Returns pairs of persons that wait for a decision. All pairs of one question follow each other.
-    ///
-    /// - Parameter areDivided: true for persons whose cards were one person below level 4.
-    func conflicts(
-        limit: Int, areDivided: Bool = false, caller: Caller
-    ) async throws(NodeError) -> [ConflictAnswer] {
+    func conflicts(_ call: ServiceCall) async throws(NodeError) -> Answer {
+        let (limit, areDivided, caller) = (try call.limit(), call.query["divided"] == "true", call.caller)
+        // The cursor has the number of pairs on earlier pages, and the first pair of this page.
+        let cursor = try call.cursor(numbers: 3)?.numbers
+        let earlier = Int(UInt32(clamping: cursor?[0] ?? 0))
         let position = try await acts.vouched(.cards)
         let waiting = try NodeError.translating { () throws(StorageError) in
-            let most = limit + Self.furtherPairs
+            let most = earlier + limit + Self.furtherPairs
             return try areDivided ? store.subjects.divided(limit: most) : store.subjects.conflicts(limit: most)
         }
         // A question about a blocked person would tell who it is. It returns when the block ends.
-        var found: [CentreSubjects.Conflict] = []
-        for one in waiting where try blocks(of: [one.pair.first, one.pair.second]).isEmpty { found.append(one) }
-        let questions = PairedQuestions(found, limit: limit)
+        let blocked = try NodeError.translated(store.personalData.blockedSubjects())
+        let found = waiting.filter { blocked.isDisjoint(with: [$0.pair.first, $0.pair.second]) }
+        let questions = PairedQuestions(found, from: cursor.map { Array($0.dropFirst()) }, limit: limit)
+        guard cursor == nil || !questions.pairs.isEmpty else { throw .staleCursor }
         let named = Set(questions.pairs.flatMap { [$0.pair.first, $0.pair.second] }).sorted()
         let terms = areDivided ? "persons who were one person" : "conflicts that wait"
         try await acts.journal("person.conflicts", named, at: position, terms: terms, caller)
         var sides: [SubjectNumber: ConflictAnswer.Side] = [:]
         for subject in named { sides[subject] = try side(subject) }
-        return try questions.pairs.map { conflict throws(NodeError) in
+        let pairs = try questions.pairs.map { conflict throws(NodeError) in
             let facts = try NodeError.translating { () throws(StorageError) in
                 try store.subjects.comparison(of: conflict.pair)
             }
@@ -45,6 +46,7 @@ extension PersonOperations {
                 question: questions.first(with: conflict.pair.first).map { String($0.number) },
                 facts: facts.map { ComparedFacts($0) })
         }
+        return .page(pairs, next: questions.next.map { ListCursor([Int64(earlier + pairs.count)] + $0) })
     }
 
     /// Returns all pairs of some subjects, whether or not they wait for a decision. A single subject is paired with
@@ -118,22 +120,45 @@ struct PairedQuestions {
     /// For each person, the first person of the question.
     private var firsts: [SubjectNumber: SubjectNumber] = [:]
 
-    /// - Parameter limit: the largest number of pairs. Only a question that is larger alone is cut.
-    init(_ found: [CentreSubjects.Conflict], limit: Int) {
-        for one in found {
-            let sides = [one.pair.first, one.pair.second]
-            let joined = Set(sides.map { firsts[$0] ?? $0 })
-            let least = joined.min() ?? one.pair.first
-            for side in sides { firsts[side] = least }
-            for (subject, first) in firsts where joined.contains(first) { firsts[subject] = least }
+    /// Subject numbers of the pair that begins the next page; nil on the last page.
+    private(set) var next: [Int64]?
+
+    /// - Parameters:
+    ///   - start: `next` of the previous page.
+    ///   - limit: the largest number of pairs. Only a question that is larger alone is cut.
+    init(_ found: [CentreSubjects.Conflict], from start: [Int64]? = nil, limit: Int) {
+        let firsts = Self.firsts(in: found)
+        self.firsts = firsts
+        var questions = Dictionary(grouping: found) { firsts[$0.pair.first] }
+        func key(_ one: CentreSubjects.Conflict) -> [Int64] {
+            [one.pair.first, one.pair.second].map { Int64(clamping: $0.number) }
         }
-        var seen: Set<SubjectNumber> = []
-        for one in found {
-            guard let first = firsts[one.pair.first], seen.insert(first).inserted else { continue }
-            let own = found.filter { firsts[$0.pair.first] == first }
-            guard pairs.isEmpty || pairs.count + own.count <= limit else { break }
-            pairs += own.prefix(limit)
+        for one in found where next == nil {
+            guard var own = questions.removeValue(forKey: firsts[one.pair.first])?[...] else { continue }
+            if let start, pairs.isEmpty { own = own.drop { key($0) != start } }
+            let count = pairs.isEmpty || pairs.count + own.count <= limit ? limit : 0
+            pairs += own.prefix(count)
+            next = own.dropFirst(count).first.map(key)
         }
+    }
+
+    /// Maps each subject to the least subject of its connected component.
+    private static func firsts(in found: [CentreSubjects.Conflict]) -> [SubjectNumber: SubjectNumber] {
+        var neighbours: [SubjectNumber: [SubjectNumber]] = [:]
+        for one in found {
+            neighbours[one.pair.first, default: []].append(one.pair.second)
+            neighbours[one.pair.second, default: []].append(one.pair.first)
+        }
+        var firsts: [SubjectNumber: SubjectNumber] = [:]
+        for least in neighbours.keys.sorted() {
+            var pending = [least]
+            while let subject = pending.popLast() {
+                guard let others = neighbours.removeValue(forKey: subject) else { continue }
+                firsts[subject] = least
+                pending += others
+            }
+        }
+        return firsts
     }
 
     func first(with subject: SubjectNumber) -> SubjectNumber? { firsts[subject] }

@@ -43,26 +43,10 @@ package struct PersonOperations {
         }
         handlers[.listConflicts] = national { call throws(NodeError) in
             if let subjects = call.query["subjects"] { return .list(try await compare(subjects, caller: call.caller)) }
-            return .list(
-                try await conflicts(
-                    limit: try call.limit(), areDivided: call.query["divided"] == "true", caller: call.caller))
+            return try await conflicts(call)
         }
-        handlers[.listCandidates] = national { call throws(NodeError) in
-            .list(try await candidates(of: call.query["number"], limit: try call.limit(), caller: call.caller))
-        }
-        handlers[.listAccounts] = national { call throws(NodeError) in
-            let filter = AccountFilter(type: call.query["type"], state: call.query["state"], limit: try call.limit())
-            let entries =
-                call.query["changed"] == "true"
-                ? try await changedAccounts(filter, caller: call.caller)
-                : try await accounts(filter, caller: call.caller)
-            let blocks = law.current.personal.list.filter { block in
-                block.state == .blocked && block.parts.contains { $0.slot > 0 }
-            }
-            return .value(
-                AccountListAnswer(
-                    entries, blocks: blocks.map(RestrictionAnswer.init), namesBlocks: call.query["blocks"] == "true"))
-        }
+        handlers[.listCandidates] = national { call throws(NodeError) in try await candidates(call) }
+        handlers[.listAccounts] = national { call throws(NodeError) in .value(try await register(call)) }
         handlers[.countAccounts] = national { call throws(NodeError) in
             let percent = call.query["derivation"] == "true" ? try derivedPercent() : nil
             return .value(AccountCountAnswer(counts: try await accountCounts(), derivedPercent: percent))
@@ -183,7 +167,7 @@ package struct PersonOperations {
 
     /// Returns the number of records whose personal data cannot be read; nil if there are none. Call this after the
     /// records are read, because a read notes what it could not open.
-    private func unreadRecords() throws(NodeError) -> UInt64? {
+    func unreadRecords() throws(NodeError) -> UInt64? {
         let count = try NodeError.translated(store.unread.count())
         return count > 0 ? UInt64(count) : nil
     }
@@ -202,66 +186,8 @@ package struct PersonOperations {
 
     /// Returns how far the centre has derived the accounts again; nil if no work is left. Call this before the accounts
     /// are read, because the work can end in between.
-    private func derivedPercent() throws(NodeError) -> UInt64? {
+    func derivedPercent() throws(NodeError) -> UInt64? {
         try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
-    }
-
-    func accounts(_ filter: AccountFilter, caller: Caller) async throws(NodeError) -> [AccountAnswer] {
-        let position = try await acts.vouched(.cards)
-        let percent = try derivedPercent()
-        let found = try visibleAccounts(filter)
-        let subjects = Array(Set(found.compactMap(\.subject))).sorted()
-        let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
-        try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
-        let day = try NodeError.translating { () throws(StorageError) in try store.day() }
-        var views: [AccountAnswer] = []
-        for account in found {
-            var answer = try view(account, entry: try entry(of: account), on: day)
-            answer.derivedPercent = percent
-            answer.unreadRecords = try unreadRecords()
-            views.append(answer)
-        }
-        return views
-    }
-
-    /// Returns open searches, and the other entries of persons who are not blocked.
-    private func visibleAccounts(_ filter: AccountFilter) throws(NodeError) -> [StoredAccount] {
-        var limit = filter.limit
-        while true {
-            let found = try NodeError.translating { () throws(StorageError) in
-                try store.accounts.list(type: filter.type, state: filter.state, limit: limit)
-            }
-            var visible: [StoredAccount] = []
-            for account in found {
-                let blocks = try blocks(of: account.subject.map { [$0] } ?? [])
-                if account.isOpenSearch || blocks.isEmpty { visible.append(account) }
-            }
-            if found.count < limit || visible.count >= filter.limit { return Array(visible.prefix(filter.limit)) }
-            limit = filter.limit + found.count - visible.count
-        }
-    }
-
-    /// Returns the entries that new rules have changed, with their states before.
-    private func changedAccounts(_ filter: AccountFilter, caller: Caller) async throws(NodeError) -> [AccountAnswer] {
-        let position = try await acts.vouched(.cards)
-        let (day, changes) = try NodeError.translating { () throws(StorageError) in
-            (try store.day(), try store.accounts.changes(type: filter.type, limit: filter.limit))
-        }
-        let subjects = Set(changes.compactMap { ($0.present ?? $0.former)?.subject }).sorted()
-        let terms = "type \(filter.type ?? "any"), changed by new rules"
-        try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
-        var views: [AccountAnswer] = []
-        for change in changes {
-            guard let shown = change.present ?? change.former,
-                try blocks(of: shown.subject.map { [$0] } ?? []).isEmpty
-            else { continue }
-            var answer = try view(shown, entry: nil, on: day)
-            if change.present == nil { answer.state = "" }
-            answer.formerState = change.former.map { store.accounts.state(of: $0, on: day) } ?? ""
-            if let state = filter.state, ![answer.state, answer.formerState].contains(state) { continue }
-            views.append(answer)
-        }
-        return views
     }
 
     func account(type: String, number: String, caller: Caller) async throws(NodeError) -> AccountAnswer {
@@ -377,7 +303,7 @@ package struct PersonOperations {
     }
 
     /// Returns an account entry with its history.
-    private func entry(of account: StoredAccount) throws(NodeError) -> AccountEntry? {
+    func entry(of account: StoredAccount) throws(NodeError) -> AccountEntry? {
         let entries = try NodeError.translating { () throws(StorageError) in
             try store.accounts.entries(in: account.scope)
         }
@@ -389,7 +315,7 @@ package struct PersonOperations {
         try NodeError.translated(store.remarks.grounds(of: account, on: day)).map { RemarkAnswer($0) }
     }
 
-    private func view(
+    func view(
         _ account: StoredAccount, entry: AccountEntry?, on day: Day
     ) throws(NodeError) -> AccountAnswer {
         let blocks = account.isOpenSearch ? try blocks(of: account.subject.map { [$0] } ?? []) : []
@@ -430,17 +356,5 @@ package struct PersonOperations {
 extension AccountAnswer.Change {
     fileprivate init(_ step: AccountEntry.Step) {
         self.init(state: step.state, day: step.day.text, basis: ConfirmedNumber(step.basis).text)
-    }
-}
-
-package struct AccountFilter: Hashable, Sendable {
-    package var type: String?
-    package var state: String?
-    package var limit: Int
-
-    package init(type: String? = nil, state: String? = nil, limit: Int) {
-        self.type = type
-        self.state = state
-        self.limit = limit
     }
 }

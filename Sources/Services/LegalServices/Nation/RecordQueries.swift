@@ -209,14 +209,10 @@ package struct RecordQueries {
 
     package func records(_ filter: RecordFilter) throws(NodeError) -> RecordListAnswer {
         guard filter.reach != .found else { return RecordListAnswer(records: [], next: nil) }
-        var filter = filter
-        var lines: [RecordListAnswer.Line] = []
-        if let earlier = SoughtCards(filter, law.current.senders) {
-            if filter.after == nil { lines = try self.lines(of: earlier, filter) }
-            if earlier.areAll, !lines.isEmpty { return RecordListAnswer(records: lines, next: nil) }
-            filter.found = earlier
-        }
         var place = filter.after.flatMap { Int64($0) }
+        if let text = filter.after, place == nil { throw .wrongCursor(text) }
+        if let anchors = try NodeError.translated(indexed(filter)) { return try records(anchors, after: place, filter) }
+        var lines: [RecordListAnswer.Line] = []
         var left = filter.scanned
         while left > 0 {
             let scanned = filter.entriesAtOnce
@@ -238,14 +234,40 @@ package struct RecordQueries {
         return RecordListAnswer(records: lines, next: place.map { String($0) })
     }
 
-    private func lines(
-        of cards: SoughtCards, _ filter: RecordFilter
-    ) throws(NodeError) -> [RecordListAnswer.Line] {
-        try NodeError.translating { () throws(StorageError) in
-            try store.records.list(
-                document: cards.document, of: cards.senders, territory: filter.territory, kind: filter.kind,
-                holder: filter.reach.holder)
-        }.map { row throws(NodeError) in try line(row, filter) }.compactMap(\.self)
+    /// Returns the candidates that the index has for a search; nil if the search needs a scan.
+    private func indexed(_ filter: RecordFilter) throws(StorageError) -> Set<Int64>? {
+        if let terms = filter.terms(in: law.catalogue) { return try store.records.anchors(with: terms) }
+        guard let document = filter.first.document else { return nil }
+        return try store.records.anchors(document: document, sender: filter.first.sender)
+    }
+
+    /// Returns a page of candidates, with the order and the cursors of a scan.
+    private func records(
+        _ anchors: Set<Int64>, after place: Int64?, _ filter: RecordFilter
+    ) throws(NodeError) -> RecordListAnswer {
+        var lines: [RecordListAnswer.Line] = []
+        var last: String?
+        for one in try NodeError.translated(
+            store.records.sorted(anchors, after: place, isNewestFirst: filter.isNewestFirst))
+        {
+            let rows = try NodeError.translated(
+                store.records.list(
+                    territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: one.anchor - 1,
+                    scanned: 1))
+            guard let row = rows.lines.first, let line = try line(row, filter) else { continue }
+            guard lines.count < filter.limit else { return RecordListAnswer(records: lines, next: last) }
+            lines.append(line)
+            last = String(one.place)
+        }
+        return RecordListAnswer(records: lines, next: nil)
+    }
+
+    /// Commits the audit log entry of a search that has found these records by encrypted data.
+    package func auditSearch(finding lines: [RecordListAnswer.Line], _ caller: Caller) async throws(NodeError) {
+        let anchors = try lines.map { line throws(NodeError) in
+            try NodeError.translated(store.records.find(line.number ?? line.provisional))?.anchor
+        }
+        try await journal(list: anchors.compactMap(\.self), caller)
     }
 
     /// Returns the lines of single records.
@@ -269,7 +291,12 @@ package struct RecordQueries {
         {
             documents = record.listed(law.catalogue)
         }
-        guard filter.admits(documents) else { return nil }
+        guard filter.first.admits(documents) else { return nil }
+        let hasPlate = try filter.admitsPlate { () throws(NodeError) in
+            guard let stored = try NodeError.translated(store.records.record(at: row.anchor)) else { return nil }
+            return try blocks(of: subjects(of: stored)).isEmpty ? read(stored) : nil
+        }
+        guard hasPlate else { return nil }
         return RecordListAnswer.Line(
             number: ConfirmedNumber(row.confirmed).text,
             provisional: ProvisionalNumber(

@@ -55,14 +55,7 @@ package struct Outbox {
     }
 
     package func add(to handlers: inout Handlers) {
-        handlers[.listOutbox] = { call throws(NodeError) in
-            _ = try await acts.vouched()
-            let noted = try noted()
-            var messages = try messages(causes(noted), atMost: call.limit(), noted) { _ in true }.map(\.message)
-            // The list names nobody.
-            for place in messages.indices { messages[place].papers = [] }
-            return .value(OutboxAnswer(messages: messages))
-        }
+        handlers[.listOutbox] = { call throws(NodeError) in .value(try await list(call)) }
         handlers[.openBox] = { call throws(NodeError) in .value(try await SenderBox(outbox: self).open(call)) }
         handlers[.changeOutbox] = { call throws(NodeError) in
             let request: OutboxRequest = try call.request()
@@ -74,6 +67,19 @@ package struct Outbox {
             }
             return .value(answer)
         }
+    }
+
+    private func list(_ call: ServiceCall) async throws(NodeError) -> ListPage {
+        let (limit, start) = (try call.limit(), try call.cursor(texts: 1)?.texts[0])
+        _ = try await acts.vouched()
+        let noted = try noted()
+        let rest = try causes(noted).drop { start != nil && $0.id != start }
+        guard start == nil || !rest.isEmpty else { throw .staleCursor }
+        var messages = try messages(Array(rest), atMost: limit + 1, noted) { _ in true }.map(\.message)
+        let next = messages.count > limit ? ListCursor(texts: [messages.removeLast().id]) : nil
+        // The list names nobody.
+        for place in messages.indices { messages[place].papers = [] }
+        return ListPage(OutboxAnswer(messages: messages).json, next: next?.text)
     }
 
     private func change(_ verb: Verb, _ ids: [String], _ caller: Caller) async throws(NodeError) -> OutboxAnswer {

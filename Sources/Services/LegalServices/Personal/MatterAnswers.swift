@@ -21,7 +21,8 @@ package struct MatterAnswers {
     /// Returns the latest matters, without their holders.
     func latest(_ call: ServiceCall) throws(NodeError) -> [PersonalMatterAnswer] {
         let view = try holders.view()
-        return try law.current.personal.latest(try call.limit()).map { one throws(NodeError) in
+        let end = try call.cursor(numbers: 1)?.numbers[0] ?? .max
+        return try law.current.personal.latest(try call.limit(), before: Int(end)).map { one throws(NodeError) in
             try answer(one, view, withHolders: false)
         }
     }

@@ -61,7 +61,9 @@ package struct PersonalDataOperations {
             return .value(try shown([matter], to: call.caller)[0])
         }
         handlers[.listPersonal] = { call throws(NodeError) in
-            .list(try shown(try answers.latest(call), to: call.caller))
+            let matters = try answers.latest(call)
+            let next = matters.first.flatMap { $0.matter > 1 ? ListCursor([Int64($0.matter)]) : nil }
+            return .page(try shown(matters, to: call.caller), next: next)
         }
         handlers[.listExpired] = { call throws(NodeError) in .value(try await expiry.expired(call)) }
         handlers[.showPersonal] = { call throws(NodeError) in

@@ -15,6 +15,8 @@ package protocol LocalAnswers: NodeService {
     /// Returns a page of records with numbers and states, in the order in which this node opened them. Contains no
     /// personal data.
     func records(_ filter: RecordFilter) async throws(NodeError) -> RecordListAnswer
+    /// Commits the audit log entry of a search that has found these records by encrypted data.
+    func auditSearch(finding lines: [RecordListAnswer.Line], _ caller: Caller) async throws(NodeError)
     /// Returns the values by which lists show these records, as far as they name nobody.
     func clearValues(of numbers: [String], for caller: Caller) throws(NodeError) -> [JSONValue]
     /// Returns all values by which lists show these records. Sealed ones are journaled first.

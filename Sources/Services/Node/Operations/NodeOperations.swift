@@ -34,15 +34,16 @@ struct NodeOperations {
 
     /// - Parameter person: IIN or BIN of the subject that the entries must be about; nil for all entries.
     private func journal(_ call: ServiceCall, about person: String?) async throws(NodeError) -> Answer {
-        let filter = JournalFilter(
+        let limit = try call.limit()
+        var filter = JournalFilter(
             officer: call.query["officer"], action: call.query["action"],
             iin: try person.map { text throws(NodeError) in
                 try SubjectQuery.number(text, isOfEntity: false, field: "iin")
             }, basis: call.query["basis_text"], from: try call.day("from"), to: try call.day("to"),
-            limit: try call.limit())
-        let lines = try await node.journal(filter, caller: call.caller)
-        guard !call.caller.seesPersons else { return .list(lines) }
-        // A search in hidden texts would tell what they contain.
-        return .list(lines.map(\.nameless).filter { filter.admits(basis: $0.basis) })
+            limit: limit + 1)
+        (filter.before, filter.seesPersons) = (try call.cursor(numbers: 2), call.caller.seesPersons)
+        let found = try await node.journal(filter, caller: call.caller)
+        let lines = found.suffix(limit).map { filter.seesPersons ? $0 : $0.nameless }
+        return .value(ListPage(.values(lines), next: found.count > limit ? found.suffix(limit).first?.cursor : nil))
     }
 }

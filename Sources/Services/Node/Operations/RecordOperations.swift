@@ -18,6 +18,7 @@ struct RecordOperations {
                 language)
         }
         handlers[.listRecords] = list
+        handlers[.findPlate] = list
         handlers[.describeRecords] = describe
         handlers[.showRecord] = { call throws(NodeError) in
             .value(try await node.record(call.name("number"), caller: call.caller))
@@ -83,7 +84,16 @@ struct RecordOperations {
                 .forbidden, "Your role sees no persons, so it cannot search by this number. Nothing was shown.",
                 remedy: "Search by day, sender or document id.", field: field)
         }
+        if call.operation == .findPlate {
+            let plate = call.query["plate"] ?? ""
+            guard !SearchTerm.compact(plate).isEmpty else {
+                throw NodeError(.invalid, "Give the whole number plate, such as 123ABC02.", field: "plate")
+            }
+            // The audit log entry must have room for the numbers of a page.
+            (filter.plate, filter.limit) = (plate, min(filter.limit, Limits.listLines))
+        }
         var list = try await node.records(filter)
+        if filter.plate != nil { try await node.auditSearch(finding: list.records, call.caller) }
         for place in list.records.indices where !seesPersons { list.records[place].caseNumber = nil }
         if call.query["about"] == "true" {
             let values = try node.clearValues(of: list.records.map { $0.number ?? $0.provisional }, for: call.caller)

@@ -8,6 +8,7 @@ import Roles
 import Storage
 import StoreBase
 import TerritoryShard
+import Vault
 
 /// Lists of the records in a territory's shard, by page.
 extension TerritoryService {
@@ -15,28 +16,25 @@ extension TerritoryService {
         guard filter.reach.includesShard(of: node.seat.territory) else {
             return RecordListAnswer(records: [], next: nil)
         }
+        let candidates = try NodeError.translated(indexed(filter))
         if let territory = filter.territory, territory != node.seat.territory {
-            return try held(filter, from: territory)
+            return try held(filter, from: territory, among: candidates)
         }
         // Logs of this node, from the oldest seat to the present one, and those of the territory's other nodes.
         let formers = node.store.formers
         let own = formers.filter { $0.kind == .continued }.map(\.author) + [node.seat.author]
         let nodes = [own, formers.filter { $0.kind != .continued }.map(\.author)].filter { !$0.isEmpty }
-        var filter = filter
-        var lines: [RecordPage.Line] = []
-        if let earlier = SoughtCards(filter, law.current.senders) {
-            if filter.after == nil { lines = try self.lines(of: earlier, in: nodes.flatMap(\.self), filter) }
-            if earlier.areAll, !lines.isEmpty { return try await list(lines, next: nil) }
-            filter.found = earlier
-        }
         var cursor = RecordCursor(filter.after, count: nodes.count)
         let pages = try nodes.enumerated().map { place, logs throws(NodeError) -> RecordPage in
             guard !cursor.hasEnded(place) else { return RecordPage(lines: []) }
             let after = cursor.address(place).flatMap { nodes.count == 1 || logs.contains($0.author) ? $0 : nil }
+            if let candidates {
+                return try page(of: candidates.filter { logs.contains($0.author) }, after: after, filter)
+            }
             return try filter.isNewestFirst
                 ? newest(filter, of: logs, after: after) : oldest(filter, of: logs, after: after)
         }
-        lines += cursor.merge(pages, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
+        let lines = cursor.merge(pages, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
         return try await list(lines, next: cursor.text)
     }
 
@@ -45,19 +43,39 @@ extension TerritoryService {
         return RecordListAnswer(records: lines.filter { isShowable($0.at) }.map(\.shown), next: next)
     }
 
-    private func lines(
-        of cards: SoughtCards, in logs: [AuthorNumber], _ filter: RecordFilter
-    ) throws(NodeError) -> [RecordPage.Line] {
-        let ids = cards.senders.map { Drafter.identity(sender: $0, document: cards.document) }
-        let openings = Set(try NodeError.translated(node.index.known(ids)).values.map(\.opening))
+    /// Commits the audit log entry of a search that has found these records by encrypted data.
+    func auditSearch(finding lines: [RecordListAnswer.Line], _ caller: Caller) async throws(NodeError) {
+        let numbers = lines.map(\.provisional).joined(separator: " ")
+        let notes = AccessNote.writes(of: "record.list", by: caller, terms: numbers)
+        try await ownJournal.write("record.list", notes, at: 0, caller)
+    }
+
+    /// Returns the entries of the candidates in the index, in the order of the list; nil if the search needs a scan.
+    /// Any entry of a record can be the one that the list shows, because two nodes can register the same document.
+    private func indexed(_ filter: RecordFilter) throws(StorageError) -> [LogAddress]? {
+        guard let terms = filter.terms(in: catalogue) ?? filter.first.document.map({ [.documentID($0)] }),
+            let found = try node.index.allValues(of: terms.map { files.blind.token($0.domain, $0.text) })
+        else { return nil }
+        var entries: Set<LogAddress> = []
+        for packed in found {
+            let opening = try node.store.opening(of: LogAddress(packed: packed))
+            entries.formUnion(try node.store.record(opening: opening).map(\.at))
+        }
+        return filter.isNewestFirst ? entries.sorted(by: >) : entries.sorted()
+    }
+
+    private func page(
+        of candidates: [LogAddress], after: LogAddress?, _ filter: RecordFilter
+    ) throws(NodeError) -> RecordPage {
         var lines: [RecordPage.Line] = []
-        for opening in openings.sorted() where logs.contains(opening.author) {
-            guard let stored = try NodeError.translated(node.store.entry(opening)),
-                let line = try self.line(stored.bytes, at: opening, isAmended: true, filter)
+        for at in candidates where filter.lists(at, after: after) {
+            guard let stored = try NodeError.translated(node.store.entry(at)),
+                let line = try line(stored.bytes, at: at, isAmended: true, filter)
             else { continue }
+            guard lines.count < filter.limit else { return RecordPage(lines: lines, next: lines.last?.at) }
             lines.append(line)
         }
-        return lines
+        return RecordPage(lines: lines)
     }
 
     private func oldest(_ filter: RecordFilter, of logs: [AuthorNumber], after: LogAddress?) throws(NodeError)
@@ -124,14 +142,22 @@ extension TerritoryService {
     }
 
     /// Returns records that another territory opened and that this one holds, too.
-    private func held(_ filter: RecordFilter, from territory: String) throws(NodeError) -> RecordListAnswer {
-        let rows = try NodeError.translated(
-            node.store.held(
-                from: territory, after: filter.after.flatMap { Int64($0) }, limit: filter.limit,
-                isNewestFirst: filter.isNewestFirst))
+    private func held(
+        _ filter: RecordFilter, from territory: String, among candidates: [LogAddress]?
+    ) throws(NodeError) -> RecordListAnswer {
+        let after = filter.after.flatMap { Int64($0) }
+        let rows = try NodeError.translating { () throws(StorageError) -> [TerritoryStore.KnownTransfer] in
+            guard let candidates else {
+                return try node.store.held(
+                    from: territory, after: after, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
+            }
+            return try candidates.filter { filter.lists($0, after: after.map { LogAddress(packed: $0) }) }
+                .map { at throws(StorageError) in try node.store.held(opening: at) }.compactMap(\.self)
+        }
         var lines: [RecordListAnswer.Line] = []
-        for row in rows {
-            guard let record = try read(opening: row.opening), filter.kind == nil || filter.kind == record.kind.code
+        for row in rows where row.territory == territory {
+            guard let record = try read(opening: row.opening), filter.kind == nil || filter.kind == record.kind.code,
+                try filter.admitsPlate(of: { record })
             else { continue }
             let documents = record.listed(catalogue)
             guard filter.first.admits(documents) else { continue }
@@ -140,9 +166,11 @@ extension TerritoryService {
                     number: ConfirmedNumber(row.confirmed).text, provisional: row.provisional, kind: record.kind.code,
                     territory: row.territory, state: record.merged.isCancelled ? .cancelled : .accounted,
                     first: FirstDocument(documents)))
+            if lines.count == filter.limit { return RecordListAnswer(records: lines, next: String(row.opening.packed)) }
         }
+        let isComplete = candidates != nil || rows.count < filter.limit
         return RecordListAnswer(
-            records: lines, next: rows.count < filter.limit ? nil : rows.last.map { String($0.opening.packed) })
+            records: lines, next: isComplete ? nil : rows.last.map { String($0.opening.packed) })
     }
 
     /// Returns the openings of those records that were corrected or cancelled, among some entries of a log.
@@ -163,7 +191,9 @@ extension TerritoryService {
         if law.current.personal.hasDestroyed(in: document.record), let record = try read(opening: at) {
             documents = record.listed(catalogue)
         }
-        guard filter.admits(documents) else { return nil }
+        guard filter.first.admits(documents),
+            try filter.admitsPlate(of: { () throws(NodeError) in try read(opening: at) })
+        else { return nil }
         if try isSecondOpening(at) { return nil }
         let stored = try NodeError.translated(node.store.entry(at))
         var state: ShownState = stored?.confirmed == nil ? .registered : .accounted
@@ -202,6 +232,13 @@ extension TerritoryService {
             try NodeError.translated(node.store.salt(of: address)) ?? 0
         }
         return FirstDocument(document, opened: numbers, at: stamp, catalogue)
+    }
+}
+
+extension RecordFilter {
+    /// True if an entry follows the end of the previous page.
+    fileprivate func lists(_ entry: LogAddress, after end: LogAddress?) -> Bool {
+        end.map { isNewestFirst ? entry < $0 : entry > $0 } ?? true
     }
 }
 

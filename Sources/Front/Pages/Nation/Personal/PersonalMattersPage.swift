@@ -9,8 +9,11 @@ struct PersonalMattersPage: Page {
     let menu: MenuEntry? = MenuEntry(PersonalWords.name, place: 106)
 
     func show(_ visit: Visit) async throws(ProblemAnswer) -> PageReply {
-        let matters: [PersonalMatterAnswer] = try await visit.node.list(
-            .listPersonal, query: ["limit": String(Self.matters)])
+        var query = ["limit": String(Self.matters)]
+        query["after"] = visit.query["after"]
+        let list = try await visit.node.page(.listPersonal, query: query, body: nil)
+        let matters: [PersonalMatterAnswer]
+        do { matters = try PersonalMatterAnswer.list(list.json) } catch { throw .unreadable(.listPersonal, error) }
         let words = LookWords(visit)
         let begin: HTML = """
             <p class="acts"><a class="button first" href="\(visit.link(RestrictionPage.address))">\
@@ -22,7 +25,7 @@ struct PersonalMattersPage: Page {
         let page: HTML = """
             \(LookText.head(visit(PersonalWords.name), "\(visit(Self.meaning))"))<div class="wide">\
             \(begin, if: visit.may(.planPersonal))\(none, if: matters.isEmpty)\
-            \(table(matters, words), if: !matters.isEmpty)</div>
+            \(table(matters, words), if: !matters.isEmpty)\(Paging.link(list.next, visit))</div>
             """
         return .page(title: visit(PersonalWords.name), page)
     }
@@ -46,11 +49,7 @@ struct PersonalMattersPage: Page {
             PersonalWords.matter, PersonalWords.stateName, PersonalWords.since, PersonalWords.act, PersonalWords.ground,
             PersonalWords.records,
         ]
-        let cut: HTML = "<p class=\"remark warn\">\(visit(Self.cut))</p>"
-        return """
-            <div class="panel">\(LookText.table(visit(PersonalWords.name), heads, rows, visit))\
-            \(cut, if: matters.count >= Self.matters)</div>
-            """
+        return "<div class=\"panel\">\(LookText.table(visit(PersonalWords.name), heads, rows, visit))</div>"
     }
 
     /// Number of matters that the page asks for. The desk leads here also for an old block without a decision.
@@ -67,7 +66,4 @@ struct PersonalMattersPage: Page {
         en: "No data have been blocked, destroyed or put under legal hold",
         kk: "Бұғатталған, жойылған немесе жоюға тыйым салынған дерек жоқ",
         ru: "Данные не блокировались и не уничтожались, запретов на уничтожение нет")
-    private static let cut = Labels(
-        en: "Only the latest restriction cases are listed.", kk: "Тек соңғы істер көрсетілген.",
-        ru: "Показаны только последние дела.")
 }

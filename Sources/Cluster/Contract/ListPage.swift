@@ -1,0 +1,49 @@
+/// Page of a list. Released responses are arrays, so HTTP carries the cursor and the total in header fields.
+package struct ListPage: ContractValue {
+    /// Body of the response.
+    package var json: JSONValue
+    /// Value of `after` for the next page; nil on the last page.
+    package var next: String?
+    /// Number of rows on all pages; nil if they were not counted.
+    package var total: UInt64?
+    /// Number of restrictions that keep rows off a list of register entries.
+    package var blockCount: UInt64 = 0
+
+    package static let (nextField, totalField) = ("Esep-Next", "Esep-Total")
+    /// Value of `nextField` on the last page. Only a release without cursors omits the field.
+    package static let end = "end"
+    /// Page size for reading a whole list. Such a page fits into a forwarded response.
+    package static let bulkRows = 1_000
+
+    package init(json: JSONValue) { self.json = json }
+
+    package init(_ json: JSONValue, next: String?, total: UInt64? = nil) {
+        self.json = json
+        self.next = next
+        self.total = total
+    }
+
+    /// Reads a response. Throws if a node of an earlier release has ignored the cursor or a filter.
+    ///
+    /// - Parameter cursor: value of `nextField`.
+    package init(
+        _ json: JSONValue, cursor: String?, total: UInt64?, of operation: Operation, query: [String: String]
+    ) throws(ProblemAnswer) {
+        self.init(json, next: cursor == Self.end ? nil : cursor, total: total)
+        guard cursor == nil else { return }
+        let ignored = ["after"] + (operation == .listAccounts ? ["territory", "open", "from", "to"] : [])
+        guard ignored.allSatisfy({ query[$0] == nil }) else {
+            throw .invalid(
+                "A node of an earlier release cannot continue or filter this list. The result is incomplete.",
+                remedy: "Upgrade the nodes, or ask without the filter and with a larger limit.")
+        }
+        if rows.count >= query["limit"].flatMap({ Int($0) }) ?? Limits.listLines { next = "unknown" }
+    }
+
+    /// Rows of the page. A body that is an object has them in its first member.
+    package var rows: [JSONValue] {
+        if case .object(let members) = json, case .array(let rows)? = members.first?.value { return rows }
+        if case .array(let rows) = json { return rows }
+        return []
+    }
+}

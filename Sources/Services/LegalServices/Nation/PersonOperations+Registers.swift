@@ -1,0 +1,127 @@
+import Accounts
+import CentreState
+import Contract
+import Law
+import NodeBase
+import Records
+import Replication
+import Roles
+import Storage
+import StoreBase
+
+/// Pages of the national registers. They omit the entries of restricted persons, except for open wanted notices.
+extension PersonOperations {
+    typealias Entries = (entries: [AccountAnswer], next: ListCursor?)
+
+    func register(_ call: ServiceCall) async throws(NodeError) -> ListPage {
+        let filter = try accountFilter(call)
+        let page: Entries
+        var total: UInt64?
+        if call.query["changed"] == "true" {
+            page = try await changedAccounts(filter, call)
+        } else {
+            let (cursor, hasDetails) = (try call.cursor(numbers: 1, texts: 2), call.query["details"] == "true")
+            page = try await accounts(
+                filter, after: cursor, limit: call.limit(), hasDetails: hasDetails, caller: call.caller)
+            if hasDetails, cursor == nil {
+                total =
+                    try page.next == nil
+                    ? UInt64(page.entries.count) : NodeError.translated(store.accounts.total(filter))
+            }
+        }
+        let blocks = law.current.personal.list.filter { block in
+            block.state == .blocked && block.parts.contains { $0.slot > 0 }
+        }
+        return AccountListAnswer(
+            page.entries, blocks: blocks.map(RestrictionAnswer.init), namesBlocks: call.query["blocks"] == "true"
+        ).page(next: page.next?.text, total: total)
+    }
+
+    private func accountFilter(_ call: ServiceCall) throws(NodeError) -> AccountFilter {
+        var filter = AccountFilter(type: call.query["type"], state: call.query["state"])
+        (filter.from, filter.to, filter.isOpen) = (
+            try call.day("from"), try call.day("to"), call.query["open"] == "true"
+        )
+        if let from = filter.from, let to = filter.to, to < from {
+            throw NodeError(
+                .invalid, "The range of days ends before it begins. Nothing was shown.", remedy: "Swap the two days.",
+                field: "to")
+        }
+        if let code = call.query["territory"] {
+            let codes = TerritoryCodes(
+                seated: try NodeError.translated(store.accounts.territories()), added: [], closed: [:],
+                regions: law.catalogue.newest.regions.map(\.code))
+            filter.territory = try codes.spelling(of: code)
+        }
+        return filter
+    }
+
+    func accounts(
+        _ filter: AccountFilter, after cursor: ListCursor? = nil, limit: Int, hasDetails: Bool = false, caller: Caller
+    ) async throws(NodeError) -> Entries {
+        let position = try await acts.vouched(.cards)
+        let percent = try derivedPercent()
+        let found = try ListCursor.page(
+            after: cursor, limit: limit,
+            key: { (row: ListedAccount) in ListCursor([row.key.subject], texts: [row.key.type, row.key.scope]) },
+            read: { cursor, limit throws(NodeError) in
+                let key = cursor.map { (type: $0.texts[0], scope: $0.texts[1], subject: $0.numbers[0]) }
+                return try NodeError.translated(store.accounts.list(filter, after: key, limit: limit))
+            }, isVisible: { row throws(NodeError) in row.account.isOpenSearch ? true : try !isRestricted(row.account) })
+        let subjects = Set(found.rows.compactMap(\.account.subject)).sorted()
+        let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
+        try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
+        let day = try NodeError.translated(store.day())
+        let entries = try found.rows.map { row throws(NodeError) in
+            var answer = try view(row.account, entry: try entry(of: row.account), on: day)
+            answer.derivedPercent = percent
+            answer.unreadRecords = try unreadRecords()
+            if hasDetails { (answer.territory, answer.opened) = (row.territory, row.account.opened.text) }
+            return answer
+        }
+        return (entries, found.next)
+    }
+
+    private func isRestricted(_ account: StoredAccount) throws(NodeError) -> Bool {
+        try !blocks(of: account.subject.map { [$0] } ?? []).isEmpty
+    }
+
+    /// Returns the entries that new rules have changed, with their states before.
+    private func changedAccounts(_ filter: AccountFilter, _ call: ServiceCall) async throws(NodeError) -> Entries {
+        guard filter == AccountFilter(type: filter.type, state: filter.state) else {
+            throw NodeError(
+                .invalid, "Changed entries can be filtered only by register and state. Nothing was shown.",
+                remedy: "Remove the other filters.")
+        }
+        let position = try await acts.vouched(.cards)
+        let day = try NodeError.translated(store.day())
+        func state(_ account: StoredAccount?) -> String { account.map { store.accounts.state(of: $0, on: day) } ?? "" }
+        let found = try ListCursor.page(
+            after: call.cursor(texts: 1), limit: call.limit(),
+            key: { (change: CentreAccounts.Change) in ListCursor(texts: [change.shown?.number.text ?? ""]) },
+            read: { cursor, limit throws(NodeError) in
+                let last = cursor.flatMap { AccountNumber($0.texts[0]) }
+                if let cursor, last == nil { throw .wrongCursor(cursor.text) }
+                return try NodeError.translated(store.accounts.changes(type: filter.type, after: last, limit: limit))
+            },
+            isVisible: { change throws(NodeError) in
+                guard let shown = change.shown, try !isRestricted(shown) else { return false }
+                return filter.state.map { [state(change.present), state(change.former)].contains($0) } ?? true
+            })
+        let subjects = Set(found.rows.compactMap { $0.shown?.subject }).sorted()
+        let terms = "type \(filter.type ?? "any"), changed by new rules"
+        try await acts.journal("account.list", subjects, at: position, terms: terms, call.caller)
+        var entries: [AccountAnswer] = []
+        for change in found.rows {
+            guard let shown = change.shown else { continue }
+            var answer = try view(shown, entry: nil, on: day)
+            (answer.state, answer.formerState) = (state(change.present), state(change.former))
+            entries.append(answer)
+        }
+        return (entries, found.next)
+    }
+}
+
+extension CentreAccounts.Change {
+    fileprivate var shown: StoredAccount? { present ?? former }
+}

@@ -1,0 +1,57 @@
+import Contract
+import Law
+import Sheets
+import Testing
+
+@testable import Pages
+
+struct ListPagesTests {
+    private static let entries = JSONValue.values([
+        AccountAnswer(type: "3", number: "3/2026/00000007", state: "WANTED", subject: "=1+1", basis: [])
+    ])
+
+    @Test func aFullWorkbookSaysThatItIsIncomplete() throws {
+        var book = RegisterWorkbook(try Catalogue.embedded(), .en, filter: ["type": "3"], after: nil, on: Day(20_500))
+        book.rowLimit = 2
+        try book.add(ListPage(Self.entries, next: "a", total: 3))
+        #expect(book.nextQuery?["after"] == "a")
+        try book.add(ListPage(Self.entries, next: "b"))
+        #expect(book.nextQuery == nil)
+        let cells = try #require(try Workbook(ZipFile(book.bytes))).sheets[0].rows.flatMap(\.texts)
+        #expect(cells.contains("Total entries: 2 / 3") && cells.contains { $0.hasPrefix("INCOMPLETE") })
+        #expect(cells.count { $0 == "=1+1" } == 2)
+    }
+
+    @Test func aFilterThatAnEarlierReleaseIgnoresIsAnError() {
+        for name in ["territory", "after"] {
+            #expect(throws: ProblemAnswer.self) {
+                try ListPage(Self.entries, cursor: nil, total: nil, of: .listAccounts, query: [name: "1"])
+            }
+        }
+    }
+
+    @Test func theNextPageRepeatsTheFilterAndTheReasons() async throws {
+        let session = NationSession(node: PreparedNode([.listAccounts: Self.entries]), language: .en, login: "pages")
+        let form = ["basis": "case 1", "purpose": "check", "state": "WANTED", "limit": "1"]
+        let html = try await session.send("accounts/{type}", form, names: ["type": "3"]).html
+        let next = try #require(html.split(separator: "The list continues").dropFirst().first)
+        for (name, value) in form { #expect(next.contains("name=\"\(name)\" value=\"\(value)\"")) }
+    }
+
+    @Test func anUploadListsUncheckedRowsBeforeClearedPersons() async throws {
+        let node = PreparedNode([.findPersons: PersonFindAnswer(freshness: [], subjects: []).json])
+        let file = FormField.File(name: "a.csv", bytes: Array("IIN\n850707100017\n<b>\n900101300017\n".utf8))
+        var visit = Visit(
+            language: .en, path: "persons/list",
+            form: [FormField("basis", "case 1"), FormField("purpose", "check"), FormField("file", "", file: file)],
+            visitor: Visitor(login: "a", name: "A", role: .supervisor, territory: nil, place: nil), formToken: "t",
+            node: node, catalogue: try Catalogue.embedded(), now: 1_797_854_400_000)
+        guard case .redirect(let address) = try await PersonListPage().act(visit) else {
+            throw ContractError("A redirect is expected.")
+        }
+        visit.query["answer"] = address.split(separator: "=").last.map(String.init)
+        let html = try CardDesk.content(try await PersonListPage().show(visit)).text
+        #expect(html.contains("NOT CHECKED: 1 · Not wanted: 2") && html.contains("&lt;b&gt;"))
+        #expect(node.questions.count == 2)
+    }
+}
