@@ -7,6 +7,7 @@ package enum AccessTable {
         operation           registrar supervisor analyst requester dpo auditor operator anybody
         submitDocuments     T         -          -       -         -   -       -        -
         listRecords         T         N          -       -         N   N       -        -
+        findPlate           Tp        Nb         -       -         Nb  -       -        -
         describeRecords     Tp        Nb         -       -         Nb  -       -        -
         showRecord          Tp        Nb         -       Fb        Nb  -       -        -
         showHistory         Tp        Nb         -       Fb        Nb  -       -        -

@@ -36,7 +36,9 @@ final class ReadingReasons: Sendable {
         if let matter = visit.matter { return [matter] }
         // A list shows many persons, who have nothing to do with the records before.
         // The reasons for the list of discrepancies also hold for the decisions to which it leads.
-        let lists = [RecordList().path, ProceedingList().path, FindingList().path, SampleOfCards.address]
+        let lists = [
+            RecordList().path, ProceedingList().path, FindingList().path, SampleOfCards.address, QueryCardsPage.address,
+        ]
         if lists.contains(visit.path), visit.query["of"] != DiscrepancyList.part { return [visit.path] }
         return [visit.name("number"), records]
     }
