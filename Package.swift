@@ -198,6 +198,8 @@ var strictness: [SwiftSetting] = [
 // The test scripts set this. In a user's build, a new warning of a later compiler is no error.
 let isChecked = Context.environment["ESEP_CHECKS"] != nil
 if isChecked { strictness.append(.treatAllWarnings(as: .error)) }
+// Plain `swift test` must not see our entry point, because SwiftPM would then pass no `--filter` to Swift Testing.
+if isChecked { package.targets.append(.testTarget(name: "EntryPoint", path: "Tests/Support/EntryPoint")) }
 // A struct of the C library, such as `stat`, belongs to the first system module that the compiler reads. File by file
 // that is any of several, so no import satisfies this check. Builds of whole modules make it.
 strictness.append(.enableUpcomingFeature("MemberImportVisibility", .when(configuration: .release)))

@@ -221,7 +221,7 @@ optimised_program() {
 }
 
 # For tests and the demo. The release configuration compiles each module in one job and leaves out the libraries' debug
-# checks; `-Onone` keeps assertions. C stays optimised. The tests' entry point is Tests/XCTMain.swift, so no index is
+# checks; `-Onone` keeps assertions. C stays optimised. The tests' entry point is XCTMain.swift, so no index is
 # needed. Plain `swift build` has other flags, and would discard this build if they shared a folder.
 quick_scratch=$root/.build-quick
 quick=(-c release --disable-index-store -debug-info-format none -Xswiftc -Onone -Xswiftc -enable-testing
