@@ -139,7 +139,7 @@ struct FormPageTests {
         let shortened = try await page(young, .en, query: ["years": "3"])
         #expect(shortened.contains("Earlier years have no records") && !shortened.contains(">2024</th>"))
         let december = try #require(ReportPeriod("2026-12"))
-        let longest = Trend.first(of: december, years: try #require(Trend.spans.last))
+        let longest = Trend.first(of: december, years: Trend.spans.last)
         #expect(ReportSeries(longest.text + "..2026-12")?.periods.count == 120)
         let old = node.visit(.en, names: ["form": "1M.02"], query: ["years": "3"])
         #expect(try await FormChoice().show(old) == .redirect("/en/forms/1-M/2026-11?figure=1M.02&years=3"))
