@@ -18,7 +18,7 @@ struct ListAndLookupTests {
         let edition = nodes.node.catalogue.newest
         let notice = try #require(edition.kind("WN-1")).example
         let notices = (1...5).map {
-            notice.replacing("wn1-000004", with: "wn1-\($0)").replacing(
+            notice.replacing("wn1-000004", with: "Wn1-\($0)").replacing(
                 "263900031000017", with: "26-3900-0310-0010\($0)")
         }
         try await nodes.register(cards: [try #require(edition.kind("RA-1")).example] + notices)
@@ -69,7 +69,7 @@ struct ListAndLookupTests {
 
     @Test func aLookupNeedsNoScan() async throws {
         let searches: [(FirstDocument, [String?])] = [
-            (.init(caseNumber: "№ 263900031000102"), ["wn1-2"]), (.init(document: "WN1-3"), ["wn1-3"]),
+            (.init(caseNumber: "№ 263900031000102"), ["Wn1-2"]), (.init(document: "WN1-3"), ["Wn1-3"]),
             (.init(caseNumber: "1"), []), (.init(document: "none"), []), (.init(numbers: ["1"]), []),
         ]
         for node in [nodes.service, nodes.node] as [any RunningNode] {
@@ -80,6 +80,15 @@ struct ListAndLookupTests {
                 }
             }
         }
+        try await nodes.close()
+    }
+
+    @Test func anIDWithTooManySpellingsIsFoundByAScan() async throws {
+        let id = "Almaty-Police-Notice-Seven"
+        let notice = try #require(nodes.node.catalogue.newest.kind("WN-1")).example
+        try await nodes.register(cards: [notice.replacing("wn1-000004", with: id)])
+        let found = try await nodes.service.records(RecordFilter(limit: 9, first: .init(document: id.lowercased())))
+        #expect(found.records.map(\.document) == [id])
         try await nodes.close()
     }
 

@@ -245,19 +245,26 @@ package struct CentreRecords {
         try store.index.allValues(of: terms.map { store.blind.token($0.domain, $0.text) })
     }
 
-    /// Returns the records with a document of this id; nil while the index is incomplete. The key of the index is a
-    /// hash of sender and id, so each known sender is tried.
+    /// Returns the records with a document of this id; nil if the search needs a scan. The key of the index is a hash
+    /// of sender and exact id, so each known sender is tried with each spelling. If those are too many, only the usual
+    /// spellings are tried, and a miss proves nothing.
     package func anchors(document: String, sender: String?) throws(StorageError) -> Set<Int64>? {
         guard store.index.lacks == 0 else { return nil }
         let active = try store.file.read { try $0.rows("SELECT DISTINCT sender FROM handed") { $0.text(0) } }
         var senders = Set(active).union(store.lawInForce.current.senders.senders.keys)
         if let sender { senders = senders.filter { LookAlikes.readSame($0, sender) }.union([sender]) }
         let names = store.names.withLock { $0 }
-        let ids = LookAlikes.spellings(of: document).flatMap { document in
+        let limit = Self.probedBytes / (max(1, senders.count) * max(32, document.utf8.count))
+        let all = LookAlikes.allSpellings(of: document, limit: limit)
+        let ids = (all ?? LookAlikes.spellings(of: document)).flatMap { document in
             senders.flatMap { names.ids(of: RecordID(sender: $0, document: document)) }
         }
-        return Set(try store.index.known(ids).values.map(\.opening.packed))
+        let found = Set(try store.index.known(ids).values.map(\.opening.packed))
+        return found.isEmpty && all == nil ? nil : found
     }
+
+    /// Bytes of ids that one lookup may hash: about 30,000 short ones.
+    private static let probedBytes = 1 << 20
 
     /// Returns these records in the order of `list`, each with its place there.
     package func sorted(

@@ -22,6 +22,20 @@ package enum LookAlikes {
         return String(folded)
     }
 
+    /// Returns every text that reads the same; nil if there are more than `limit`, or if the text has a blank.
+    package static func allSpellings(of text: String, limit: Int) -> Set<String>? {
+        var spellings = [""]
+        for scalar in text.unicodeScalars {
+            let shapes = lettersByShape[plain(scalar)] ?? [scalar]
+            guard plain(scalar) != 0x20, spellings.count * shapes.count <= limit else { return nil }
+            spellings = spellings.flatMap { start in shapes.map { start + String($0) } }
+        }
+        return Set(spellings)
+    }
+
+    private static let lettersByShape = Dictionary(
+        grouping: (UInt32(0x21)...0x52F).compactMap { Unicode.Scalar($0) }, by: plain)
+
     /// Returns the text as typed, and in capital and small letters of either alphabet.
     package static func spellings(of text: String) -> Set<String> {
         let inLatin = folded(text)
