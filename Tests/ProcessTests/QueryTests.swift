@@ -149,8 +149,8 @@ extension ProcessTests {
             let person = try #require(country.sql("SELECT \(iin) FROM card WHERE kind = 'AD-1' AND \(iin)").first)
             let others = try country.sql("SELECT id FROM card WHERE kind = 'AD-1' AND \(iin) IS NOT '\(person)'")
             let persons = try #require(country.query("AD-1 --persons")["total"]["value"].integer)
-            for act in ["block --iin \(person)", "destroy 1"] {
-                _ = try centre.done(Self.words("personal \(act) --ground 94-V/25/2/8 --act 1 --basis claim"))
+            for act in ["block --iin \(person) --ground 94-V/25/2/8", "destroy 1"] {
+                _ = try centre.done(Self.words("personal \(act) --act 1 --basis claim"))
                 #expect(try country.query("AD-1 --persons")["total"]["value"].integer == persons - 1)
                 let listed = try country.query("AD-1 --list")["records"].list.compactMap(\.["document"].text)
                 #expect(listed.sorted() == others.sorted())

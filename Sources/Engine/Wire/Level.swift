@@ -20,6 +20,8 @@ package struct Level: Hashable, Comparable, Sendable {
     package static let fourth = Level(number: 4)
     /// The fifth release.
     package static let fifth = Level(number: 5)
+    /// The sixth release.
+    package static let sixth = Level(number: 6)
     /// The lowest level at which a group of the centre works. A store of an earlier release rises with the first leader
     /// after the upgrade, so its nodes are upgraded together.
     package static let oldest = fourth

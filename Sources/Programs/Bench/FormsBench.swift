@@ -16,7 +16,7 @@ struct FormsBench {
     /// Most cards that are really registered. The other facts are copies of theirs.
     private static let realCards = 25_000
     private static let arriving = (cards: 20_000, pause: Duration.milliseconds(50))
-    private static let usualForm = "1-M"
+    static let usualForm = "1-M"
     private static let monthsOfTrend = 120
 
     private struct Question {

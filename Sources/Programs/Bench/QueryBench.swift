@@ -6,10 +6,11 @@ import Terminal
 
 /// Measures a query with two conditions and two groups, on the facts of `FormsBench`.
 struct QueryBench {
-    private var request = QueryRequest(kind: "CR-1")
+    private var request: QueryRequest
     private let statements: [String]
 
     init(_ edition: Edition, today: Day, _ translation: inout PlanQueries) throws {
+        request = QueryRequest(kind: edition.form(FormsBench.usualForm)?.indicators.first?.sources.first?.kind ?? "")
         let fields = edition.kind(request.kind).map { QueryField.all(of: $0) } ?? []
         let columns = ["articles.code", "severity", "means"].compactMap { name in
             fields.first { $0.name == name }?.column

@@ -24,7 +24,7 @@ extension Operation {
         "language", "Language of labels and notes: en, kk or ru. Default: en.")
 
     private static func exampleQuery(by groups: [String]) -> QueryRequest {
-        var request = QueryRequest(kind: "CR-1")
+        var request = QueryRequest(kind: "KIND")
         (request.where, request.period, request.by) = (["articles.code=CC-188"], "2026", groups)
         return request
     }

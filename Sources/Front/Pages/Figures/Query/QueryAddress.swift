@@ -1,11 +1,12 @@
 import Contract
+import Law
 
 /// Query in the URL of a page, so that it can be bookmarked. The parameters are the controls of `QueryForm`.
 extension QueryRequest {
     init(address query: [String: String]) throws(ProblemAnswer) {
         let given = query.mapValues(\.trimmed).filter { !$0.value.isEmpty }
         func numbered(_ name: String) -> [String] { (1...Self.conditionsMost).compactMap { given[name + "\($0)"] } }
-        self.init(kind: given["kind"] ?? "CR-1")
+        self.init(kind: given["kind"] ?? "")
         for place in 1...2 * Self.conditionsMost {
             let (field, value) = (given["field\(place)"] ?? "", given["value\(place)"] ?? "")
             if !(field + value).isEmpty { self.where.append(field + (given["sign\(place)"] ?? "=") + value) }
@@ -18,6 +19,13 @@ extension QueryRequest {
         guard let text = given["top"] else { return }
         top = UInt64(text)
         if top == nil { throw .invalid("\(text) is not valid for \("top"). Nothing was counted.", field: "top") }
+    }
+
+    /// Without a kind in the URL, the query is about the first of the cards that registrars use daily.
+    init(for visit: Visit) throws(ProblemAnswer) {
+        try self.init(address: visit.query)
+        let daily = visit.catalogue.edition(on: visit.today).presentation.daily[OfficerRole.registrar.rawValue]
+        if kind.isEmpty { kind = daily?.first ?? "" }
     }
 
     /// Returns a figure as a link to the cards of this request, if it has cards and the role may list them.

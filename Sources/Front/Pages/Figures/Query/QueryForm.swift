@@ -38,9 +38,8 @@ struct QueryForm {
     }
 
     private func input(_ name: String, _ label: String) -> HTML {
-        let value = visit.query[name] ?? ""
-        return
-            "<div><label for=\"\(name)\">\(label)</label><input id=\"\(name)\" name=\"\(name)\" value=\"\(value)\"></div>"
+        let control: HTML = "<input id=\"\(name)\" name=\"\(name)\" value=\"\(visit.query[name] ?? "")\">"
+        return "<div><label for=\"\(name)\">\(label)</label>\(control)</div>"
     }
 
     private func line(_ controls: [HTML]) -> HTML { "<div class=\"ask-line\">\(controls)</div>" }

@@ -12,7 +12,7 @@ struct QueryPage: Page {
         var request = QueryRequest(kind: visit.query["kind"] ?? "")
         var (result, status) = (HTML.empty, 200)
         do throws(ProblemAnswer) {
-            request = try QueryRequest(address: visit.query)
+            request = try QueryRequest(for: visit)
             // Choosing a kind only opens its form.
             if visit.query.keys.contains(where: { $0 != "kind" }) {
                 let answer: QueryAnswer = try await visit.node.ask(
@@ -47,7 +47,7 @@ struct QueryCardsPage: Page {
         (query["language"], query["after"]) = (visit.language.rawValue, visit.query["after"])
         query.merge(visit.query["file"] == nil ? ListedCards.query : ["limit": "\(Limits.listLinesMost)"]) { $1 }
         var list: QueryCardsAnswer = try await visit.node.ask(
-            .listQueryCards, query: query, body: try QueryRequest(address: visit.query))
+            .listQueryCards, query: query, body: try QueryRequest(for: visit))
         list.markIfPartial(in: visit.language)
         if let file = list.download(visit) { return file }
         let words = ClerkWords(visit)
