@@ -184,7 +184,7 @@ package struct CentrePreparer: Sendable {
         let closure = documents.lazy.compactMap(\.closure).first
         if let closure { record.addClosedParties(closure) }
         let keys = keys(of: record, plan)
-        record.keys = keys.map { $0.token } + plates(of: record, plan)
+        record.keys = keys.map { $0.token } + plates(of: record, plan) + idTokens(of: documents)
         let references = law.references[record.kind.code]
         record.named = references?.fields.compactMap(record.values.text) ?? []
         record.referring = references?.domains.map { blind.token($0, name) } ?? []

@@ -126,7 +126,9 @@ struct InPlaceDerivation: CentreDuty {
         // Rows by the former rules are better than rows without the person.
         guard try !apply.unread.note(stored.documents, of: anchor),
             let record = try reading.describe(stored, apply.preparer)
-        else { return }
+        else {
+            return try apply.indexing.learnNew(apply.preparer.idTokens(of: stored.documents), leadTo: UInt64(anchor))
+        }
         // The judge would otherwise open the record again for the tests of other records.
         apply.remember(record, stored)
         let (former, subjects) = try findSubjects(of: record, anchor)

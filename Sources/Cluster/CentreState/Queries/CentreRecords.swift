@@ -245,26 +245,14 @@ package struct CentreRecords {
         try store.index.allValues(of: terms.map { store.blind.token($0.domain, $0.text) })
     }
 
-    /// Returns the records with a document of this id; nil if the search needs a scan. The key of the index is a hash
-    /// of sender and exact id, so each known sender is tried with each spelling. If those are too many, only the usual
-    /// spellings are tried, and a miss proves nothing.
-    package func anchors(document: String, sender: String?) throws(StorageError) -> Set<Int64>? {
-        guard store.index.lacks == 0 else { return nil }
-        let active = try store.file.read { try $0.rows("SELECT DISTINCT sender FROM handed") { $0.text(0) } }
-        var senders = Set(active).union(store.lawInForce.current.senders.senders.keys)
-        if let sender { senders = senders.filter { LookAlikes.readSame($0, sender) }.union([sender]) }
-        let names = store.names.withLock { $0 }
-        let limit = Self.probedBytes / (max(1, senders.count) * max(32, document.utf8.count))
-        let all = LookAlikes.allSpellings(of: document, limit: limit)
-        let ids = (all ?? LookAlikes.spellings(of: document)).flatMap { document in
-            senders.flatMap { names.ids(of: RecordID(sender: $0, document: document)) }
-        }
-        let found = Set(try store.index.known(ids).values.map(\.opening.packed))
-        return found.isEmpty && all == nil ? nil : found
+    /// Returns the records with a document of this id; nil if the search needs a scan.
+    package func anchors(document: String) throws(StorageError) -> Set<Int64>? {
+        // Older records get the term in the derivation after the raise.
+        guard store.lawInForce.current.indexesDocumentIDs, try store.derivedPercent() == nil,
+            try !store.file.read({ try UnreadWork.hasUnknownKinds($0) })
+        else { return nil }
+        return try anchors(with: [.documentID(document)])
     }
-
-    /// Bytes of ids that one lookup may hash: about 30,000 short ones.
-    private static let probedBytes = 1 << 20
 
     /// Returns these records in the order of `list`, each with its place there.
     package func sorted(

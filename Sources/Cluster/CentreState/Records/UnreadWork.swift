@@ -46,6 +46,13 @@ struct UnreadWork: CentreDuty {
 
     private static func name(_ slot: UInt16, in document: CentreDocument) -> String { "\(document.at.packed):\(slot)" }
 
+    /// Returns true if a record has no derived rows and search terms, because no edition has its kind.
+    static func hasUnknownKinds(_ connection: Connection) throws -> Bool {
+        try connection.holds(
+            "SELECT 1 FROM due WHERE day IN (?, ?) AND code = ? AND path = ''", Int64(DeferredWork.day.number),
+            Int64(never.number), DeferredWork.unread.rawValue)
+    }
+
     /// Makes all noted records due.
     func retryAll() throws {
         let update = try connection.statement("UPDATE OR REPLACE due SET day = ? WHERE day = ? AND code = ?")

@@ -2,7 +2,7 @@ extension SearchTerm {
     /// Domain of the terms that find the opening cards of a proceeding by its code.
     package static let proceeding = "proceeding"
 
-    /// Returns the term that finds a document of any sender in a territory's index.
+    /// Returns the term that finds a document of any sender.
     package static func documentID(_ id: String) -> SearchTerm {
         SearchTerm(domain: "doc_id", text: LookAlikes.folded(id))
     }

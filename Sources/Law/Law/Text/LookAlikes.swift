@@ -22,29 +22,6 @@ package enum LookAlikes {
         return String(folded)
     }
 
-    /// Returns every text that reads the same; nil if there are more than `limit`, or if the text has a blank.
-    package static func allSpellings(of text: String, limit: Int) -> Set<String>? {
-        var spellings = [""]
-        for scalar in text.unicodeScalars {
-            let shapes = lettersByShape[plain(scalar)] ?? [scalar]
-            guard plain(scalar) != 0x20, spellings.count * shapes.count <= limit else { return nil }
-            spellings = spellings.flatMap { start in shapes.map { start + String($0) } }
-        }
-        return Set(spellings)
-    }
-
-    private static let lettersByShape = Dictionary(
-        grouping: (UInt32(0x21)...0x52F).compactMap { Unicode.Scalar($0) }, by: plain)
-
-    /// Returns the text as typed, and in capital and small letters of either alphabet.
-    package static func spellings(of text: String) -> Set<String> {
-        let inLatin = folded(text)
-        let letters = inLatin.unicodeScalars.map { letter in latin.firstIndex(of: letter).map { cyrillic[$0] } ?? letter
-        }
-        let forms = [text, inLatin, String(String.UnicodeScalarView(letters))]
-        return Set(forms.flatMap { [$0, $0.uppercased(), $0.lowercased()] })
-    }
-
     /// Returns the number of letters at the beginning that read the same in two texts.
     static func commonPrefix(_ left: String, _ right: String) -> Int {
         zip(left.unicodeScalars, right.unicodeScalars).prefix { plain($0) == plain($1) }.count

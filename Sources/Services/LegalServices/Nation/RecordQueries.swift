@@ -238,7 +238,7 @@ package struct RecordQueries {
     private func indexed(_ filter: RecordFilter) throws(StorageError) -> Set<Int64>? {
         if let terms = filter.terms(in: law.catalogue) { return try store.records.anchors(with: terms) }
         guard let document = filter.first.document else { return nil }
-        return try store.records.anchors(document: document, sender: filter.first.sender)
+        return try store.records.anchors(document: document)
     }
 
     /// Returns a page of candidates, with the order and the cursors of a scan.
