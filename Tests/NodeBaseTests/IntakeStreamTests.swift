@@ -127,7 +127,7 @@ struct IntakeStreamTests {
             sealer: BlockSealer(
                 author: AuthorNumber(4), tree: KeyTree(seed: secret), salt: 1,
                 leaves: try LeafCounter(keyring: keyring),
-                dictionaries: BlockDictionaries(catalogue)),
+                dictionaries: BlockDictionaries(catalogue), level: LevelInForce()),
             blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(.newest))
         // The clock shows 20 December 2026.
         let stream = IntakeStream(

@@ -29,7 +29,8 @@ struct SealedNumberTests {
             law: NationLaw(catalogue: catalogue, cluster: [UInt8](repeating: 3, count: 16), authorities: []),
             sealer: BlockSealer(
                 author: author, tree: KeyTree(seed: secret), salt: 1,
-                leaves: try LeafCounter(keyring: try NodeKeyTests.keyring(in: folder)), dictionaries: dictionaries),
+                leaves: try LeafCounter(keyring: try NodeKeyTests.keyring(in: folder)), dictionaries: dictionaries,
+                level: LevelInForce(level)),
             blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(level))
         let example = Array(try #require(catalogue.newest.kind("CT-1")).example.utf8)
         let reading = example.withUnsafeBufferPointer {

@@ -10,7 +10,8 @@ struct SealingTests {
         var dice = Dice(seed: 1)
         let key = try dice.secret()
         let leaf: UInt64 = 0x12_3456_789A
-        let sealed = try Sealing.seal([1, 2, 3], key: key, leaf: leaf, salt: 0x0807_0605_0403_0201, at: place)
+        let sealed = try Sealing.seal(
+            [1, 2, 3], key: key, leaf: leaf, salt: 0x0807_0605_0403_0201, at: place, cipher: .gcm)
         let nonce: [UInt8] = [8, 7, 6, 5, 4, 3, 2, 1, 0x34, 0x56, 0x78, 0x9A]
         let bound: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 0, 0, 0, 3, 0, 4]
         let box = try AES.GCM.seal(
@@ -19,12 +20,12 @@ struct SealingTests {
         #expect(sealed == Array(box.ciphertext) + Array(box.tag))
     }
 
-    @Test(arguments: 1...10 as ClosedRange<UInt64>)
-    func aBlockOpensOnlyUnchangedAndInItsPlace(seed: UInt64) throws {
+    @Test(arguments: 1...10 as ClosedRange<UInt64>, Sealing.Cipher.allCases)
+    func aBlockOpensOnlyUnchangedAndInItsPlace(seed: UInt64, cipher: Sealing.Cipher) throws {
         var dice = Dice(seed: seed)
         let key = try dice.secret()
         let plain = dice.bytes(dice.below(500))
-        let sealed = try Sealing.seal(plain, key: key, leaf: 5, salt: 9, at: place)
+        let sealed = try Sealing.seal(plain, key: key, leaf: 5, salt: 9, at: place, cipher: cipher)
         #expect(sealed.count == plain.count + Sealing.tagLength)
         #expect(try Sealing.open(sealed, key: key, leaf: 5, salt: 9, at: place) == plain)
         var other = place
@@ -46,6 +47,15 @@ struct SealingTests {
         #expect(throws: SealingError.truncated) {
             try Sealing.open(Array(sealed.prefix(15)), key: key, leaf: 5, salt: 9, at: place)
         }
+    }
+
+    @Test(arguments: Sealing.Cipher.allCases) func onlyGCMRepeatsItsKeystreamWithANonce(cipher: Sealing.Cipher) throws {
+        var dice = Dice(seed: 3)
+        let key = try dice.secret()
+        let keystreams = try [dice.bytes(64), dice.bytes(64)].map { plain in
+            zip(plain, try Sealing.seal(plain, key: key, leaf: 5, salt: 9, at: place, cipher: cipher)).map { $0 ^ $1 }
+        }
+        #expect((keystreams[0] == keystreams[1]) == (cipher == .gcm))
     }
 
     @Test func aTokenIsTheKeyedHashOfDomainAndTerm() throws {

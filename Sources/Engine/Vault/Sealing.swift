@@ -1,4 +1,5 @@
 import Crypto
+import CryptoExtras
 
 /// The place to which a sealed block is bound. With any other place the block does not open.
 ///
@@ -31,40 +32,60 @@ package struct SealingPlace: Hashable, Sendable {
 package enum SealingError: Error, Hashable, Sendable {
     /// The bytes are shorter than the tag.
     case truncated
-    /// The key or the place is wrong, or the bytes were changed. AES-GCM cannot tell which.
+    /// The key or the place is wrong, or the bytes were changed. The cipher cannot tell which.
     case notAuthentic
 }
 
-/// Seals the compressed plaintext of a block with AES-256-GCM (design, "Formats").
+/// Seals the compressed plaintext of a block (design, "Formats").
 ///
 /// The nonce has 12 bytes: the salt that the author drew at the last start (8, big-endian) ‖ the low 4 bytes of the
 /// leaf's number. A leaf's key is meant to be used once. After a crash, or in a restored or copied directory, a leaf
-/// can be used again. The new salt then prevents the same pair of key and nonce.
+/// can be used again. The new salt then prevents the same pair of key and nonce. A resumed memory snapshot repeats the
+/// salt too, which only `Cipher.gcmSIV` tolerates.
 ///
 /// The sealed bytes are ciphertext ‖ tag (16). The nonce is not stored, because it can be derived again.
+///
+/// The cipher is not stored either: the tag verifies under only one of them. An older node can therefore store and
+/// relay a block that it cannot open.
 package enum Sealing {
+    package enum Cipher: Sendable, CaseIterable {
+        /// AES-256-GCM. A repeated pair of key and nonce reveals the XOR of both plaintexts.
+        case gcm
+        /// AES-256-GCM-SIV (RFC 8452). A repeated pair reveals only whether both plaintexts are equal.
+        case gcmSIV
+    }
+
     package static let tagLength = 16
     private static let nonceLength = 12
 
     package static func seal(
-        _ plain: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingPlace
+        _ plain: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingPlace, cipher: Cipher = .gcmSIV
     ) throws(SealingError) -> [UInt8] {
+        let key = key.symmetricKey
         do {
             return try place.withBytes { place in
-                let box = try AES.GCM.seal(
-                    plain, using: key.symmetricKey, nonce: nonce(leaf: leaf, salt: salt), authenticating: place)
-                return joined(box)
+                switch cipher {
+                case .gcm:
+                    let nonce = try withNonce(leaf: leaf, salt: salt) { try AES.GCM.Nonce(data: $0) }
+                    return joined(try AES.GCM.seal(plain, using: key, nonce: nonce, authenticating: place))
+                case .gcmSIV:
+                    let nonce = try withNonce(leaf: leaf, salt: salt) { try AES.GCM._SIV.Nonce(data: $0) }
+                    let box = try AES.GCM._SIV.seal(plain, using: key, nonce: nonce, authenticating: place)
+                    return Array(box.combined.dropFirst(nonceLength))
+                }
             }
         } catch {
-            // AES-GCM accepts any input below 64 GiB with a key of 32 bytes and a nonce of 12.
+            // Both ciphers accept any input below 64 GiB with a key of 32 bytes and a nonce of 12.
             preconditionFailure("sealing \(plain.count) bytes failed: \(error)")
         }
     }
 
+    /// Opens a block of either cipher.
     package static func open(
         _ sealed: [UInt8], key: Secret, leaf: UInt64, salt: UInt64, at place: SealingPlace
     ) throws(SealingError) -> [UInt8] {
         guard sealed.count >= tagLength else { throw .truncated }
+        let key = key.symmetricKey
         do {
             return try place.withBytes { place in
                 // `SealedBox` holds nonce, ciphertext and tag in one piece of memory. Combined here, they are copied
@@ -73,16 +94,14 @@ package enum Sealing {
                 combined.reserveCapacity(nonceLength + sealed.count)
                 withNonce(leaf: leaf, salt: salt) { combined.append(contentsOf: $0) }
                 combined.append(contentsOf: sealed)
-                let box = try AES.GCM.SealedBox(combined: combined)
-                return Array(try AES.GCM.open(box, using: key.symmetricKey, authenticating: place))
+                if let plain = try? AES.GCM._SIV.open(.init(combined: combined), using: key, authenticating: place) {
+                    return Array(plain)
+                }
+                return Array(try AES.GCM.open(.init(combined: combined), using: key, authenticating: place))
             }
         } catch {
             throw .notAuthentic
         }
-    }
-
-    private static func nonce(leaf: UInt64, salt: UInt64) throws -> AES.GCM.Nonce {
-        try withNonce(leaf: leaf, salt: salt) { try AES.GCM.Nonce(data: $0) }
     }
 
     private static func withNonce<Answer>(

@@ -73,7 +73,7 @@ struct TerritoryBench {
                 limit: .init(name: "LZ4 of each document, one core", value: count / sealing.packSeconds)),
             Figure(
                 .registration, "whole stream beside AES alone", figures[0].value, "documents/s",
-                limit: .init(name: "key and AES-256-GCM of each document, one core", value: count / sealing.sealSeconds)
+                limit: .init(name: "key and AES-GCM-SIV of each document, one core", value: count / sealing.sealSeconds)
             ),
             Figure(
                 .registration, "LZ4 alone", Double(sealing.bytes) / sealing.packSeconds / 1_000_000, "MB/s"),

@@ -14,13 +14,16 @@ package struct BlockSealer {
     private let leaves: LeafCounter
     private let salt: UInt64
     private let dictionaries: BlockDictionaries
+    private let level: LevelInForce
     private var tree: KeyTree
     /// Dictionary of the last document. Most documents of a stream have the same kind.
     private var last: (kind: CardKind, edition: Day, dictionary: LZ4Dictionary)?
 
     package init(
-        author: AuthorNumber, tree: KeyTree, salt: UInt64, leaves: LeafCounter, dictionaries: BlockDictionaries
+        author: AuthorNumber, tree: KeyTree, salt: UInt64, leaves: LeafCounter, dictionaries: BlockDictionaries,
+        level: LevelInForce
     ) {
+        self.level = level
         self.author = author
         self.dictionaries = dictionaries
         self.tree = tree
@@ -116,7 +119,8 @@ package struct BlockSealer {
             recordHigh: record.high, recordLow: record.low, author: author.number, slot: slot)
         do {
             let sealed = try Sealing.seal(
-                LZ4Block.compress(raw, dictionary: dictionary), key: key, leaf: leaf, salt: salt, at: place)
+                LZ4Block.compress(raw, dictionary: dictionary), key: key, leaf: leaf, salt: salt, at: place,
+                cipher: level.current.blockCipher)
             return SealedBlock(leaf: leaf, slot: slot, rawLength: UInt32(raw.count), sealed: sealed)
         } catch {
             preconditionFailure("sealing block \(leaf) of author \(author.number) failed: \(error)")

@@ -4,8 +4,8 @@ package import Logging
 /// Detector of jumps of the wall clock against the steady clock.
 ///
 /// A machine that resumes a snapshot of its memory shows such a jump when its clock is set. Another machine can have
-/// resumed the same snapshot, with the same salt and key numbers. So a node restarts after each jump. The restart also
-/// sends the new time to the other nodes.
+/// resumed the same snapshot, with the same salt and key numbers. Two blocks would then share a key, and destroying one
+/// would destroy both. So a node restarts after each jump. The restart also sends the new time to the other nodes.
 package struct ClockJumps: Sendable {
     /// Largest difference that is no jump. The live migration of a machine pauses it for some seconds.
     private static let limitMilliseconds: Int64 = 60_000

@@ -39,7 +39,8 @@ extension BundleImports {
         if after < until {
             items = try NodeError.translated(
                 store.downlink(of: seat.territory, from: after + 1, maximumBytes: UplinkLimits.downlinkBytes))
-            items = Array(items.prefix(Int(clamping: until - after)))
+            // The release of the node that will import the file is unknown.
+            items = DownlinkItem.resealedWithGCM(Array(items.prefix(Int(clamping: until - after))))
         }
         var receipt = BundleReceipt(frontier: seat.frontier, digest: seat.digest, items: items)
         if request.after == nil, reply.content.takesCredentials {

@@ -356,6 +356,7 @@ package actor CentreNode: TurnTaking {
                 var items = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
                 // Items that an older program cannot read wait until the territory has a newer program.
                 if known < store.levelInForce.current { items = DownlinkItem.readable(items, at: known) }
+                if known.blockCipher == .gcm { items = DownlinkItem.resealedWithGCM(items) }
                 return .downlinkRead(session, first: first, items: items)
             }
         case .readDigest(let session, let author, let index):

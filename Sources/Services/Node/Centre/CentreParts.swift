@@ -49,7 +49,8 @@ package struct CentreParts {
             Drafter(
                 law: law,
                 sealer: BlockSealer(
-                    author: .centre, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries),
+                    author: .centre, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries,
+                    level: store.levelInForce),
                 blind: blind, territory: nil, level: store.levelInForce)
         }
         self.store = store

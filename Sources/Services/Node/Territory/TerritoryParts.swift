@@ -59,11 +59,13 @@ package struct TerritoryParts {
             Drafter(
                 law: law,
                 sealer: BlockSealer(
-                    author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries),
+                    author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries,
+                    level: level),
                 blind: blind, territory: seat.territory, level: level)
         }
         let sealer = Mutex(
-            BlockSealer(author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries))
+            BlockSealer(
+                author: seat.author, tree: tree, salt: salt, leaves: leaves, dictionaries: dictionaries, level: level))
         moving = Moving(
             store: store, blind: files.blind, catalogue: { law.catalogue }, level: { level.current }
         ) { [keyring = files.keyring] unopened, document, at throws(StorageError) in
