@@ -8,18 +8,18 @@ import Wire
 
 /// The centre's store goes back to an older program while the group works at that program's level.
 @Suite struct CentreDowngradeTests {
-    private func goBack(_ fixture: CentreFixture) throws {
+    private func goBack(_ fixture: CentreFixture, to level: Level) throws {
         try fixture.reopen {
             try CentreDowngrade.run(
-                path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, to: .fourth)
+                path: fixture.storePath, log: fixture.logPath, owner: CentreFixture.owner, to: level)
         }
     }
 
-    @Test func onlyAGroupAtTheOlderLevelCanGoBack() throws {
-        let fixture = try CentreFixture(at: .fourth)
-        try goBack(fixture)
+    @Test(arguments: [Level.fourth, .fifth]) func onlyAGroupAtTheOlderLevelCanGoBack(level: Level) throws {
+        let fixture = try CentreFixture(at: level)
+        try goBack(fixture, to: level)
         try fixture.raise()
-        #expect(throws: StorageError.heldBack(at: 4, group: 5)) { try goBack(fixture) }
+        #expect(throws: StorageError.heldBack(at: level.number, group: 6)) { try goBack(fixture, to: level) }
     }
 
     /// Commits to the store are not synced, because the log can repeat them. After a power loss, the store can lack the

@@ -129,7 +129,8 @@ struct LevelTests {
     }
 
     /// A centre of release 2.0.0 rises in one step.
-    @Test(arguments: [Level.fourth, .fifth]) func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
+    @Test(arguments: [Level.fourth, .fifth, .sixth])
+    func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
         try fixture.reopen { try fixture.damage("INSERT INTO level VALUES(2, 'esep 2.0.0', 0)") }
         #expect(fixture.store.levelInForce.current == .oldest)
         guard case .recorded = try fixture.raise(to: level) else {

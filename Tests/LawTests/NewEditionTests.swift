@@ -92,7 +92,7 @@ import Testing
         source.from = EditionProofTests.day
         let card = String(decoding: try #require(source.files["DS-1.json"]), as: UTF8.self)
         source.files[code + ".json"] = Array(card.replacing("\"DS-1\"", with: "\"\(code)\"", maxReplacements: 1).utf8)
-        let defects = EditionProof(source: source, base: level == 5 ? base : try ReleasedLaw.catalogue(at: level))
+        let defects = EditionProof(source: source, base: try ReleasedLaw.catalogue(at: level))
             .defects()
         let found = defects.filter { $0.reason.contains("need the same name") }
         #expect(found.map(\.file) == (isDefect ? [code + ".json"] : []), "\(defects)")

@@ -10,8 +10,9 @@ import Testing
             .reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }
     }
 
-    /// If this fails, a file of `Editions` has changed, and `Released/4` lacks the released one.
+    /// If this fails, a file of `Editions` has changed, and `Released/5` lacks the released one.
     @Test func earlierLevelsHaveTheReleasedFiles() {
+        #expect(ReleasedLaw.sources(at: 5).map(Self.sum) == [0x6fb4_b4ab_c967_8d54])
         #expect(ReleasedLaw.sources(at: 4).map(Self.sum) == [0xd50e_522b_da16_15b3])
         #expect(ReleasedLaw.sources(at: 3).map(Self.sum) == [0x9a4d_1de7_6116_fdfc])
         #expect(ReleasedLaw.sources(at: 3, of: .first).map(Self.sum) == [0x9f7d_e8a0_fc7d_0a07])
@@ -24,16 +25,18 @@ import Testing
     }
 
     /// Blocks are compressed with the dictionary of their edition, which keeps its first day at every level.
-    @Test func storedBlocksOpenAtEveryLevel() throws {
+    @Test(arguments: 4..<ReleasedLaw.presentLevel) func storedBlocksOpenAtEveryLevel(level: Int) throws {
         let present = try Catalogue.embedded().newest.kinds[0].dictionary
-        #expect(try ReleasedLaw.catalogue(at: 4).newest.kinds[0].dictionary == present)
+        #expect(try ReleasedLaw.catalogue(at: level).newest.kinds[0].dictionary == present)
+        #expect(try ReleasedLaw.catalogue(at: level).level == level)
     }
 
-    @Test func anEditionOfRelease4TakesThePresentTextOnlyAtThePresentLevel() throws {
-        var source = try #require(ReleasedLaw.sources(at: 4).last)
+    @Test(arguments: 4..<ReleasedLaw.presentLevel)
+    func anEditionOfAnEarlierReleaseTakesThePresentTextOnlyAtThePresentLevel(level: Int) throws {
+        var source = try #require(ReleasedLaw.sources(at: level).last)
         let lists = String(decoding: try #require(source.files["code_lists.json"]), as: UTF8.self)
         source.files["code_lists.json"] = Array(lists.replacing(#""murder""#, with: #""homicide""#).utf8)
-        #expect(source.renewed(to: 4).source.files == source.files)
+        #expect(source.renewed(to: level).source.files == source.files)
         let (renewed, kept) = source.renewed()
         #expect(kept == ["code_lists.json article CC-99"])
         let (edition, present) = (try renewed.load(), try Catalogue.embedded().newest)

@@ -71,7 +71,7 @@ struct GroupLevelTests {
     }
 
     @Test func aNodeWithAnOldProgramIsNotAdded() throws {
-        var bench = try CentreBench(level: .fifth)
+        var bench = try CentreBench(level: .fifth, highest: .fifth)
         bench.give(.tick)
         bench.give(.greeted(2, .fourth))
         bench.give(.change(Ticket(1), [.addLearner(2)]))

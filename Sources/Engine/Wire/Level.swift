@@ -27,7 +27,7 @@ package struct Level: Hashable, Comparable, Sendable {
     package static let oldest = fourth
     /// The highest level that this program supports. A node can be held at a lower one, so code that asks for the
     /// level of a node uses `LevelInForce.highest`.
-    package static let newest = fifth
+    package static let newest = sixth
     /// The lowest level of a territory's program with which this centre works. There is no upper bound: a territory
     /// with a newer program works at the level of the centre. `ops/docs/operating/upgrading.md` states the same range.
     package static let oldestTerritory = first

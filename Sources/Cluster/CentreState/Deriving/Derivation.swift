@@ -44,7 +44,7 @@ struct Derivation: CentreDuty {
             statements.sets = [.present]
             try tasks.put(off: .replaced, on: 0)
         }
-        if law.persons == .present { try DividedDestruction(apply: apply).join() }
+        if before.level < .fifth, law.persons == .present { try DividedDestruction(apply: apply).join() }
         try apply.inPlaceDerivation.begin(since: before)
     }
 

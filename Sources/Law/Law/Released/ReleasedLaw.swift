@@ -1,6 +1,6 @@
 import LawData
 
-/// The program's own editions as earlier releases apply them. A group at level 4 has voters of release 4.0.0, which
+/// The program's own editions as earlier releases apply them. A group at level 5 has voters of release 5.0.0, which
 /// must derive equal rows. A territory works at level 3 while its centre does.
 ///
 /// `LawData/Released` has the files that differ from those of the next level.
@@ -18,7 +18,7 @@ package enum ReleasedLaw {
     }
 
     /// Level of the text in `LawData/Editions`.
-    package static let presentLevel = 5
+    package static let presentLevel = 6
 
     /// Returns the files of a release that differ from those of the next one. A file without content did not exist.
     private static func files(ofRelease release: String) -> [String: [UInt8]] {
@@ -39,8 +39,8 @@ package enum ReleasedLaw {
 
     /// Returns the files of the editions at a level.
     package static func sources(at level: Int, of beginning: Beginning = .later) -> [EditionSource] {
-        let releases =
-            level >= presentLevel ? [] : level == 4 ? ["4"] : ["4", "3"] + (beginning == .first ? ["1"] : [])
+        var releases = stride(from: presentLevel - 1, through: max(3, level), by: -1).map { String($0) }
+        if level < 4, beginning == .first { releases.append("1") }
         return EditionSource.embedded().map { source in
             var former = source
             for release in releases { former.files.merge(files(ofRelease: release)) { $1 } }
@@ -52,13 +52,14 @@ package enum ReleasedLaw {
     /// Returns the editions at a level below the present one, before an enacted edition is added.
     package static func catalogue(at level: Int, of beginning: Beginning = .later) throws(CatalogueDefect) -> Catalogue
     {
-        try (level >= 4 ? fourth : beginning == .first ? first : third).get()
+        try (level >= 5 ? fifth : level == 4 ? fourth : beginning == .first ? first : third).get()
     }
 
     // Each is loaded once in a process, and only if it is needed.
     private static let first = load(sources(at: 3, of: .first))
     private static let third = load(sources(at: 3))
     private static let fourth = load(sources(at: 4))
+    private static let fifth = load(sources(at: 5))
 
     private static func load(_ sources: [EditionSource]) -> Result<Catalogue, CatalogueDefect> {
         do throws(CatalogueDefect) {
