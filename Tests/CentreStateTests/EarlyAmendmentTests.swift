@@ -91,6 +91,16 @@ struct EarlyAmendmentTests {
         try expectNothingWaits(order)
     }
 
+    @Test(arguments: orders) func aCancellationWaitsForThePartnersCardBesideAnotherWithItsId(order: [Int]) throws {
+        _ = (search(stranger, "Абенова"), search(opener, "Бекова"), search(partner, "Серікова"))
+        let seen = Dot(at: opener.last, place: Dot.placeOfSeen)
+        let mark = Write(field: RecordField.cancelled, place: 0, value: nil, replaces: [seen])
+        _ = partner.amend(.cancel, "WN-1", record: ("MVD", "1"), "c1", [mark])
+        try send(order)
+        #expect(try wanted() == ["Абенова", "Серікова"])
+        try expectNothingWaits(order)
+    }
+
     @Test func votersAgreeAfterARebuiltIndex() throws {
         _ = (search(stranger, "Абенова"), search(opener, "Бекова"), try amend(.correct, "1-c", surname: "Серікова"))
         try send([0, 2])

@@ -190,8 +190,8 @@ struct SharedIDTests {
         try expectEqualRowsElsewhere()
     }
 
-    @Test(arguments: [(true, true, 1), (true, false, 2), (false, true, 2)])
-    func twoCardsThatTheSenderSignedAreOneRecord(isFirst: Bool, isSecond: Bool, records: Int) throws {
+    @Test(arguments: [(true, true, 2), (true, false, 2), (false, true, 2)])
+    func aSignatureJoinsNoDifferentCards(isFirst: Bool, isSecond: Bool, records: Int) throws {
         (astana.isSigned, almaty.isSigned) = (isFirst, isSecond)
         let numbers = [try search(astana, "Абенова"), try search(almaty, "Бекова")]
         #expect(Set(try numbers.map { try record($0).anchor }).count == records)

@@ -185,7 +185,7 @@ extension ProcessTests {
         }
 
         /// Starts two partners of KZ-75, and waits until both are paired.
-        private func pair(
+        func pair(
             in cluster: TestCluster, secondIn directory: String? = nil, secondStartsWith options: [String] = []
         ) throws -> (Seat, Seat) {
             try untilTrue("level 5") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 5 }

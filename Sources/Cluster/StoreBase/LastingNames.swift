@@ -40,7 +40,7 @@ package struct LastingNames: Sendable {
 
     /// Returns the writes with the present dots of the values that they replace. Two nodes can both have moved an
     /// entry. A territory then has it twice, and the centre only at the address that arrived first.
-    fileprivate func resolved(_ writes: [Write]) -> [Write] {
+    func resolved(_ writes: [Write]) -> [Write] {
         writes.map { write in
             let lasting = write.replaces.filter { $0.at.author == Self.author }
             let dots = (lasting.isEmpty ? write.replaces : lasting).flatMap { dot -> [Dot] in

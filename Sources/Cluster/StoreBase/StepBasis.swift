@@ -14,7 +14,14 @@ package struct StepBasis: Hashable, Sendable {
 
         /// - Parameter documents: all documents of a record, with blocked data.
         package init(of documents: [some OpenedDocument]) {
-            lines = documents.filter(\.entry.changesValues).map { $0.entry.sender + "/" + $0.entry.document }.sorted()
+            let corrections = Dictionary(grouping: documents.filter(\.entry.changesValues)) {
+                $0.entry.sender + "/" + $0.entry.document
+            }
+            lines = corrections.flatMap { name, copies in
+                // A retry is no new version. Stored digests count each copy from below level 6.
+                let older = copies.count { $0.entry.writes.seenEntries.isEmpty }
+                return repeatElement(name, count: max(1, older, Set(copies.compactMap(\.contentDigest)).count))
+            }.sorted()
             // Cards with one id and different content can become one record, which then shows values of both.
             let contents = Set(documents.filter(\.entry.act.opens).flatMap(\.opened).compactMap(\.content))
             if contents.count > 1 { lines.append("\(contents.count) contents") }
@@ -68,11 +75,6 @@ extension DocumentEntry {
                 write.field == RecordField.cancelled && write.replaces.contains { $0.place == Dot.placeOfCleaning }
             }
     }
-}
-
-extension Dot {
-    /// Place that no value has. A correction that only cleans texts replaces it in the opening, which changes nothing.
-    package static let placeOfCleaning = UInt16.max - 1
 }
 
 extension Proceeding {

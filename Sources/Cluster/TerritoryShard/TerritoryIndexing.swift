@@ -254,7 +254,8 @@ package struct TerritoryIndexing: Sendable {
         let sealings = try store.sealings(of: entries.map(\.at))
         return zip(entries, sealings).map { one, sealing in
             var indexed: AppendedEntry.Indexed?
-            if case .document(let document) = one.entry.body, let identity = one.identity {
+            if case .document(let document) = one.entry.body, let id = one.identity {
+                let identity = document.indexKey(beside: known[id])
                 let found = self.indexed(
                     document, of: identity, at: one.at, salt: sealing.salt ?? 0, opening: sealing.opening,
                     known: known[identity])
@@ -270,18 +271,19 @@ package struct TerritoryIndexing: Sendable {
         _ document: DocumentEntry, of identity: RecordID, at: LogAddress, salt: UInt64, opening: LogAddress,
         known: KnownDocument?
     ) -> AppendedEntry.Indexed {
+        let opened = opener.open(document, at: at, salt: salt)
+        let tokens = Self.tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue)
         if let known, keeps(known, against: document, at: at, opening: opening) {
             // The document arrived twice, for example through two territories. The index keeps the entry that it knows,
-            // because a clerk may have received its number. The new entry only becomes part of the record.
-            return AppendedEntry.Indexed(identity: identity, document: known, tokens: [])
+            // because a clerk may have received its number. The new entry can have other search terms.
+            return AppendedEntry.Indexed(identity: identity, document: known, tokens: tokens)
         }
-        let opened = opener.open(document, at: at, salt: salt)
         return AppendedEntry.Indexed(
             identity: identity,
             document: KnownDocument(
                 at: at, content: Self.content(of: opened, blind),
                 record: document.record, opening: opening, number: document.number, kind: document.kind),
-            tokens: Self.tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue))
+            tokens: tokens)
     }
 
     private func keeps(
@@ -303,12 +305,10 @@ package struct TerritoryIndexing: Sendable {
     package static func withTerms(
         _ entry: AppendedEntry, salt: UInt64, opener: any BlockDecryptor, blind: BlindIndexKey, catalogue: Catalogue
     ) -> AppendedEntry {
-        guard case .document(let document) = entry.entry.body, entry.indexed?.document.at == entry.at else {
-            return entry
-        }
+        guard case .document(let document) = entry.entry.body, let known = entry.indexed?.document else { return entry }
         var entry = entry
         let opened = opener.open(document, at: entry.at, salt: salt)
-        entry.indexed?.document.content = content(of: opened, blind)
+        if known.at == entry.at { entry.indexed?.document.content = content(of: opened, blind) }
         entry.indexed?.tokens = tokens(of: document, opened.flatMap(\.writes), blind: blind, catalogue: catalogue)
         return entry
     }

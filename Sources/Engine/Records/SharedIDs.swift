@@ -1,7 +1,8 @@
 /// Record ids that cards of several territories have, with different content (design, "Formats").
 ///
 /// The record that the centre applied first keeps the id. Each other record gets an id of its own, which follows from
-/// the common one and from the territory that opened the record.
+/// the common one and from the territory that opened the record. If the cards are of one territory, a `scope` takes
+/// the place of the territory's code.
 package struct SharedIDs: Hashable, Sendable {
     /// By common id: each territory that holds another record than the first, with the territory that opened it.
     private var openers = PartedDictionary<RecordID, [String: String]>()
@@ -9,6 +10,15 @@ package struct SharedIDs: Hashable, Sendable {
     private var counts: [String: Int] = [:]
 
     package init() {}
+
+    /// Returns the scope of the references in one log.
+    package static func scope(of author: AuthorNumber) -> String { "#\(author.number)" }
+
+    /// Returns the scope of one entry's own id.
+    package static func scope(of entry: LogAddress) -> String { scope(of: entry.author) + ":\(entry.index)" }
+
+    /// Returns the key in `counts`. An entry counts for its log.
+    private static func counted(_ scope: String) -> String { String(scope.prefix { $0 != ":" }) }
 
     package var isEmpty: Bool { openers.isEmpty }
 
@@ -30,7 +40,7 @@ package struct SharedIDs: Hashable, Sendable {
     }
 
     package mutating func insert(_ common: RecordID, for territory: String, openedBy opener: String) {
-        if openers[common]?[territory] == nil { counts[territory, default: 0] += 1 }
+        if openers[common]?[territory] == nil { counts[Self.counted(territory), default: 0] += 1 }
         openers[common, default: [:]][territory] = opener
     }
 
@@ -38,7 +48,7 @@ package struct SharedIDs: Hashable, Sendable {
     package mutating func remove(_ common: RecordID, for territory: String) {
         var left = openers[common] ?? [:]
         guard left.removeValue(forKey: territory) != nil else { return }
-        counts[territory] = counts[territory].flatMap { $0 > 1 ? $0 - 1 : nil }
+        counts[Self.counted(territory)] = counts[Self.counted(territory)].flatMap { $0 > 1 ? $0 - 1 : nil }
         openers[common] = left.isEmpty ? nil : left
     }
 }

@@ -13,7 +13,7 @@ extension CentreApply {
     func take(
         _ document: PreparedDocument, of entry: PreparedEntry, author: CentreAuthor
     ) throws -> DocumentReceipt {
-        let place = try placing.place(document, of: author)
+        let place = try placing.place(document, at: entry.at, of: author)
         var receipt: DocumentReceipt
         let anchor: Int64
         if let before = place.known {
@@ -72,7 +72,8 @@ extension CentreApply {
             IndexedDocument(
                 at: entry.at, entry: document.entry, content: document.content, record: id, anchor: entry.at,
                 isFirstOpening: opens,
-                identity: opens ? id : try placing.identity(of: document, in: entry.at.packed, by: author)))
+                identity: opens ? id : try placing.identity(of: document, at: entry.at, in: entry.at.packed, by: author)
+            ))
         if opens { try addHanded(document, accepted: accepted) }
         var findings: [Law.Finding] = []
         if !opens {
@@ -130,7 +131,7 @@ extension CentreApply {
             IndexedDocument(
                 at: entry.at, entry: document.entry, content: document.content, record: place.id,
                 anchor: before.opening, isFirstOpening: isFirstOpening,
-                identity: opens ? place.id : try placing.identity(of: document, in: anchor, by: author)))
+                identity: opens ? place.id : try placing.identity(of: document, at: entry.at, in: anchor, by: author)))
         if isFirstOpening { try addHanded(document, accepted: acceptedDay(entry)) }
         var added = CentreDocument(entry, document, confirmed: serial)
         added.numbered = try reading.cards(numberedIn: document.entry)
@@ -152,6 +153,8 @@ extension CentreApply {
     private func compare(
         _ document: PreparedDocument, at: LogAddress, with first: KnownDocument, in anchor: Int64, isTextClosed: Bool
     ) throws -> [Law.Finding] {
+        // `RecordAssignment` has compared the values, and only the spelling can differ.
+        if law.nation.detectsAllConflicts { return [] }
         let isSame =
             try isTextClosed
             ? KeptContent(apply: self).isSame(document.content, anchor) : first.content == document.content

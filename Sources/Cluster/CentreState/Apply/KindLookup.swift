@@ -2,6 +2,7 @@ import Law
 
 /// Properties of a card kind's fields that every document needs, computed once for each kind.
 struct KindLookup: Sendable {
+    let kind: CardKind
     /// Key fields with the domains of their search terms.
     let keys: [(field: FieldNumber, domain: String)]
     let plates: [FieldPath]
@@ -11,6 +12,7 @@ struct KindLookup: Sendable {
     private let accumulating: [Bool]
 
     init(_ kind: CardKind) {
+        self.kind = kind
         keys = kind.fields.filter(\.isKey).map { ($0.number, kind.code + "." + $0.path) }
         plates = kind.fields.flatMap { field in
             field.members.filter { $0.role == .plate }.map { FieldPath(field: field.number, member: $0.number) }

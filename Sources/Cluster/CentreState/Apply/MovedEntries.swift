@@ -44,7 +44,7 @@ struct MovedEntries: CentreDuty {
     /// Returns the confirmed number of the entry, or nil if it has none.
     func repeated(_ entry: PreparedEntry, author: CentreAuthor) throws -> DocumentReceipt? {
         guard case .document(let document) = entry.body,
-            let known = try apply.placing.known(document.entry, of: author)
+            let known = try apply.placing.known(document.entry, stamp: entry.stamp, of: author)
         else {
             return nil
         }

@@ -336,7 +336,8 @@ struct IndexReading {
             at: at, entry: entry, content: try content(of: entry, at: at, in: record), record: record.id,
             anchor: LogAddress(packed: anchor), isFirstOpening: firstOpening?.at == at,
             identity: names.id(
-                RecordID(sender: entry.sender, document: entry.document), in: names.territories[at.author] ?? ""))
+                RecordID(sender: entry.sender, document: entry.document), in: names.territories[at.author] ?? "", at: at
+            ))
         // In a store from before amendments had places, the terms come from the current record.
         return (document.rows, try terms(of: record, upTo: places[at.packed] ?? .max, places))
     }

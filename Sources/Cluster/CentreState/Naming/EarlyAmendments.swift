@@ -37,6 +37,14 @@ struct EarlyAmendments: CentreDuty {
     /// Moves waiting amendments into the record that their territory has turned out to mean by an id.
     func release(for named: RecordID, in territory: String, into anchor: Int64) throws {
         guard let early = try waiting(for: named, in: territory) else { return }
+        if law.nation.detectsAllConflicts, let first = try apply.reading.record(early.opening.packed)?.documents.first,
+            !first.entry.writes.seenEntries.isEmpty
+        {
+            // The territory can have another card with this id.
+            guard try apply.reading.record(anchor)?.documents.areReferenced(by: first.entry.writes) == true else {
+                return
+            }
+        }
         try RecordJoining(apply: apply).join(early: early.opening.packed, to: anchor)
         try count(-1)
     }

@@ -32,19 +32,24 @@ struct RecordAssignment: CentreDuty {
         case alone
     }
 
-    private var names: RecordNames { apply.preparer.names }
+    var names: RecordNames { apply.preparer.names }
+    private var separatesAll: Bool { law.nation.detectsAllConflicts }
 
     // MARK: Entries
 
     /// Returns the record of an entry. An entry that a territory may not add to the record of this id gets another one.
-    func place(_ document: PreparedDocument, of author: CentreAuthor) throws -> Place {
+    func place(_ document: PreparedDocument, at: LogAddress, of author: CentreAuthor) throws -> Place {
+        if !document.entry.act.opens, separatesAll, let place = try referencedPlace(of: document, by: author) {
+            return place
+        }
         let named = document.entry.record
-        let id = names.id(named, in: author.number == .centre ? chosen(by: document) : author.territory)
+        let id = names.id(named, in: author.number == .centre ? chosen(by: document) : author.territory, at: at)
         guard let known = try apply.known(id) else {
             return try apply.early.place(document, of: author) ?? Place(id: id, known: nil)
         }
         let anchor = known.opening.packed
         guard id == named, try !isHeld(anchor, by: author.territory) else {
+            if document.entry.act.opens, separatesAll { return try place(document, at: at, beside: id, known) }
             return Place(id: id, known: known)
         }
         guard document.entry.act.opens else {
@@ -74,19 +79,27 @@ struct RecordAssignment: CentreDuty {
 
     /// Returns the id under which the index finds a correction or cancellation by its own document id. It must not lead
     /// away from another record that has this id.
-    func identity(of document: PreparedDocument, in anchor: Int64, by author: CentreAuthor) throws -> RecordID {
-        let id = names.id(document.identity, in: author.territory)
-        guard id == document.identity, let known = try apply.known(id),
+    func identity(of document: PreparedDocument, at: LogAddress, in anchor: Int64, by author: CentreAuthor) throws
+        -> RecordID
+    {
+        let id = names.id(document.identity, in: author.territory, at: at)
+        guard id == document.identity || separatesAll, let known = try apply.known(id),
             known.opening.packed != anchor
         else { return id }
         // The document comes from a record that has just ended.
         if apply.level >= .fifth, try apply.standing(known.opening.packed) == nil { return id }
-        try share(document.identity, in: author.territory, openedBy: author.territory)
-        return names.id(document.identity, in: author.territory)
+        let isUsed = try separatesAll && (id != document.identity || isHeld(known.opening.packed, by: author.territory))
+        let scope = isUsed ? SharedIDs.scope(of: at) : author.territory
+        try share(document.identity, in: scope, openedBy: scope)
+        return names.id(document.identity, in: scope)
     }
 
     /// Returns the record of an entry that was applied before.
-    func known(_ document: DocumentEntry, of author: CentreAuthor) throws -> KnownDocument? {
+    func known(_ document: DocumentEntry, stamp: Stamp, of author: CentreAuthor) throws -> KnownDocument? {
+        if separatesAll, names.shared.contains(document.record) {
+            let found = try records(named: document.record).first { $0.record.documents.map(\.stamp).contains(stamp) }
+            if let found { return found.place.known }
+        }
         if !document.act.opens, let alone = try apply.known(idAlone(of: document, by: author)) { return alone }
         if let early = try apply.early.waiting(for: document.record, in: author.territory) { return early }
         return try apply.known(names.id(document.record, in: author.territory))
@@ -123,9 +136,10 @@ struct RecordAssignment: CentreDuty {
         return try CentreStore.addresses(of: anchor, reading).contains(where: entries.contains)
     }
 
-    /// Returns true if an opening may join a record that its territory does not hold: the record has no opening yet,
-    /// the content is equal, or the sender has signed both cards.
-    private func isSame(_ document: PreparedDocument, as known: KnownDocument) throws -> Bool {
+    /// Returns true if an opening may join a record: the record has no opening yet, or the content is equal. If the
+    /// territory holds the record or the sender has signed both cards, the spelling may differ. Below level 6, signed
+    /// cards join whatever their content.
+    func isSame(_ document: PreparedDocument, as known: KnownDocument, isHeld: Bool = false) throws -> Bool {
         if known.content == document.content { return true }
         let reading = CentreReading(store: store, connection: connection)
         guard let record = try reading.record(known.opening.packed) else { return false }
@@ -134,7 +148,9 @@ struct RecordAssignment: CentreDuty {
         if record.closure?.closes(0, in: first.at, opens: true) ?? false {
             return try KeptContent(apply: apply).isSame(document.content, record.anchor)
         }
-        return document.opened.isSigned && openings.contains { $0.opened.isSigned }
+        guard isHeld || document.opened.isSigned && openings.contains(where: \.opened.isSigned) else { return false }
+        return !separatesAll
+            || openings.contains { $0.isSameCard(as: document.entry, document.opened, in: law.catalogue) }
     }
 
     // MARK: Holders
@@ -145,13 +161,15 @@ struct RecordAssignment: CentreDuty {
         guard let common = try sharedID(of: anchor),
             let meant = try apply.known(names.id(common, in: territory))?.opening.packed, meant != anchor
         else { return true }
+        if separateOpener(of: anchor, named: common) != nil, try isHeld(anchor, by: territory) { return true }
         return try !isHeld(meant, by: territory)
     }
 
     /// Makes the id of a record mean this record for a territory that has received it.
     func received(_ anchor: Int64, in territory: String) throws {
         guard let common = try sharedID(of: anchor),
-            let opener = apply.authors[LogAddress(packed: anchor).author]?.territory,
+            let opener = separateOpener(of: anchor, named: common)
+                ?? apply.authors[LogAddress(packed: anchor).author]?.territory,
             try apply.known(names.id(common, in: territory))?.opening.packed != anchor,
             try apply.known(RecordID(sharing: common, openedBy: opener))?.opening.packed == anchor
         else { return }
@@ -191,7 +209,7 @@ struct RecordAssignment: CentreDuty {
         return territories
     }
 
-    private func share(_ common: RecordID, in territory: String, openedBy opener: String) throws {
+    func share(_ common: RecordID, in territory: String, openedBy opener: String) throws {
         if names.shared.isEmpty { apply.preparer.names.territories = apply.authors.mapValues(\.territory) }
         apply.preparer.names.shared.insert(common, for: territory, openedBy: opener)
         let insert = try connection.statement(

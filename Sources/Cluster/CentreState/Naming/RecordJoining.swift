@@ -33,6 +33,12 @@ struct RecordJoining: CentreDuty {
         guard try [kept, joined].allSatisfy({ try apply.standing($0.anchor)?.isAccounted == true }) else {
             return .refused(code: "cancelled", reason: "one of the records is cancelled, and would cancel the other")
         }
+        // A shard separates such records by their numbers, and would not learn of the join.
+        guard found.allSatisfy({ apply.placing.separateOpener(of: $0.anchor, named: common) == nil }) else {
+            return .refused(
+                code: "other-id",
+                reason: "one territory has two cards with this id. Cancel one record, and correct the other")
+        }
         guard kept.closure == nil, joined.closure == nil else {
             return .refused(code: "destroyed", reason: "personal data of one of the records are destroyed")
         }

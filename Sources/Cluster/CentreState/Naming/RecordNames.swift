@@ -22,18 +22,34 @@ struct RecordNames: Sendable {
         shared.opener(of: named, for: territory).map { RecordID(sharing: named, openedBy: $0) } ?? named
     }
 
+    /// Returns the id of the record that an entry means by an id.
+    func id(_ named: RecordID, in territory: String, at: LogAddress) -> RecordID {
+        opener(of: named, territory, at.author, at).map { RecordID(sharing: named, openedBy: $0) } ?? named
+    }
+
+    /// Returns the opener for the narrowest scope that has one: entry, log or territory.
+    private func opener(of named: RecordID, _ territory: String, _ author: AuthorNumber, _ at: LogAddress?) -> String? {
+        guard shared.contains(named) else { return nil }
+        return at.flatMap { shared.opener(of: named, for: SharedIDs.scope(of: $0)) }
+            ?? shared.opener(of: named, for: SharedIDs.scope(of: author)) ?? shared.opener(of: named, for: territory)
+    }
+
     /// Returns the ids of all records that have this id in their entries. The first one is the id itself.
     func ids(of common: RecordID) -> [RecordID] {
         [common] + shared.openers(of: common).map { RecordID(sharing: common, openedBy: $0) }
     }
 
     /// Returns true if some names mean other records in cards of this author than in those of other territories.
-    func areOwn(to author: AuthorNumber) -> Bool { territories[author].map(shared.areKnown) ?? false }
+    func areOwn(to author: AuthorNumber) -> Bool {
+        territories[author].map { shared.areKnown(in: $0) || shared.areKnown(in: SharedIDs.scope(of: author)) } ?? false
+    }
 
     /// Returns the document id by which the centre finds the document that a card of the author means.
-    func document(_ document: String, of sender: String, in author: AuthorNumber) -> String {
+    ///
+    /// - Parameter at: address of the document, if the id is its own.
+    func document(_ document: String, of sender: String, in author: AuthorNumber, at: LogAddress? = nil) -> String {
         guard let territory = territories[author],
-            let opener = shared.opener(of: RecordID(sender: sender, document: document), for: territory)
+            let opener = opener(of: RecordID(sender: sender, document: document), territory, author, at)
         else { return document }
         return RecordName.document(document, openedBy: opener)
     }

@@ -199,7 +199,8 @@ package struct CentrePersonalData {
         let subjects = try reading.subjects(of: anchor)
         var parts = [PersonalAct.Part(record: record, slot: 0)]
         for slot in slots {
-            parts += PersonListBlocks(slot, in: stored, kind)?.parts ?? [.init(record: record, slot: slot)]
+            parts +=
+                PersonListBlocks(slot, in: stored, kind, store.law.nation)?.parts ?? [.init(record: record, slot: slot)]
         }
         if store.names.withLock({ $0.shared.contains(record) }) {
             parts = parts.flatMap { $0.apart(in: stored.documents) }

@@ -11,13 +11,9 @@ struct PersonListBlocks {
     let parts: [PersonalAct.Part]
 
     /// - Returns: nil if the slot belongs to a person outside of lists.
-    init?(_ slot: UInt16, in stored: CentreReading.Record, _ kind: CardKind) {
+    init?(_ slot: UInt16, in stored: CentreReading.Record, _ kind: CardKind, _ law: NationLaw) {
         guard let (field, first) = kind.listOfPersons(with: slot) else { return nil }
-        var state = RecordState()
-        for one in stored.documents.resolvingNames {
-            state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
-        }
-        let view = state.view { kind.field($0)?.accumulates ?? false }
+        let view = law.view(of: stored.documents, as: kind, isSuspect: \.isSuspect)
         var present: [Value] = []
         for version in view[field]?.versions ?? []
         where !present.contains(version.value) {

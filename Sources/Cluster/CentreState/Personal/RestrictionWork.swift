@@ -62,7 +62,7 @@ struct RestrictionWork: CentreDuty {
     ) throws -> [SubjectNumber] {
         let hiding = parts.filter { $0.hidesPerson(of: kind) }
         let hidden = try apply.slots(of: stored.anchor).filter { slot, _ in
-            guard let list = PersonListBlocks(slot, in: stored, kind) else {
+            guard let list = PersonListBlocks(slot, in: stored, kind, law.nation) else {
                 return hiding.contains { $0.slot == slot }
             }
             return list.parts.contains(where: hiding.contains)

@@ -1,6 +1,7 @@
 import Accounts
 import Law
 import Storage
+import StoreBase
 
 /// Rows that reports and lists read: the facts of a record and its discrepancies.
 struct FactRows: CentreDuty {
@@ -64,7 +65,8 @@ struct FactRows: CentreDuty {
     func writeDiscrepancies(
         of record: DescribedRecord, anchor: Int64, territory: String, previous: DescribedRecord?
     ) throws {
-        if let previous, !previous.discrepancies.isEmpty {
+        // After a raise, the stored rows can follow other merge rules than `previous` does.
+        if let previous, !previous.discrepancies.isEmpty || law.nation.detectsAllConflicts {
             let delete = try statements[.deleteDiscrepancies]
             try delete.run(anchor)
         }

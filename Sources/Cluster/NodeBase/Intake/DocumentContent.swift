@@ -42,7 +42,7 @@ package struct DocumentContent: Equatable {
     /// - Parameter isAmendment: true for a correction or cancellation. Only values that every release stored are then
     ///   compared.
     private mutating func count(_ values: [Written], of kind: CardKind, isAmendment: Bool) {
-        for one in values {
+        for one in values where one.field != RecordField.cancelled {
             let field = kind.field(one.field)
             if field?.role == .signature || field?.role == .certificate { continue }
             // The node wrote these values itself, such as the last step before a step. No sender repeats them.

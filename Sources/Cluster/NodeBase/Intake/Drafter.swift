@@ -40,7 +40,7 @@ package struct Drafter {
         case drafted(Drafted)
         /// Document that takes part in a proceeding. The caller must judge it by the steps before it.
         case partOfProceeding(CheckedDocument)
-        /// Correction or cancellation. The caller must find the record, and then call `correct` or `cancel`.
+        /// Correction or cancellation. The caller must find the record, and then call `amend`.
         case amendment(CheckedDocument)
     }
 
@@ -137,21 +137,33 @@ package struct Drafter {
         }
     }
 
+    /// Drafts a sender's correction or cancellation.
+    ///
+    /// - Parameter shown: the record, or nil if this node cannot read it.
+    package mutating func amend(_ document: CheckedDocument, target: RecordID, shown: ShownRecord?) -> Drafted {
+        if let problem = shown?.problem(of: document) { return .refused([problem]) }
+        let target = shown?.documents.first?.entry.record ?? target
+        guard document.act == .correction else { return cancel(document, target: target, record: shown) }
+        guard let shown else { return .refused([.unknownRecord]) }
+        return correct(document, target: target, record: shown)
+    }
+
     /// Drafts a correction.
     ///
     /// - Parameters:
     ///   - target: identity of the document that the correction supersedes.
-    ///   - shown: record as the author of the correction saw it.
-    ///   - names: lasting names of that record's entries.
+    ///   - record: record as the author of the correction saw it.
     ///   - earlier: elements that each person of a list has replaced, if their data will be destroyed.
     ///   - opening: entry that opened the record, if an officer has chosen the record by its number.
     ///   - onlyNames: true if texts lose or regain a person, and nothing else changes. The texts of cancelled records
     ///     can name a person, too.
+    ///   - restores: true to undo the record's cancellation.
     package mutating func correct(
-        _ document: CheckedDocument, target: RecordID, shown: Records.RecordView, names: LastingNames,
-        earlier: [Dot: [Dot]] = [:], opening: LogAddress? = nil, onlyNames: Bool = false
+        _ document: CheckedDocument, target: RecordID, record: ShownRecord,
+        earlier: [Dot: [Dot]] = [:], opening: LogAddress? = nil, onlyNames: Bool = false, restores: Bool = false
     ) -> Drafted {
-        if shown.isCancelled, !onlyNames {
+        let shown = record.view
+        if shown.isCancelled, !onlyNames, !restores {
             return .refused([
                 Problem(
                     code: "V011", path: "supersedes",
@@ -163,16 +175,27 @@ package struct Drafter {
             ])
         }
         let values = shown.shownValues
-        let document = document.resolvingLists(in: shown).completed(correcting: values)
+        let card = opening == nil ? WholeCard(document, after: record.documents) : nil
+        let stated = card?.difference ?? document
+        var document = stated.resolvingLists(in: shown).completed(correcting: values)
+        if let card {
+            // A stated value does not follow a changed article.
+            document.changes.removeAll { card.repeated.contains($0.field) }
+            document.warnings += card.warnings(against: shown)
+        }
         if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =
             document.changes.map(Change.init) + notes(of: document).map { Change.add($0.field, $0.value) }
         do {
-            var writes = document.kind.namingOrigins(try shown.correction(changes), in: shown, earlier: earlier)
+            var writes = try shown.correction(
+                changes + (restores ? [.restore] : []), previous: card?.previous ?? [:], wholeLists: stated.wholeLists,
+                renewed: record.documents.isEmpty ? [] : Set(document.changes.map(\.field)))
+            writes = document.kind.namingOrigins(writes, in: shown, earlier: earlier)
+            writes = record.listingSeen(after: writes, withCorrections: false)
             // The centre sees only entries that stay where they are.
-            if territory != nil, level.current >= .fifth { writes = names.added(to: writes) }
+            if territory != nil, level.current >= .fifth { writes = record.names.added(to: writes) }
             let marks = choice(of: opening, after: writes, onlyNames: onlyNames)
             return draft(document, act: .correct, target: target, writes: writes + marks, values: writes.values)
         } catch {
@@ -200,8 +223,14 @@ package struct Drafter {
     }
 
     /// - Parameter opening: entry that opened the record, if an officer has chosen the record by its number.
-    package mutating func cancel(_ document: CheckedDocument, target: RecordID, opening: LogAddress? = nil) -> Drafted {
-        let writes = Array(Self.numbered(notes(of: document)))
+    package mutating func cancel(
+        _ document: CheckedDocument, target: RecordID, record: ShownRecord?, opening: LogAddress? = nil
+    ) -> Drafted {
+        var writes = Array(Self.numbered(notes(of: document)))
+        if let record {
+            writes = record.listingSeen(after: writes, withCorrections: true)
+            if territory != nil { writes = record.names.added(to: writes) }
+        }
         return draft(
             document, act: .cancel, target: target, writes: writes + choice(of: opening, after: writes),
             values: writes.values)

@@ -57,8 +57,8 @@ package struct IntakeBatch {
     func mayChange(_ record: RecordID) -> Bool { cancels || changed.contains(record) }
 
     /// - Parameters:
-    ///   - document: correction that `drafted` was made from; nil for any other document.
-    ///   - record: the corrected record.
+    ///   - document: amendment that `drafted` was made from; nil for any other document.
+    ///   - record: the amended record.
     package mutating func add(
         _ drafted: Drafter.Drafted, correcting document: CheckedDocument? = nil, changing record: RecordID? = nil,
         at store: any DraftStore
@@ -68,7 +68,7 @@ package struct IntakeBatch {
             changed.append(draft.identity)
             if let record { changed.append(record) }
             corrects = corrects || draft.act == .correct
-            cancels = cancels || draft.act == .cancel
+            cancels = cancels || draft.act == .cancel && record == nil
             if let reference {
                 referring.append(Referring(line: lines.count, draft: drafts.count, document: reference))
             }

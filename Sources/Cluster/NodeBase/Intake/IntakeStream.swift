@@ -3,7 +3,7 @@ import Contract
 package import Law
 package import Records
 package import Roles
-package import StoreBase
+import StoreBase
 import TerritoryShard
 
 /// Node that stores the drafts of an intake.
@@ -36,19 +36,6 @@ package protocol DraftStore: Sendable {
     func noteRefused(_ count: Int, of sender: String)
 }
 
-/// Record as the author of a correction sees it.
-package struct ShownRecord: Sendable {
-    package var record: RecordID
-    package var view: Records.RecordView
-    package var names = LastingNames()
-}
-
-extension ShownRecord {
-    package init(_ record: RecordID, _ read: ReadRecord) {
-        self.init(record: record, view: read.unrestricted.merged, names: LastingNames(read.documents))
-    }
-}
-
 extension DraftStore {
     /// Does nothing at the centre. Senders hand in their cards at territories.
     package func noteRefused(_ count: Int, of sender: String) {}
@@ -67,6 +54,17 @@ extension DraftStore {
         let name = amendment.supersedes ?? amendment.document
         guard name.contains("/") else { return Drafter.identity(sender: amendment.sender, document: name) }
         return try document(of: amendment.sender, inRecord: WrittenNumbers.record(name))
+    }
+
+    /// Returns the record that a sender amends. A cancellation is also possible while a restored node may not open the
+    /// record.
+    package func shown(_ target: RecordID, to amendment: CheckedDocument) async throws(NodeError) -> ShownRecord? {
+        do throws(NodeError) {
+            return try await shown(target)
+        } catch {
+            guard amendment.act == .cancellation, error.code == .readOnly else { throw error }
+            return nil
+        }
     }
 
     /// Returns the outcome of a document that does not fit the records on this node. The document can be registered
@@ -170,19 +168,17 @@ package actor IntakeStream: Intake {
                 }
                 if let problem = try store.problemOfBlock(on: target) {
                     batch.add(try store.outcome(ofRefused: document, [problem]))
-                } else if document.act == .cancellation {
-                    try batch.add(drafter.cancel(document, target: target), at: store)
                 } else {
-                    try await correct(document, target: target, &batch, of: lines, at: index)
+                    try await amend(document, target: target, &batch, of: lines, at: index)
                 }
             }
         }
         try await push(&batch, of: lines, before: lines.lines.count)
     }
 
-    /// Drafts a correction. It replaces the values that its author saw, and they can be in documents of this upload. So
+    /// Drafts an amendment. It refers to the values that its author saw, and they can be in documents of this upload. So
     /// earlier documents that can change the same record must be stored first.
-    private func correct(
+    private func amend(
         _ document: CheckedDocument, target: RecordID, _ batch: inout IntakeBatch, of lines: DocumentLines,
         at index: Int
     ) async throws(NodeError) {
@@ -191,15 +187,14 @@ package actor IntakeStream: Intake {
             try await push(&batch, of: lines, before: index)
             try await settle()
         }
-        var found = try await store.shown(target)
+        var found = try await store.shown(target, to: document)
         if let record = found?.record, mayChange(record, batch) {
             try await push(&batch, of: lines, before: index)
             try await settle()
-            found = try await store.shown(target)
+            found = try await store.shown(target, to: document)
         }
-        guard let shown = found else { return batch.add(.refused([.unknownRecord])) }
-        let drafted = drafter.correct(document, target: target, shown: shown.view, names: shown.names)
-        try batch.add(drafted, correcting: document, changing: shown.record, at: store)
+        let drafted = drafter.amend(document, target: target, shown: found)
+        try batch.add(drafted, correcting: document, changing: found?.record, at: store)
     }
 
     /// Returns true if a document that may not be stored yet can change this record, or is this document.

@@ -23,12 +23,22 @@ extension CheckedDocument {
     package func resolvingLists(in shown: Records.RecordView) -> CheckedDocument {
         var resolved = self
         for list in wholeLists {
-            let (held, wanted) = (shown.elements(of: list), elements(of: list))
-            resolved.changes.removeAll { $0.field == list }
-            resolved.changes += held.filter { !wanted.contains($0) }.map { FieldChange.remove(list, $0) }
-            resolved.changes += wanted.filter { !held.contains($0) }.map { FieldChange.add(list, $0) }
+            let held = shown.elements(of: list)
+            resolved.replaceList(list, withDifferenceFrom: held)
+            guard shown[list]?.isDiscrepancy == true else { continue }
+            // A resolution writes the kept elements again, so that a different concurrent resolution conflicts.
+            resolved.changes += elements(of: list).filter(held.contains).flatMap {
+                [.remove(list, $0), .add(list, $0)]
+            }
         }
         return resolved
+    }
+
+    mutating func replaceList(_ list: FieldNumber, withDifferenceFrom held: [Value]) {
+        let wanted = elements(of: list)
+        changes.removeAll { $0.field == list }
+        changes += held.filter { !wanted.contains($0) }.map { FieldChange.remove(list, $0) }
+        changes += wanted.filter { !held.contains($0) }.map { FieldChange.add(list, $0) }
     }
 }
 

@@ -1,5 +1,5 @@
 package import Contract
-import Law
+package import Law
 package import Records
 
 /// Fields of a record with several different values.
@@ -22,28 +22,34 @@ extension ReadRecord {
         var discrepancy = DiscrepancyAnswer(
             number: confirmed.map { ConfirmedNumber($0).text }, provisional: provisional(of: documents[0]),
             kind: kind.code, territory: place(of: documents[0].at.author), field: named.path,
-            values: field.versions.enumerated().map { position, version in
+            values: field.candidates.enumerated().map { position, one in
                 candidate(
-                    rendering.value(version.value, of: named.field), by: version.dot, version.stamp,
-                    isSuspect: version.suspect, isShown: position == 0)
+                    json(of: one, in: field, rendering), by: one.at, one.stamp, isSuspect: one.suspect,
+                    isShown: field.isSet ? Set(one.values) == Set(field.distinctValues) : position == 0)
             })
+        guard !field.isSet else { return discrepancy }
         discrepancy.former = formerValues(of: field).compactMap { written in
             documents.first { $0.at == written.dot.at }.map { document in
                 candidate(
-                    rendering.value(written.value, of: named.field), by: written.dot, document.stamp,
+                    rendering.value(written.value, of: named.field), by: document.at, document.stamp,
                     isSuspect: document.isSuspect, isShown: false)
             }
         }
         return discrepancy
     }
 
+    private func json(of candidate: FieldCandidate, in field: FieldState, _ rendering: Rendering) -> JSONValue {
+        let values = candidate.values.map { rendering.value($0, of: rendering.field(field.field, of: kind.code).field) }
+        return field.isSet ? .array(values) : values.first ?? .null
+    }
+
     /// Returns a value with its writer.
     private func candidate(
-        _ value: JSONValue, by dot: Dot, _ stamp: Stamp, isSuspect: Bool, isShown: Bool
+        _ value: JSONValue, by entry: LogAddress, _ stamp: Stamp, isSuspect: Bool, isShown: Bool
     ) -> DiscrepancyAnswer.Candidate {
-        let document = documents.first { $0.at == dot.at }
+        let document = documents.first { $0.at == entry }
         var candidate = DiscrepancyAnswer.Candidate(
-            value: value, isShown: isShown, author: place(of: dot.at.author), sender: document?.entry.sender ?? "",
+            value: value, isShown: isShown, author: place(of: entry.author), sender: document?.entry.sender ?? "",
             document: document.map(provisional) ?? "", at: Moments.text(milliseconds: stamp.milliseconds),
             isClockSuspect: isSuspect)
         candidate.official = document.map(official) ?? ""
@@ -92,27 +98,57 @@ extension ReadRecord {
         return state
     }
 
-    /// Returns the changes of a correction that resolves a discrepancy: one value for the field, as JSON.
-    package func changes(resolving resolution: Resolution) throws(NodeError) -> [UInt8] {
+    /// The amendment that resolves a discrepancy.
+    package enum Resolving {
+        /// A correction with this JSON object, which needs validation.
+        case document([UInt8])
+        /// A correction with stored values.
+        case changes([FieldChange])
+        case cancellation
+        case restoration
+    }
+
+    /// Returns the candidate that a resolution selects by number or by value; nil for a new value. An empty array
+    /// selects the candidate without a value.
+    package func candidate(of resolution: Resolution, _ rendering: Rendering) throws(NodeError) -> FieldCandidate? {
         let field = try disputed(resolution.field)
-        let json: [UInt8]
         switch resolution.choice {
-        case .value(let value): json = value
+        case .value(let value):
+            return field.candidates.first { one in
+                value == (one.values.isEmpty ? .array([]) : json(of: one, in: field, rendering)).bytes()
+            }
         case .candidate(let number):
-            guard (1...field.versions.count).contains(number) else {
+            guard (1...field.candidates.count).contains(number) else {
                 throw NodeError(
                     .invalid, "There is no candidate \(number).",
-                    remedy: "Give a number from 1 to \(field.versions.count), as `esep discrepancy show` lists them.",
+                    remedy: "Give a number from 1 to \(field.candidates.count), as `esep discrepancy show` lists them.",
                     field: "candidate")
             }
-            json = Array(field.versions[number - 1].value.json.utf8)
+            return field.candidates[number - 1]
+        }
+    }
+
+    /// - Parameter chosen: the result of `candidate(of:_:)`.
+    package func resolving(_ resolution: Resolution, chosen: FieldCandidate?) throws(NodeError) -> Resolving {
+        let field = try disputed(resolution.field)
+        var json: [UInt8] = []
+        if let chosen {
+            if field == merged.disputedCancellation {
+                return chosen.values == [field.shown] ? .cancellation : .restoration
+            }
+            guard !field.isSet, let value = chosen.values.first else {
+                return .changes([.clear(field.field)] + chosen.values.map { .add(field.field, $0) })
+            }
+            json = Array(value.json.utf8)
+        } else if case .value(let value) = resolution.choice {
+            json = value
         }
         var bytes: [UInt8] = []
         let names = resolution.field.split(separator: ".")
         for name in names { bytes += Array("{\"\(name)\":".utf8) }
         bytes += json
         bytes += [UInt8](repeating: UInt8(ascii: "}"), count: names.count)
-        return bytes
+        return .document(bytes)
     }
 }
 

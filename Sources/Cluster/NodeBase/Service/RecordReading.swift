@@ -6,7 +6,7 @@ package import Records
 package import StoreBase
 
 /// Document of a record, decoded and with opened blocks. Views and histories are made of these.
-package struct ReadDocument: OpenedDocument {
+package struct ReadDocument: OpenedDocument, Sendable {
     package var at: LogAddress
     package var stamp: Stamp
     package var isSuspect: Bool
@@ -92,6 +92,7 @@ package struct ReadRecord {
     package let restrictionsOfPersons: [RestrictionAnswer]
     /// The documents with the hidden data; nil if nothing is hidden.
     private var whole: [ReadDocument]?
+    let detectsAllConflicts: Bool
 
     /// Returns nil if no entry opens a record, or if no edition known here has its kind.
     ///
@@ -105,6 +106,7 @@ package struct ReadRecord {
         let edition = law.catalogue.edition(on: first.entry.edition)
         guard let kind = edition.kind(first.entry.kind) else { return nil }
         self.edition = edition
+        detectsAllConflicts = law.detectsAllConflicts
         // An act can name single entries, because other records have the same id.
         let closures = law.personal.closures(of: first.entry.record, isApart: isApart).filter { closure in
             closure.parts.contains { part in
@@ -160,7 +162,8 @@ package struct ReadRecord {
 
     /// Merged record with current and shown values. Corrections refer to these.
     package var merged: Records.RecordView {
-        state.view(isSet: kind.accumulates)
+        guard detectsAllConflicts, documents.count > 1 else { return state.view(isSet: kind.accumulates) }
+        return documents.merged(as: kind, isSuspect: \.isSuspect)
     }
 
     package func provisional(of document: ReadDocument) -> String {
@@ -300,7 +303,7 @@ package struct ReadRecord {
     /// Returns the values that the writes removed without a replacement.
     private func removed(by writes: [Write]) -> [ShownField] {
         let gone = Set(writes.filter { $0.value == nil }.flatMap(\.replaces))
-        let values = state.written.filter { gone.contains($0.dot) }
+        let values = state.written.filter { gone.contains($0.dot) && $0.field != RecordField.cancelled }
         return Self.grouped(values.map { ($0.field, $0.value) })
     }
 
@@ -345,7 +348,7 @@ extension Value {
         case .time(let milliseconds): "\"" + Moments.value(milliseconds: milliseconds) + "\""
         case .flag(let flag): flag ? "true" : "false"
         case .unknown: "\"unknown\""
-        // Only sets contain groups, and sets have no discrepancies.
+        // Only sets contain groups, and their discrepancies are resolved without JSON.
         case .group: preconditionFailure("a group is no register's value")
         }
     }

@@ -18,7 +18,7 @@ package enum CorrectionProblem: Hashable, Sendable, Error {
     case noSuchElement(FieldNumber)
     /// The record is not cancelled.
     case notCancelled
-    /// The correction has more values than an entry has places (65,534).
+    /// The correction has more values than an entry has places.
     case tooManyWrites
 }
 
@@ -28,20 +28,31 @@ extension RecordView {
     ///
     /// An element that the set already contains and a value equal to the present one are written, too, because the
     /// author stated them.
-    package func correction(_ changes: [Change]) throws(CorrectionProblem) -> [Write] {
-        guard changes.count < Int(UInt16.max) else { throw .tooManyWrites }
+    ///
+    /// - Parameters:
+    ///   - previous: the author's own version of the record. Removing an element that only this version has is
+    ///     concurrent with the correction that replaced the element.
+    ///   - wholeLists: sets that the correction states completely, which resolves their conflicts.
+    ///   - renewed: sets in which adding a present element replaces it, so that a concurrent removal is a conflict.
+    package func correction(
+        _ changes: [Change], previous: [FieldNumber: [FieldVersion]] = [:], wholeLists: [FieldNumber] = [],
+        renewed: Set<FieldNumber> = []
+    ) throws(CorrectionProblem) -> [Write] {
+        guard changes.count + wholeLists.count < Int(Dot.placeOfSeen) else { throw .tooManyWrites }
         var writes: [Write] = []
         writes.reserveCapacity(changes.count)
         for (offset, change) in changes.enumerated() {
             let place = UInt16(offset)
             switch change {
             case .set(let field, let value):
-                let shown = self[field]?.versions.map(\.dot).sorted() ?? []
+                let shown = self[field].map { ($0.versions.map(\.dot) + $0.hiddenDots).sorted() } ?? []
                 writes.append(Write(field: field, place: place, value: value, replaces: shown))
             case .add(let field, let value):
-                writes.append(Write(field: field, place: place, value: value))
+                let present = renewed.contains(field) ? Self.dots(of: value, in: self[field]?.versions) : []
+                writes.append(Write(field: field, place: place, value: value, replaces: present))
             case .remove(let field, let value):
-                let dots = self[field]?.versions.filter { $0.value == value }.map(\.dot).sorted() ?? []
+                let present = Self.dots(of: value, in: self[field]?.versions)
+                let dots = present.isEmpty ? Self.dots(of: value, in: previous[field]) : present
                 guard !dots.isEmpty else { throw .noSuchElement(field) }
                 writes.append(Write(field: field, place: place, value: nil, replaces: dots))
             case .restore:
@@ -50,6 +61,14 @@ extension RecordView {
                 writes.append(Write(field: RecordField.cancelled, place: place, value: nil, replaces: dots))
             }
         }
+        for list in wholeLists {
+            guard let hidden = self[list]?.hiddenDots, !hidden.isEmpty else { continue }
+            writes.append(Write(field: list, place: UInt16(writes.count), value: nil, replaces: hidden))
+        }
         return writes
+    }
+
+    private static func dots(of value: Value, in versions: [FieldVersion]?) -> [Dot] {
+        versions?.filter { $0.value == value }.map(\.dot).sorted() ?? []
     }
 }

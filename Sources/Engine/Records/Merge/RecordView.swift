@@ -9,11 +9,15 @@ package struct RecordView: Hashable, Sendable {
     package var fields: [FieldState]
     /// The cancellations in effect. The record is cancelled while there is at least one.
     package var cancellations: [FieldVersion]
+    /// A cancellation and a correction that its author did not see, as two values; nil without such a conflict.
+    package var disputedCancellation: FieldState?
 
     package var isCancelled: Bool { !cancellations.isEmpty }
 
     /// Fields with several different values that no correction has resolved.
-    package var discrepancies: [FieldState] { fields.filter(\.isDiscrepancy) }
+    package var discrepancies: [FieldState] {
+        (disputedCancellation.map { [$0] } ?? []) + fields.filter(\.isDiscrepancy)
+    }
 
     package subscript(field: FieldNumber) -> FieldState? {
         var low = 0
@@ -43,6 +47,22 @@ package struct FieldState: Hashable, Sendable {
     /// The current values; never empty. Elements of a set are ascending by dot. For other fields the first value is the
     /// one to show.
     package var versions: [FieldVersion]
+    /// The candidates of a conflict that involves a removal (`FieldEdits`); otherwise empty.
+    package var conflict: [FieldCandidate] = []
+    /// The removals and hidden elements of that conflict. A correction resolves the conflict by replacing them.
+    package var hiddenDots: [Dot] = []
+
+    package init(field: FieldNumber, isSet: Bool, versions: [FieldVersion]) {
+        self.field = field
+        self.isSet = isSet
+        self.versions = versions
+    }
+
+    /// The choices that resolve a discrepancy, the shown one first.
+    package var candidates: [FieldCandidate] {
+        guard conflict.isEmpty else { return conflict }
+        return versions.map { FieldCandidate(at: $0.dot.at, stamp: $0.stamp, suspect: $0.suspect, values: [$0.value]) }
+    }
 
     /// The value to show while a discrepancy is unresolved: that with the latest stamp. Values with a suspect stamp
     /// come last.
@@ -50,7 +70,7 @@ package struct FieldState: Hashable, Sendable {
 
     /// True if the values differ. Equal values of two authors are no discrepancy.
     package var isDiscrepancy: Bool {
-        !isSet && versions.dropFirst().contains { $0.value != versions[0].value }
+        !conflict.isEmpty || !isSet && versions.dropFirst().contains { $0.value != versions[0].value }
     }
 
     package var distinctValues: [Value] {
@@ -58,6 +78,14 @@ package struct FieldState: Hashable, Sendable {
         for version in versions where !found.contains(version.value) { found.append(version.value) }
         return found
     }
+}
+
+/// The content that an entry has given to a field in a discrepancy: a value, a whole list, or nothing.
+package struct FieldCandidate: Hashable, Sendable {
+    package var at: LogAddress
+    package var stamp: Stamp
+    package var suspect: Bool
+    package var values: [Value]
 }
 
 /// A current value with its author (in the dot) and time.

@@ -22,7 +22,7 @@ struct TakenEntry {
 
 extension Downlink {
     /// Records to which the entries belong.
-    var records: [RecordID] { items.compactMap { TakenEntry($0)?.document.record } }
+    var records: [RecordID] { items.flatMap { TakenEntry($0)?.document.indexReads ?? [] } }
 }
 
 extension ShardChange {
@@ -69,8 +69,9 @@ extension ShardChange {
         let known = work.current(taken.document.record)
         // The index may know this very entry from an earlier delivery.
         let before = taken.document.act.opens && known?.at == at ? nil : known
+        let identity = taken.document.indexKey(beside: work.current(taken.document.identity))
         let indexed = AppendedEntry.Indexed(
-            taken.document, identity: taken.document.identity, at: at, joining: before, isRepeat: true)
+            taken.document, identity: identity, at: at, joining: before, isRepeat: true)
         let appended = AppendedEntry(at: at, entry: taken.entry, bytes: taken.foreign.bytes, indexed: indexed)
         let keys = taken.foreign.granted.map { GrantedKey(author: at.author, leaf: $0.leaf, key: $0.key) }
         return .entry(appended, nonceSalt: taken.foreign.nonceSalt, keys: keys)

@@ -42,7 +42,7 @@ extension Territory {
     /// Returns the index row of a copied entry. The shell adds content and search terms, because it has the keys.
     private func copied(_ entry: Entry, at: LogAddress, _ work: inout TurnWork) -> AppendedEntry.Indexed? {
         guard case .document(let document) = entry.body else { return nil }
-        let identity = document.identity
+        let identity = document.indexKey(beside: work.current(document.identity))
         if let known = work.current(identity), known.at != at, isOwn(known.at.author) {
             // Both nodes have registered the document. Each keeps answering with the number that it gave.
             return AppendedEntry.Indexed(identity: identity, document: known, tokens: [])
@@ -188,7 +188,7 @@ extension Batch {
     var documents: [RecordID] {
         entries.flatMap { bytes -> [RecordID] in
             guard case .document(let document)? = (try? EntryCodec.decode(bytes))?.body else { return [] }
-            return document.act.opens ? [document.record] : [document.record, document.identity]
+            return document.indexReads
         }
     }
 }

@@ -14,6 +14,8 @@ extension Territory {
         appendStart(&work)
         let at = LogAddress(author: seat.author, index: state.last + 1)
         let (record, opening): (RecordID, LogAddress)
+        // Intake has then read the record. The index has only one of several records with the same id.
+        let namesOpening = !draft.act.opens && !draft.writes.seenEntries.isEmpty
         switch draft.act {
         case .register, .zero:
             let held = work.current(draft.identity)
@@ -35,8 +37,10 @@ extension Territory {
                 }
                 return .refused(code: "V011", field: "supersedes")
             }
-            guard superseded.kind == draft.kind else { return .refused(code: "V011", field: "form_code") }
-            (record, opening) = (superseded.record, superseded.opening)
+            guard namesOpening || superseded.kind == draft.kind else {
+                return .refused(code: "V011", field: "form_code")
+            }
+            (record, opening) = (namesOpening ? draft.record : superseded.record, superseded.opening)
         }
         let stamp = state.stamp.next(now: work.moment.wallMilliseconds)
         let year = numberYear(of: stamp, at: work.moment, by: clock)
@@ -46,7 +50,7 @@ extension Territory {
         var document = DocumentEntry(
             act: draft.act, record: record, kind: draft.kind, edition: draft.edition, number: number,
             sender: draft.sender, document: draft.document, writes: draft.writes, blocks: draft.blocks)
-        if !draft.act.opens, copy(of: opening.author.number) != nil {
+        if !draft.act.opens, !namesOpening, copy(of: opening.author.number) != nil {
             // The amendment can reach the centre before the other log, and its record id can be another territory's,
             // too. This write names the opening. It replaces a value that no opening has, so it changes nothing.
             let unwritten = Dot(at: opening, place: .max)

@@ -68,7 +68,10 @@ extension Territory {
         case .document(var document):
             document.number = number(of: document, moved)
             body = .document(document)
-            guard let identity = moved.identity else { break }
+            guard var identity = moved.identity else { break }
+            if let known = work.known(identity), known.record != document.record {
+                identity = document.indexKey(beside: known)
+            }
             let before = work.known(document.record)
             indexed = AppendedEntry.Indexed(
                 document, identity: identity, at: at, content: moved.content, tokens: moved.tokens, joining: before,

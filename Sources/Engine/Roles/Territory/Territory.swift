@@ -112,7 +112,7 @@ package struct Territory: Sendable {
                 identities += batch.documents
             case .logRead(_, _, let entries), .copyRead(_, _, let entries): identities += records(sentIn: entries)
             case .moved(_, let entries):
-                for case .document(let document) in entries.map(\.entry.body) { identities.append(document.record) }
+                for case .document(let document) in entries.map(\.entry.body) { identities += document.indexReads }
             case .started, .access, .linkUp, .linkDown, .dialDue, .called, .traffic, .received, .partialMessage,
                 .capped, .toldRead, .carriedMessage,
                 .space, .tick, .seed, .clockHeard, .clockTrusted, .indexed, .partner:

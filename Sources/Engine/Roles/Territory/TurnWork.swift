@@ -72,4 +72,17 @@ extension DocumentEntry {
         let name = RecordName.id(sender: sender, document: document)
         return RecordID(high: name.high, low: name.low)
     }
+
+    /// Returns the key of this document in a territory's index. An amendment gets a key of its own if a document of
+    /// another record has its id, so that it neither joins that record nor replaces its row.
+    ///
+    /// - Parameter known: the indexed document with this id.
+    package func indexKey(beside known: KnownDocument?) -> RecordID {
+        guard !act.opens, let known, known.record != record else { return identity }
+        let key = RecordName.id(sharing: (record.high, record.low), openedBy: sender + "/" + document)
+        return RecordID(high: key.high, low: key.low)
+    }
+
+    /// Keys of the index rows that a turn needs to store this document.
+    var indexReads: [RecordID] { act.opens ? [record] : [record, identity] }
 }

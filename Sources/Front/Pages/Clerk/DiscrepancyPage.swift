@@ -104,7 +104,8 @@ struct DiscrepancyForm {
         let offered = (one.values + one.former).map(\.value)
         if let place = offered.indices.first(where: { Self.name(ofValueAt: $0) == chosen }) {
             // Until the node decides, one more value can come. So the value is sent, and not its place.
-            return ResolveRequest(field: one.field, value: offered[place], reason: reason)
+            let value = offered[place] == .null ? .array([]) : offered[place]
+            return ResolveRequest(field: one.field, value: value, reason: reason)
         }
         guard chosen == Self.other else { throw .incomplete(visit(Self.chooseFirst)) }
         try draft.requireOneAnswer(of: [field])
@@ -120,7 +121,7 @@ struct DiscrepancyForm {
     func reply() -> PageReply {
         let words = ClerkWords(visit)
         let title = FieldWords(edition: draft.edition, visit: visit).name(field)
-        let below: HTML = "<p>\(visit(Self.meaning))</p>"
+        let below: HTML = "<p>\(visit(field.isOfAct ? Self.cancelledAndCorrected : Self.meaning))</p>"
         let head = words.head(title, over: words.kind(one.kind) + " · " + one.provisional, below: below)
         let notice = refusal.map { Refusal($0, visit).notice() } ?? .empty
         let reason = ReasonField(draft.kind).row(draft)
@@ -146,11 +147,13 @@ struct DiscrepancyForm {
             return option(Self.name(ofValueAt: one.values.count + place), text, about: about)
         }
         let form = CardForm(draft.kind, edition: draft.edition, visit: visit, typed: draft.typed, act: .correction)
-        let other = option(Self.other, visit(Self.another), about: .empty)
+        // This page has no controls that add elements to a list. An ordinary correction can write another list.
+        let isTypable = !field.isSet && !field.isOfAct
+        let other = isTypable ? option(Self.other, visit(Self.another), about: .empty) : .empty
         let legend: HTML = "<legend class=\"hidden\">\(visit(Self.right))</legend>"
         let name: HTML = "<span class=\"name\" aria-hidden=\"true\">\(visit(Self.right))</span>"
         let list: HTML = "<div class=\"answer\"><div class=\"choices\">\(options)\(former)\(other)</div></div>"
-        return "<fieldset class=\"row\">\(legend)\(name)\(list)</fieldset>\(form.rows(of: [field]))"
+        return "<fieldset class=\"row\">\(legend)\(name)\(list)</fieldset>\(form.rows(of: isTypable ? [field] : []))"
     }
 
     private func option(_ value: String, _ text: String, about: HTML) -> HTML {
@@ -176,6 +179,10 @@ extension DiscrepancyForm {
         en: "Different values were entered. Choose the right one; the others stay in the history.",
         kk: "Әртүрлі мән енгізілген. Дұрысын таңдаңыз; қалғандары тарихта сақталады.",
         ru: "Введены разные значения. Выберите верное; остальные останутся в истории.")
+    private static let cancelledAndCorrected = Labels(
+        en: "The record was cancelled and corrected at the same time. Choosing the correction restores the record.",
+        kk: "Жазба бір мезгілде жойылған және түзетілген. Түзетуді таңдасаңыз, жазба қалпына келеді.",
+        ru: "Запись одновременно аннулировали и исправили. Если выбрать исправление, запись будет восстановлена.")
     private static let right = Labels(en: "Correct value", kk: "Дұрыс мән", ru: "Верное значение")
     private static let another = Labels(
         en: "Another value, typed below", kk: "Төменде жазылған басқа мән", ru: "Другое значение, введённое ниже")

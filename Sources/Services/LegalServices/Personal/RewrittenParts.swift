@@ -60,6 +60,8 @@ struct PartRewriting {
             else { continue }
             let own = changes.filter { $0.field == state.field }
             if field.isSet {
+                // Writing all elements again would resolve the conflict.
+                if state.isDiscrepancy, !isList, own.isEmpty { throw .severalValues(field.path) }
                 for value in state.distinctValues where !own.contains(.remove(state.field, value)) {
                     let written = rewrite(value, field)
                     // Each person of a list has a block of their own.
@@ -127,7 +129,7 @@ extension DocumentService {
     ) throws(NodeError) -> RewrittenParts {
         if let problem = try problemOfChange(amendment.record, bySender: nil) { throw .refusedCorrection([problem]) }
         let now = now()
-        let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))
+        let record = ShownRecord(amendment.target, amendment.record)
         return try drafters.using { drafter throws(NodeError) -> RewrittenParts in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check(
@@ -136,11 +138,11 @@ extension DocumentService {
             switch checked {
             case .failure(let refusal): throw .refusedCorrection(refusal.problems)
             case .success(let checked):
-                var document = checked.resolvingLists(in: shown)
+                var document = checked.resolvingLists(in: record.view)
                 let (changes, slots) = try rewriting.complete(document.changes)
                 document.changes = changes
                 let drafted = drafter.correct(
-                    document, target: amendment.target, shown: shown, names: names, earlier: rewriting.replacedPersons,
+                    document, target: amendment.target, record: record, earlier: rewriting.replacedPersons,
                     opening: amendment.record.documents[0].at, onlyNames: rewriting.slots != nil)
                 if case .refused(let problems) = drafted { throw .refusedCorrection(problems) }
                 return RewrittenParts(replaced: rewriting.replaced(slots, by: changes), drafted: drafted)

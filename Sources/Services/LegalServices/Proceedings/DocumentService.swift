@@ -59,6 +59,7 @@ extension DocumentService {
             guard let record = try target(of: document).flatMap(record(of:))?.unrestricted,
                 record.documents.contains(where: { $0.at == stored.at })
             else { return false }
+            if record.isWholeCard(document, storedAs: stored) { return true }
             lists = record.values(after: stored)
         }
         return DocumentContent(of: stored, kind: document.kind, wholeLists: document.wholeLists, in: lists)
@@ -119,12 +120,9 @@ extension DocumentService {
         if let problem = try problemOfBlock(on: target) {
             return try await store(.refused([problem]), correcting: document)
         }
-        guard document.act == .correction else {
-            return try await store(drafters.using { $0.cancel(document, target: target) }) { document }
-        }
-        guard let shown = try await shown(target) else { return .refused([.unknownRecord]) }
-        let corrected = drafters.using { $0.correct(document, target: target, shown: shown.view, names: shown.names) }
-        return try await store(corrected, correcting: document)
+        let shown = try await shown(target, to: document)
+        return try await store(
+            drafters.using { $0.amend(document, target: target, shown: shown) }, correcting: document)
     }
 
     /// Registers one drafted document.
@@ -165,28 +163,38 @@ extension DocumentService {
 
     package func resolve(_ resolution: Resolution, caller: Caller) async throws(NodeError) -> SubmissionOutcome {
         let amendment = try await amendment(of: resolution.number, caller)
+        let chosen = try amendment.record.candidate(of: resolution, Rendering(catalogue: catalogue))
         // The sender has signed each candidate.
-        if case .value = resolution.choice, let problem = amendment.record.problemOfUnsignedCorrection {
-            return .refused([problem])
+        if chosen == nil, let problem = amendment.record.problemOfUnsignedCorrection { return .refused([problem]) }
+        let reason = resolution.reason
+        let empty = try amendment.correction(reason: reason, changes: Array("{}".utf8))
+        switch try amendment.record.resolving(resolution, chosen: chosen) {
+        case .document(let json):
+            return try await amend(amendment, with: amendment.correction(reason: reason, changes: json), caller)
+        case .changes(let changes): return try await amend(amendment, with: empty, adding: changes, caller)
+        case .cancellation: return try await amend(amendment, with: amendment.cancellation(reason: reason), caller)
+        case .restoration: return try await amend(amendment, with: empty, restores: true, caller)
         }
-        let changes = try amendment.record.changes(resolving: resolution)
-        return try await amend(
-            amendment, with: amendment.correction(reason: resolution.reason, changes: changes), caller)
     }
 
     /// Registers an officer's amendment of a record.
     private func amend(
-        _ amendment: Amendment, with bytes: [UInt8], _ caller: Caller
+        _ amendment: Amendment, with bytes: [UInt8], adding changes: [FieldChange] = [], restores: Bool = false,
+        _ caller: Caller
     ) async throws(NodeError) -> SubmissionOutcome {
         if let problem = amendment.record.problemOfBlock { return .refused([problem]) }
         if let problem = try problemOfChange(amendment.record, bySender: nil) { return .refused([problem]) }
         let now = now()
-        let (shown, names) = (amendment.record.merged, LastingNames(amendment.record.documents))
+        let record = ShownRecord(amendment.target, amendment.record)
         let opening = amendment.record.documents[0].at
         let keys = try fixedKeys(of: amendment.record)
         let drafted = drafters.using { drafter -> Drafter.Drafted in
             let checked = bytes.withUnsafeBufferPointer {
                 drafter.check($0, kind: nil, sender: caller.sender, region: amendment.region, receivedMilliseconds: now)
+            }.map { document in
+                var document = document
+                document.changes += changes
+                return document
             }
             if case .success(let document) = checked, let problem = document.problem(changing: keys) {
                 return .refused([problem])
@@ -194,9 +202,10 @@ extension DocumentService {
             switch checked {
             case .failure(let refusal): return .refused(refusal.problems)
             case .success(let document) where document.act == .cancellation:
-                return drafter.cancel(document, target: amendment.target, opening: opening)
+                return drafter.cancel(document, target: amendment.target, record: record, opening: opening)
             case .success(let document):
-                return drafter.correct(document, target: amendment.target, shown: shown, names: names, opening: opening)
+                return drafter.correct(
+                    document, target: amendment.target, record: record, opening: opening, restores: restores)
             }
         }
         return try await store(drafted, isTyped: caller.isTyping)

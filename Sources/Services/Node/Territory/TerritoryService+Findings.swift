@@ -22,7 +22,7 @@ extension TerritoryService {
         for finding in try NodeError.translated(node.store.openFindings())
         where call.query["code"] ?? finding.code == finding.code {
             guard lines.count < skip + limit else { break }
-            guard let record = try read(opening: NodeError.translated(node.store.opening(of: finding.at))),
+            guard let record = try read(opening: finding.at),
                 let document = record.documents.first(where: { $0.at == finding.at }),
                 call.kind ?? record.kind.code == record.kind.code,
                 call.query["body"] ?? document.entry.sender == document.entry.sender

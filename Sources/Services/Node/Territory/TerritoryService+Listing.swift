@@ -186,6 +186,8 @@ extension TerritoryService {
         guard case .document(let document) = entry.body, document.act.opens,
             filter.kind == nil || filter.kind == document.kind
         else { return nil }
+        let isLinked = try NodeError.translated(node.store.opening(of: at)) != at
+        let isAmended = isAmended || isLinked
         var documents = try [firstDocument(document, at: at, entry.stamp)]
         if isAmended { documents += try amendments(of: at) }
         if law.current.personal.hasDestroyed(in: document.record), let record = try read(opening: at) {
@@ -194,7 +196,7 @@ extension TerritoryService {
         guard filter.first.admits(documents),
             try filter.admitsPlate(of: { () throws(NodeError) in try read(opening: at) })
         else { return nil }
-        if try isSecondOpening(at) { return nil }
+        if isLinked, try isSecondOpening(at) { return nil }
         let stored = try NodeError.translated(node.store.entry(at))
         var state: ShownState = stored?.confirmed == nil ? .registered : .accounted
         if isAmended, try read(opening: at)?.merged.isCancelled ?? false { state = .cancelled }
@@ -210,16 +212,20 @@ extension TerritoryService {
     private func isSecondOpening(_ at: LogAddress) throws(NodeError) -> Bool {
         let formers = node.store.formers
         guard formers.contains(where: { $0.kind != .continued }) else { return false }
-        let first = try NodeError.translated(node.store.opening(of: at))
+        let first = try read(opening: at)?.documents.first?.at ?? at
         return first != at && (first.author == node.seat.author || formers.contains { $0.author == first.author })
     }
 
     private func amendments(of opening: LogAddress) throws(NodeError) -> [FirstDocument] {
-        let stored = try NodeError.translated(node.store.record(opening: opening))
+        let stored = try NodeError.translated(node.store.record(opening: node.store.opening(of: opening)))
         var documents: [FirstDocument] = []
         for one in stored.dropFirst() {
             let entry = try NodeError.translated(Entry(stored: one.bytes, at: one.at))
             guard case .document(let document) = entry.body else { continue }
+            if document.act.opens {
+                // The linked entries can belong to several records, which only their content separates.
+                return try Array(read(opening: opening)?.inClear.listed(catalogue).dropFirst() ?? [])
+            }
             documents.append(try firstDocument(document, at: one.at, entry.stamp))
         }
         return documents

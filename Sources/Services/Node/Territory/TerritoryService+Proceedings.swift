@@ -18,7 +18,9 @@ extension TerritoryService {
 
     func record(of document: RecordID) throws(NodeError) -> ReadRecord? {
         let known = try NodeError.translated(node.index.known([document]))
-        return try known[document].flatMap { known throws(NodeError) in try read(opening: known.opening) }
+        return try known[document].flatMap { known throws(NodeError) in
+            try records(linkedTo: known.opening).containing(known.at)
+        }
     }
 
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord] {
@@ -26,7 +28,7 @@ extension TerritoryService {
         for opening in try openings(
             found: SearchTerm(domain: kind + "." + path, text: text), after: 0, limit: Self.stepLimit)
         {
-            if let record = try read(opening: opening), record.kind.code == kind { records.append(record) }
+            records += try self.records(linkedTo: opening).filter { $0.kind.code == kind }
         }
         return records
     }

@@ -98,7 +98,7 @@ extension TerritoryService {
 
     func record(numbered number: String) throws(NodeError) -> ReadRecord? {
         guard let address = try address(of: number) else { return nil }
-        return try read(opening: NodeError.translated(node.store.opening(of: address)))
+        return try read(opening: address)
     }
 
     /// Returns the record with this number. A record that the caller may not see is answered like one that does not
@@ -110,16 +110,39 @@ extension TerritoryService {
                 remedy: "Give a number as `esep register` printed it, or ask the centre.", field: "number",
                 words: .noRecord(number))
         }
-        let opening = try NodeError.translated(node.store.opening(of: address))
-        guard let record = try read(opening: opening) else {
+        guard let record = try read(opening: address) else {
             throw NodeError(.damaged, "Record \(number) cannot be read.", remedy: "Run `esep node verify`.")
         }
         return record
     }
 
-    func read(opening: LogAddress) throws(NodeError) -> ReadRecord? {
+    /// Returns the record that contains an entry, which is usually its opening.
+    func read(opening entry: LogAddress) throws(NodeError) -> ReadRecord? {
+        try records(linkedTo: NodeError.translated(node.store.opening(of: entry))).containing(entry)
+    }
+
+    /// Returns the records whose entries the shard links to an opening. There are several if different cards have one
+    /// id.
+    func records(linkedTo opening: LogAddress) throws(NodeError) -> [ReadRecord] {
         let stored = try NodeError.translated(node.store.record(opening: opening))
         let documents = try stored.map { one throws(NodeError) in try judged(one) }.compactMap(\.self)
+        guard documents.count(where: \.entry.act.opens) > 1, law.current.detectsAllConflicts else {
+            return try record(of: documents, stored).map { [$0] } ?? []
+        }
+        var numbers: [LogAddress: Serial] = [:]
+        for one in stored {
+            let held = try NodeError.translated(node.store.held(opening: one.at))
+            numbers[one.at] = one.confirmed ?? held?.confirmed
+        }
+        let own = node.store.formers.map(\.author) + [node.seat.author]
+        return try documents.separated(numbers: numbers, in: catalogue, isOwn: own.contains).map {
+            part throws(NodeError) in
+            try record(of: part, part.compactMap { document in stored.first { $0.at == document.at } })
+        }.compactMap(\.self)
+    }
+
+    private func record(of documents: [ReadDocument], _ stored: [StoredEntry]) throws(NodeError) -> ReadRecord? {
+        guard let opening = stored.first?.at else { return nil }
         let own = AuthorName(place: node.seat.territory, seat: node.seat.seat)
         // Receipts bring the numbers of own records, so only records of other authors need this read.
         let held: TerritoryStore.KnownTransfer? =
@@ -175,7 +198,9 @@ extension TerritoryService {
         let (found, end) = try disputed(filter)
         let records = try await ownJournal.shown(found.map(\.record), as: "discrepancy.list", caller)
         let rendering = rendering
-        let all = zip(found, records).map { ($0.opening.packed, $1.discrepancies(rendering)) }
+        let each = zip(found, records).map { ($0.opening.packed, $1.discrepancies(rendering)) }
+        // Records with one id share a position of the cursor.
+        let all = Dictionary(each, uniquingKeysWith: +).sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
         return DiscrepancyListAnswer(all, filter, end: end.map { DiscrepancyCursor(record: $0.packed) })
     }
 
@@ -193,12 +218,12 @@ extension TerritoryService {
             left -= amended.count
             for opening in amended {
                 after = opening
-                guard let record = try read(opening: opening), filter.kind == nil || filter.kind == record.kind.code
-                else { continue }
-                let fields = record.shownDiscrepancies.count
-                guard fields > 0 else { continue }
-                found.append((opening, record))
-                count += fields
+                for record in try records(linkedTo: opening) where (filter.kind ?? record.kind.code) == record.kind.code
+                {
+                    let fields = record.shownDiscrepancies.count
+                    if fields > 0 { found.append((opening, record)) }
+                    count += fields
+                }
                 if count >= filter.limit { return (found, after) }
             }
         }
@@ -209,5 +234,12 @@ extension TerritoryService {
         let record = try found(number, caller)
         return try await ownJournal.shown(record, as: "discrepancy.show", caller)
             .discrepancy(path: field, rendering)
+    }
+}
+
+extension [ReadRecord] {
+    /// Returns the record with this entry, or else the first one: the index can name an entry that was quarantined.
+    func containing(_ entry: LogAddress) -> ReadRecord? {
+        first { $0.documents.contains { $0.at == entry } } ?? first
     }
 }

@@ -21,8 +21,14 @@ extension TerritoryService {
         for (document, references) in zip(documents, named) {
             var found: [Refutation] = []
             for (reference, identity) in references {
-                guard let held = known[identity] else { continue }
+                guard var held = known[identity] else { continue }
                 let isByNumber = PrintedNumbers.isNumber(reference.text)
+                if isByNumber, let card = try record(numbered: reference.text)?.documents.first,
+                    card.entry.record == identity
+                {
+                    // The number selects one of several records with this id.
+                    (held.at, held.kind) = (card.at, card.entry.kind)
+                }
                 found += try refutations(of: document, reference, by: held).map {
                     Refutation($0, isByNumber: isByNumber)
                 }
@@ -53,11 +59,8 @@ extension TerritoryService {
         // A card that is held, but does not fulfil the condition of the search, is as good as missing.
         let tests = plan.presence.filter { $0.reference == reference.field } + missing.filter(\.isConditional)
         guard !isOfOtherKind else { return missing.map { problem($0, of: document) } }
-        if tests.isEmpty {
-            let isCancelled = try NodeError.translated(node.store.isCancelled(opening: held.opening))
-            return isCancelled ? missing.map { problem($0, of: document) } : []
-        }
-        guard let record = try read(opening: held.opening) else { return [] }
+        if tests.isEmpty, try !NodeError.translated(node.store.isCancelled(opening: held.opening)) { return [] }
+        guard let record = try records(linkedTo: held.opening).containing(held.at) else { return [] }
         let merged = record.merged
         if merged.isCancelled { return missing.map { problem($0, of: document) } }
         let view = HeldRecord(record: record, kind: held.kind, values: Values(merged.shownValues))

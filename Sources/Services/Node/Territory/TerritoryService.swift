@@ -228,9 +228,19 @@ final class TerritoryService: SignalledNode, DocumentService {
         }
         guard let (known, entry) = before else { return nil }
         if known.content != files.blind.token("content", bytes: Digest.of(document.canonical).bytes) {
-            guard let read = self.document(entry), try isRepeat(document, of: read) else { return nil }
+            guard let read = self.document(entry), try isRepeat(document, of: read) else {
+                return try number(ofCopy: document, linkedTo: known.opening)
+            }
         }
         return try provisional(of: known)
+    }
+
+    /// Returns the number that another node gave to a document, while a different document had its id here.
+    private func number(ofCopy document: CheckedDocument, linkedTo opening: LogAddress) throws(NodeError) -> String? {
+        let digest = Digest.of(document.canonical)
+        return try records(linkedTo: opening).compactMap { record in
+            record.unrestricted.documents.first { $0.opened.contains { $0.content == digest } }.map(record.provisional)
+        }.first
     }
 
     /// Returns the number of a document on this node. Another territory can have registered it before the record was
@@ -251,7 +261,14 @@ final class TerritoryService: SignalledNode, DocumentService {
         let documents = try NodeError.translated(node.index.known([document]))
         guard let known = documents[document] else { return nil }
         try mayBeOpened(known.opening)
-        return try read(opening: known.opening).map { ShownRecord(known.record, $0) }
+        let records = try records(linkedTo: known.opening)
+        guard let record = records.containing(known.at) else { return nil }
+        var shown = ShownRecord(known.record, record)
+        shown.isAmbiguous = records.contains { other in
+            other.documents[0].at != record.documents[0].at && other.kind.code == record.kind.code
+                && other.documents.contains { $0.entry.identity == document } && !other.merged.isCancelled
+        }
+        return shown
     }
 }
 

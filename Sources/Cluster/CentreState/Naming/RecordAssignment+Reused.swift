@@ -1,0 +1,59 @@
+import Records
+import Roles
+import StoreBase
+
+/// Ids that are used for different documents within one territory: by disconnected partners, by a restored node, or
+/// beside a transferred record.
+extension RecordAssignment {
+    /// Returns the stored records whose entries have this id.
+    func records(named: RecordID) throws -> [(place: Place, record: CentreReading.Record)] {
+        try names.ids(of: named).compactMap { id in
+            guard let known = try apply.known(id), let record = try apply.reading.record(known.opening.packed),
+                record.documents.first?.entry.record == named
+            else { return nil }
+            return (Place(id: id, known: known), record)
+        }
+    }
+
+    /// Returns the record to whose entries an amendment refers, or the place in which the amendment waits for them.
+    /// Returns nil if the id decides.
+    func referencedPlace(of amendment: PreparedDocument, by author: CentreAuthor) throws -> Place? {
+        let (named, seen) = (amendment.entry.record, amendment.entry.writes.seenEntries)
+        if !names.shared.contains(named) {
+            guard !seen.isEmpty, let known = try apply.known(named), !seen.contains(known.opening) else { return nil }
+        }
+        let writes = amendment.entry.writes + amendment.opened.flatMap(\.writes)
+        let found = try records(named: named).first { $0.record.documents.areReferenced(by: writes) }
+        return try found?.place ?? (seen.isEmpty ? nil : apply.early.place(amendment, of: author))
+    }
+
+    /// Returns the record of an opening whose territory already holds a document with its id.
+    ///
+    /// - Parameters:
+    ///   - id: id by which the index finds the held document.
+    ///   - held: the held document.
+    func place(
+        _ opening: PreparedDocument, at: LogAddress, beside id: RecordID, _ held: KnownDocument
+    ) throws -> Place {
+        let named = opening.entry.record
+        if try isSame(opening, as: held, isHeld: true) { return Place(id: id, known: held) }
+        let same = try names.shared.openers(of: named).first { opener in
+            try apply.known(RecordID(sharing: named, openedBy: opener))
+                .map { try isSame(opening, as: $0, isHeld: true) } ?? false
+        }
+        let opener = same ?? SharedIDs.scope(of: at)
+        try share(named, in: SharedIDs.scope(of: at), openedBy: opener)
+        // A log can have both documents after a move. Its references then keep meaning the first one.
+        let earlier = try apply.reading.record(held.opening.packed)?.documents ?? []
+        if !earlier.contains(where: { $0.at.author == at.author && $0.entry.identity == named }) {
+            try share(named, in: SharedIDs.scope(of: at.author), openedBy: opener)
+        }
+        let own = RecordID(sharing: named, openedBy: opener)
+        return Place(id: own, known: try apply.known(own), first: held.opening.packed)
+    }
+
+    /// Returns the opener in the id of a record that was separated within its territory; nil for any other record.
+    func separateOpener(of anchor: Int64, named: RecordID) -> String? {
+        names.shared.opener(of: named, for: SharedIDs.scope(of: LogAddress(packed: anchor)))
+    }
+}

@@ -1,0 +1,49 @@
+package import Law
+package import Records
+import StoreBase
+import Wire
+
+/// Record as the author of an amendment sees it.
+package struct ShownRecord: Sendable {
+    package var record: RecordID
+    package var view: Records.RecordView
+    /// True if the document id also identifies another record of this kind that is not cancelled.
+    package var isAmbiguous = false
+    var names = LastingNames()
+    /// Documents of the record; empty unless `NationLaw.detectsAllConflicts`.
+    var documents: [ReadDocument] = []
+}
+
+extension ShownRecord {
+    package init(_ record: RecordID, _ read: ReadRecord) {
+        self.init(
+            record: record, view: read.unrestricted.merged, names: LastingNames(read.documents),
+            documents: read.detectsAllConflicts ? read.unrestricted.documents : [])
+    }
+
+    /// Returns the refusal of an amendment that may mean another record, or nil.
+    package func problem(of amendment: CheckedDocument) -> Problem? {
+        if let kind = documents.first?.entry.kind, kind != amendment.kind.code { return .unknownRecord }
+        guard isAmbiguous, amendment.supersedes?.contains("/") != true else { return nil }
+        return Problem(
+            code: "V011", path: "supersedes",
+            message: Labels(
+                en: "two records have a document of this sender with this id",
+                kk: "осы жіберушінің осы нөмірлі құжаты екі жазбада бар",
+                ru: "документ этого отправителя с таким номером есть в двух записях"),
+            remedy: Labels(
+                en: "write the record's number into supersedes, and submit the document at the node that issued it",
+                kk: "supersedes өрісіне жазба нөмірін жазып, құжатты сол нөмірді берген торапқа тапсырыңыз",
+                ru: "укажите в supersedes номер записи и передайте документ на узел, который выдал этот номер"))
+    }
+
+    /// Returns the writes with one more, which lists the entries that the author saw (`seenEntries`). The openings
+    /// select one of several records with the same id. The corrections reveal a concurrent one.
+    func listingSeen(after writes: [Write], withCorrections: Bool) -> [Write] {
+        let seen = documents.filter { $0.entry.act.opens || withCorrections && $0.entry.act == .correct }
+        let dots = seen.map { Dot(at: $0.at, place: Dot.placeOfSeen) }.sorted()
+        // The lasting names double the list.
+        guard (1...Limits.replacedDots / 2).contains(dots.count) else { return writes }
+        return writes + [Write(field: RecordField.cancelled, place: UInt16(writes.count), value: nil, replaces: dots)]
+    }
+}

@@ -1,0 +1,57 @@
+package import Law
+package import Records
+import Vault
+import Wire
+
+extension NationLaw {
+    /// True if `RecordMerge` merges records, and cards with one id and different content are always separate records.
+    package var detectsAllConflicts: Bool { level >= .sixth }
+
+    /// Merges the stored documents of a record by the rules in force.
+    package func view<Document: OpenedDocument>(
+        of documents: [Document], as kind: CardKind, isSuspect: (Document) -> Bool
+    ) -> Records.RecordView {
+        let resolved = documents.resolvingNames
+        if detectsAllConflicts { return resolved.merged(as: kind, isSuspect: isSuspect) }
+        var state = RecordState()
+        for one in resolved {
+            state.apply(
+                one.entry, at: one.at, stamp: one.stamp, suspect: isSuspect(one), opened: one.opened.flatMap(\.writes))
+        }
+        return state.view(isSet: kind.accumulates)
+    }
+}
+
+extension OpenedDocument {
+    var allWrites: [Write] { entry.writes + opened.flatMap(\.writes) }
+    var contentDigest: Digest? { opened.first { $0.slot == 0 }?.content }
+}
+
+/// The documents are those of one record, after `resolvingNames`.
+extension Array where Element: OpenedDocument {
+    package func merge(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> RecordMerge {
+        let documents = map { one in
+            RecordMerge.Document(
+                at: one.at, act: one.entry.act, stamp: one.stamp, isSuspect: isSuspect(one),
+                name: one.entry.sender + "/" + one.entry.document, digest: one.contentDigest?.bytes,
+                writes: one.allWrites)
+        }
+        return RecordMerge(documents) { number in
+            guard kind.accumulates(number), let field = kind.field(number) else { return .single }
+            if field.isOfAct { return .note }
+            return field.placement == .clear ? .list : .encryptedList
+        }
+    }
+
+    /// Returns the merged record. A cancellation and a concurrent correction are two values of the document kind.
+    package func merged(as kind: CardKind, isSuspect: (Element) -> Bool = { _ in false }) -> Records.RecordView {
+        let merge = merge(as: kind, isSuspect: isSuspect)
+        var view = merge.view
+        guard var cancellation = view.cancellations.last, let field = kind.field(role: .act),
+            let correction = merge.correction(unseenBy: view.cancellations, as: .text(DocumentKind.correction.rawValue))
+        else { return view }
+        cancellation.value = .text(DocumentKind.cancellation.rawValue)
+        view.disputedCancellation = FieldState(field: field.number, isSet: false, versions: [cancellation, correction])
+        return view
+    }
+}

@@ -1,0 +1,66 @@
+package import Law
+package import Records
+
+extension OpenedDocument {
+    /// Returns true if another opening with this id is the same card, in any spelling. Only the blocks that both
+    /// entries can decrypt are compared.
+    package func isSameCard(as other: DocumentEntry, _ blocks: [OpenedBlock], in catalogue: Catalogue) -> Bool {
+        guard entry.record == other.record, entry.kind == other.kind, entry.act == other.act else { return false }
+        if let contentDigest, blocks.contains(where: { $0.content == contentDigest }) { return true }
+        let kind = catalogue.edition(on: entry.edition).kind(entry.kind)
+        let unread = Set((entry.unopened(besides: opened) + other.unopened(besides: blocks)).map(\.slot))
+        func stated(_ entry: DocumentEntry, _ blocks: [OpenedBlock]) -> Set<FieldValue> {
+            let writes = (entry.writes + blocks.filter { !unread.contains($0.slot) }.flatMap(\.writes)).filter {
+                guard let field = kind?.field($0.field) else { return true }
+                return field.role != .signature && field.role != .certificate && field.requirement != .assigned
+            }
+            return Set(writes.compactMap { write in write.value.map { FieldValue(field: write.field, value: $0) } })
+        }
+        return stated(entry, opened) == stated(other, blocks)
+    }
+}
+
+extension Array where Element: OpenedDocument {
+    /// Returns true if the writes of an amendment refer to one of these documents.
+    package func areReferenced(by writes: [Write]) -> Bool {
+        let entries = Set(LastingNames(self).resolved(writes).flatMap(\.replaces).map(\.at))
+        return contains { entries.contains($0.at) }
+    }
+
+    /// Splits the entries that a shard links under one id into records, each with an opening first. The shard links
+    /// entries before it can decrypt them, so only a reader can compare their content.
+    ///
+    /// - Parameters:
+    ///   - numbers: known confirmed numbers of the openings. They show the centre's decision, which stays valid after
+    ///     the content is destroyed.
+    ///   - isOwn: true for an author of this territory.
+    package func separated(
+        numbers: [LogAddress: Serial], in catalogue: Catalogue, isOwn: (AuthorNumber) -> Bool
+    ) -> [[Element]] {
+        var records: [[Element]] = []
+        for opening in self where opening.entry.act.opens {
+            let same = records.firstIndex { record in
+                let first = record[0]
+                if let digest = first.contentDigest, digest == opening.contentDigest { return true }
+                if let one = numbers[first.at], let other = numbers[opening.at] { return one == other }
+                return first.isSameCard(as: opening.entry, opening.opened, in: catalogue)
+            }
+            // The centre sends a foreign opening without a number only as part of a record that is held here.
+            let isJoined = !records.isEmpty && !isOwn(opening.at.author) && numbers[opening.at] == nil
+            if let place = same ?? (isJoined ? 0 : nil) {
+                records[place].append(opening)
+            } else {
+                records.append([opening])
+            }
+        }
+        guard records.count > 1 else { return [self] }
+        for amendment in filter({ !$0.entry.act.opens }).sorted(by: { ($0.stamp, $0.at) < ($1.stamp, $1.at) }) {
+            let named = records.indices.filter { records[$0][0].entry.record == amendment.entry.record }
+            let place =
+                named.first { records[$0].areReferenced(by: amendment.allWrites) }
+                ?? named.first { records[$0].contains { $0.entry.act.opens && $0.at.author == amendment.at.author } }
+            records[place ?? named.first ?? 0].append(amendment)
+        }
+        return records
+    }
+}

@@ -1,0 +1,125 @@
+package import Basics
+
+/// The merge of a record's documents (design, "Merge"). In addition to the union in `RecordState`, it counts a retried
+/// document once and detects the conflicts that involve a removal or a cancellation.
+package struct RecordMerge: Sendable {
+    package struct Document: Sendable {
+        package var source: RecordState.Source
+        /// Sender and document id.
+        package var name: String
+        /// Digest of the submitted document; nil if its block cannot be decrypted.
+        package var digest: [UInt8]?
+        package var writes: [Write]
+
+        package init(
+            at: LogAddress, act: DocumentAct, stamp: Stamp, isSuspect: Bool = false, name: String,
+            digest: [UInt8]? = nil, writes: [Write]
+        ) {
+            source = RecordState.Source(at: at, act: act, stamp: stamp, suspect: isSuspect)
+            self.name = name
+            self.digest = digest
+            self.writes = writes
+        }
+
+        func dot(_ write: Write) -> Dot { Dot(at: source.at, place: write.place) }
+
+        func version(_ value: Value, place: UInt16) -> FieldVersion {
+            FieldVersion(
+                dot: Dot(at: source.at, place: place), value: value, stamp: source.stamp, suspect: source.suspect)
+        }
+    }
+
+    /// The merge rule of a field.
+    package enum Shape: Sendable {
+        case single
+        case list
+        /// A list that shows the elements of all candidates during a conflict, so that searches and orders on personal
+        /// data reach each element.
+        case encryptedList
+        /// A field that describes a document and not the record, such as the reason of a correction.
+        case note
+    }
+
+    /// The documents without retries. Each follows the documents whose values it replaces.
+    private let documents: [Document]
+    private let shape: @Sendable (FieldNumber) -> Shape
+
+    package init(_ documents: [Document], shape: @escaping @Sendable (FieldNumber) -> Shape) {
+        self.documents = Retries.removed(from: documents) { shape($0) == .note }
+        self.shape = shape
+    }
+
+    package var view: RecordView {
+        var state = RecordState()
+        for document in documents { state.apply(document.source, clear: document.writes, opened: []) }
+        var view = state.view { shape($0) != .single }
+        let amendments = documents.filter { !$0.source.opens }
+        guard amendments.count > 1 else { return view }
+        let withRemovals = Set(amendments.flatMap(\.writes).filter { $0.value == nil }.map(\.field))
+        for (place, field) in view.fields.enumerated() where withRemovals.contains(field.field) {
+            view.fields[place] = FieldEdits(of: field.field, in: documents).marking(field, as: shape(field.field))
+        }
+        return view
+    }
+
+    /// Returns the last correction that none of these cancellations has seen. Nil if there is none, or if a
+    /// cancellation does not list the entries that its author saw.
+    ///
+    /// - Parameter value: the value that represents the correction in a discrepancy.
+    package func correction(unseenBy cancellations: [FieldVersion], as value: Value) -> FieldVersion? {
+        let seen = documents.filter { one in cancellations.contains { $0.dot.at == one.source.at } }
+            .map(\.writes.seenEntries)
+        guard !seen.isEmpty, !seen.contains([]) else { return nil }
+        let all = Set(seen.joined())
+        return documents.last { $0.source.act == .correct && !all.contains($0.source.at) && changesRecord($0) }?
+            .version(value, place: .max)
+    }
+
+    private func changesRecord(_ correction: Document) -> Bool {
+        let marks = correction.writes.filter { $0.field == RecordField.cancelled }.flatMap(\.replaces)
+        return !marks.contains { $0.place == Dot.placeOfCleaning }
+    }
+
+    /// Returns the values that some documents state, without the changes of all other documents.
+    package func version(statedBy isIncluded: (LogAddress) -> Bool) -> [FieldNumber: [FieldVersion]] {
+        let values = documents.valuesByDot
+        var stated: [FieldNumber: [FieldVersion]] = [:]
+        for document in documents where isIncluded(document.source.at) {
+            for write in document.writes {
+                let removed = write.replaces.compactMap { values[$0] }
+                stated[write.field]?.removeAll { shape(write.field) == .single || removed.contains($0.value) }
+            }
+            for write in document.writes {
+                guard let value = write.value else { continue }
+                stated[write.field, default: []].append(document.version(value, place: write.place))
+            }
+        }
+        return stated
+    }
+}
+
+extension [RecordMerge.Document] {
+    var valuesByDot: [Dot: Value] {
+        var values: [Dot: Value] = [:]
+        for document in self {
+            for write in document.writes { values[document.dot(write)] = write.value }
+        }
+        return values
+    }
+}
+
+extension Dot {
+    /// Place that no value has. A correction that only cleans texts replaces it in the opening, which changes nothing.
+    package static let placeOfCleaning = UInt16.max - 1
+    /// Place that no value has. An amendment replaces it in an entry to state that its author saw the entry.
+    package static let placeOfSeen = UInt16.max - 2
+}
+
+extension [Write] {
+    /// Entries that an amendment lists as seen: the record's openings, and for a cancellation also its corrections.
+    /// Empty for an amendment from below level 6.
+    package var seenEntries: [LogAddress] {
+        filter { $0.field == RecordField.cancelled }.flatMap(\.replaces).filter { $0.place == Dot.placeOfSeen }
+            .map(\.at)
+    }
+}
