@@ -176,7 +176,7 @@ package actor IntakeStream: Intake {
         try await push(&batch, of: lines, before: lines.lines.count)
     }
 
-    /// Drafts an amendment. It refers to the values that its author saw, and they can be in documents of this upload. So
+    /// Drafts an amendment. It refers to the values that its author saw, which can be in documents of this upload. So
     /// earlier documents that can change the same record must be stored first.
     private func amend(
         _ document: CheckedDocument, target: RecordID, _ batch: inout IntakeBatch, of lines: DocumentLines,
