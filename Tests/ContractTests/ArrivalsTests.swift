@@ -31,9 +31,10 @@ struct ArrivalsTests {
         #expect(nodes.freshness.map(\.ageSeconds) == [1, 4_000] && nodes[1].shownState == "stalled")
     }
 
-    @Test func aSecondNodeDoesNotHideTheFirst() {
+    @Test func aTerritoryIsOnlineThroughEitherPartnerAndAsFreshAsTheSilentOne() {
         let nodes = [node(75, seat: 2), node(75, "away", age: 9_000)]
-        #expect(Arrivals(nodes).heading == "1 of 1 territories offline.")
+        #expect(Arrivals(nodes).heading == nil && Arrivals(nodes).concerns == [])
+        #expect(Arrivals([node(75, "away", seat: 2), nodes[1]]).heading == "1 of 1 territories offline.")
         #expect(nodes.freshness == [FreshnessAnswer(territory: "KZ-75", frontier: 20, ageSeconds: 9_000)])
         #expect([node(75, seat: 2), node(75, "never-seen", age: nil)].freshness.map(\.ageSeconds) == [nil])
     }

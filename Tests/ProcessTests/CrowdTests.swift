@@ -130,7 +130,7 @@ private final class Crowd: Sendable {
 }
 
 /// Browser in which a clerk has signed in.
-private struct Browser: Sendable {
+struct Browser: Sendable {
     private static let boundary = "border"
 
     private let port: Int
@@ -180,6 +180,15 @@ private struct Browser: Sendable {
             "Content-Type: multipart/form-data; boundary=\(Self.boundary)",
         ]
         return try Self.send(port, "POST", "/en/\(page)", head, body)
+    }
+
+    /// Returns a page, or the response to its form.
+    func text(of page: String, form: [(name: String, value: String)] = []) throws -> String {
+        let response =
+            try form.isEmpty
+            ? Self.send(port, "GET", "/en/" + page, ["Cookie: \(cookie)"])
+            : submit(page, [("form-token", token)] + form)
+        return String(decoding: response.body, as: UTF8.self)
     }
 
     /// Loads a file on the page "Import a file". Returns the status, as soon as the node has read the file.

@@ -47,7 +47,7 @@ extension ProcessTests {
             try untilTrue("one is away") { try states(cluster) == ["kz-75-1 3 connected", "kz-75-2 2 away"] }
             let listed = try centre.status()["territories"].list
             #expect(listed.allSatisfy { $0["last_contact_seconds"].integer != nil })
-            #expect(try centre.done(["territory", "list"]).output.hasPrefix("1 of 1 territories offline."))
+            #expect(try !centre.done(["territory", "list"]).output.contains("territories offline."))
             let scraped = try RawHTTP.exchange(socket: centre.socket, "GET", "/metrics")
             let metrics = String(decoding: scraped.body, as: UTF8.self)
             #expect(metrics.contains("esep_territory_connected{territory=\"KZ-75\",node=\"kz-75-2\",seat=\"2\"} 0"))

@@ -36,10 +36,12 @@ package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var isPartlyCompared: Bool = false
     /// Number of records whose personal data the centre cannot read; nil if there are none.
     @OptionalMember package var unreadRecords: UInt64? = nil
+    /// Records with conflicting values that are about a found person, or that match the query by one of these values.
+    @OptionalMember package var conflicts: [ConflictMark] = []
 
     private enum CodingKeys: String, CodingKey {
         case wanted, freshness, subjects, isCut = "is_cut", leftOut = "left_out", derivedPercent, searchesLeftOut
-        case isPartlyCompared, unreadRecords
+        case isPartlyCompared, unreadRecords, conflicts
     }
 
     package init(

@@ -52,6 +52,8 @@ package struct ProblemAnswer: ContractValue, Error {
     package var firstHalves: [OfficerSecretsAnswer] = []
     /// Number of the stored request that waits for a second officer.
     package var approval: UInt64?
+    /// Matching cards of the territory, if a person query could not reach the centre.
+    package var local: RecordListAnswer?
 
     package init(
         code: String, status: Int, title: String, detail: Sentence, remedy: Sentence = "", field: String = "",
@@ -97,6 +99,7 @@ package struct ProblemAnswer: ContractValue, Error {
         words = try fields.optionalValue("words")
         firstHalves = try fields.values("first_halves")
         approval = try fields.optionalCount("approval")
+        local = try fields.optionalValue("local")
     }
 
     package var json: JSONValue {
@@ -114,6 +117,7 @@ package struct ProblemAnswer: ContractValue, Error {
         if let words { members.append(.init("words", words.json)) }
         if !firstHalves.isEmpty { members.append(.init("first_halves", .values(firstHalves))) }
         if let approval { members.append(.init("approval", .count(approval))) }
+        if let local { members.append(.init("local", local.json)) }
         return .object(members)
     }
 }
@@ -130,5 +134,6 @@ extension ProblemAnswer: DescribedValue {
                 "field": .string, "problems": .list(.reference(DocumentProblemAnswer.self)),
                 "detail_template": .anyObject, "remedy_template": .anyObject, "words": .anyObject,
                 "first_halves": .list(.reference(OfficerSecretsAnswer.self)), "approval": .count,
+                "local": .reference(RecordListAnswer.self),
             ]))
 }

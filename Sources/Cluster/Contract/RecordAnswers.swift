@@ -31,6 +31,8 @@ package struct RecordAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var personsLeftOut: UInt64 = 0
     /// Records that the references in `fields` mean, as far as this node holds them.
     @OptionalMember package var references: [Reference] = []
+    /// Provisional numbers of the record's documents that the centre has not acknowledged. Only at a territory.
+    @OptionalMember package var unsent: [String] = []
 
     package struct Reference: PlainAnswer {
         /// Dotted path of the field.
@@ -95,9 +97,18 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
         @OptionalMember package var caseNumber: String?
         /// Object with the values by which lists show the card, as far as they name nobody. Only on request.
         @OptionalMember package var about: JSONValue = .null
+        /// In a search: name, birth date and number of the matching person or organisation.
+        @OptionalMember package var party: String? = nil
+        /// In a search: provisional number of the matching record to which this one refers.
+        @OptionalMember package var refersTo: String? = nil
+        /// In a search: true if the record has conflicting values.
+        @OptionalMember package var hasConflicts: Bool = false
+        /// In the list of unsent documents: `register`, `correct`, `cancel` or `zero`.
+        @OptionalMember package var act: String? = nil
 
         private enum CodingKeys: String, CodingKey {
             case number, provisional, kind, territory, state, at, sender, document, caseNumber = "case_no", about
+            case party, refersTo, hasConflicts, act
         }
 
         package init(
@@ -117,6 +128,8 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
     }
 
     package var records: [Line]
+    /// True if a search could not compare all candidates.
+    @OptionalMember package var isPartial: Bool = false
     /// Value of `after` for the next page; null after the last.
     package var next: String?
 

@@ -17,6 +17,8 @@ package struct RemarkAnswer: PlainAnswer, DescribedValue {
     /// Territory and number of the card that states the fact.
     package var territory: String?
     package var record: String?
+    /// Records behind the remark `conflicting-values`.
+    @OptionalMember package var conflicts: [ConflictMark] = []
 
     package init(
         code: String, fact: String? = nil, account: String? = nil, state: String? = nil, day: String? = nil,

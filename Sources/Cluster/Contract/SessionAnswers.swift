@@ -143,6 +143,8 @@ package struct OwnTerritoryAnswer: PlainAnswer, DescribedValue {
     package var since: String
     /// Number of entries that the centre has not received yet.
     package var waiting: UInt64
+    /// Number of unsent documents, including the partner's. Only a territory's node knows it.
+    @OptionalMember package var waitingDocuments: UInt64? = nil
     /// Nil if there is no line to the centre.
     package var owed: [Owed]?
     /// Addresses of the centre that give no line, while there is none.
@@ -153,7 +155,7 @@ package struct OwnTerritoryAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var report: NodeReportAnswer?
 
     private enum CodingKeys: String, CodingKey {
-        case territory, isConnected, since, waiting, owed, lineFaults, cap = "line_cap", report
+        case territory, isConnected, since, waiting, owed, lineFaults, cap = "line_cap", report, waitingDocuments
     }
 
     package init(territory: String, isConnected: Bool, since: String, waiting: UInt64, owed: [Owed]?) {

@@ -111,6 +111,8 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var wantedNamesakes: UInt64 = 0
     /// Number of territories that the centre has not heard from in the last hour.
     @OptionalMember package var silentTerritories: UInt64 = 0
+    /// Records with conflicting values, except those that the first search names.
+    @OptionalMember package var conflicts: [ConflictMark] = []
 }
 
 extension WantedAnswer {
@@ -151,6 +153,8 @@ extension WantedAnswer {
             searches: searches)
         self.leftOut = leftOut
         self.gaps = open
+        conflicts = answer.conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
+        if state == .noOpenSearch, conflicts.contains(where: \.affectsWanted) { state = .unknown }
         let listed = chosen == nil ? answer.subjects.flatMap { Self.searches(of: $0, isMeant: false) } : []
         wantedNamesakes = UInt64(Set(listed.map(\.subject)).subtracting(searches.map(\.subject)).count)
         silentTerritories = UInt64(answer.freshness.count(where: \.isSilent))

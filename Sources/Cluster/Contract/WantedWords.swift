@@ -31,6 +31,7 @@ package struct WantedWords {
             line = Line(head: head[language], parts: [])
         }
         var counts: [String] = []
+        if !answer.conflicts.isEmpty { counts.append(answer.conflicts.text(catalogue, on: today, in: language)) }
         if answer.searches.count > 1 { counts.append(fill(Self.further, String(answer.searches.count - 1))) }
         if answer.leftOut > 0 { counts.append(fill(Self.leftOut, String(answer.leftOut))) }
         line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
@@ -77,6 +78,9 @@ package struct WantedWords {
     /// Returns the remarks on an account entry with fact and day. A centre of an earlier release sends only codes.
     package func remarks(_ codes: [String], _ grounds: [RemarkAnswer]) -> [String] {
         codes.map { code in
+            if code == ConflictMark.code {
+                return grounds.flatMap(\.conflicts).text(catalogue, on: today, in: language)
+            }
             let edition = catalogue.find(on: today) { $0.rule(code) == nil ? nil : $0 }
             return (grounds.first { $0.code == code } ?? RemarkAnswer(code: code)).text(by: edition, in: language)
         }

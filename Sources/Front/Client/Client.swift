@@ -1,6 +1,7 @@
 import AsyncHTTPClient
 package import Contract
 import Foundation
+import Law
 package import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -200,8 +201,8 @@ package struct Client: Sendable {
         return try await reaching {
             let response = try await http.execute(prepared, timeout: .seconds(answerSeconds))
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
+            if let cause = response.headers.first(name: Contract.Operation.incompleteField) { Self.warn(of: cause) }
             try Self.check(response.status, answer)
-            if response.headers.contains(name: Contract.Operation.incompleteField) { Self.warnOfUnreadRecords() }
             return (answer, response.headers)
         }
     }
@@ -209,8 +210,9 @@ package struct Client: Sendable {
     private static let hasWarned = Atomic(false)
 
     /// Warns once, although a command can ask for many pages.
-    private static func warnOfUnreadRecords() {
+    private static func warn(of cause: String) {
         guard !hasWarned.exchange(true, ordering: .relaxed) else { return }
+        if cause == Contract.Operation.rebuildingMark { return Console.complain(LocalWords.rebuilding.en) }
         Console.complain(
             "INCOMPLETE: the centre cannot read some records, so this answer can lack entries or be out of date. "
                 + "`esep node status` there names them.")

@@ -16,13 +16,17 @@ package struct Frame: Sendable {
     package var cut: LineCut?
     /// True if the content rests on records, and the centre cannot read some of them.
     package var isIncomplete = false
+    /// True while this node lacks records of its territory.
+    package var isRebuilding = false
 
     /// Line to the centre that is down.
     package struct LineCut: Hashable, Sendable {
         /// Time since which there is no connection, as people write it; empty if unknown.
         package var since: String
-        /// Entries that the centre has not received yet, as people write the number.
+        /// Documents that the centre has not received yet, as people write the number.
         package var waiting: String
+        /// Address of their list; nil if the visitor may not see it.
+        var list: String?
 
         package init(since: String, waiting: String) {
             self.since = since
@@ -60,7 +64,7 @@ package struct Frame: Sendable {
             <a class="skip" href="#content">\(text(Self.skip))</a>
             \(topBar)\(navigation)\(strip)
             <main id="content" tabindex="-1">
-            \(incompleteNotice, if: isIncomplete)\(content)
+            \(incompleteNotice, if: isIncomplete)\(rebuildingNotice, if: isRebuilding)\(content)
             </main>\(idleNotice)</body></html>
 
             """
@@ -142,12 +146,16 @@ package struct Frame: Sendable {
 
     private var incompleteNotice: HTML { "<p class=\"remark warn\">\(text(Self.incomplete))</p>" }
 
+    private var rebuildingNotice: HTML { "<p class=\"remark warn\">\(text(LocalWords.rebuilding))</p>" }
+
     private var strip: HTML {
         guard let cut else { return .empty }
         let since = cut.since.isEmpty ? "" : " " + text(Self.lastContact) + " " + cut.since + "."
+        let count: HTML = "\(text(Self.waiting)) \(cut.waiting)"
+        let waiting: HTML = cut.list.map { "<a href=\"\($0)\">\(count)</a>" } ?? count
         return """
             <div class="line" role="status"><div class="wide">\(Self.away)<p><b>\(text(Self.noLine))\(since)</b> \
-            \(text(Self.waiting)) \(cut.waiting). \(text(Self.goOn))</p></div></div>
+            \(waiting). \(text(Self.goOn))</p></div></div>
             """
     }
 }

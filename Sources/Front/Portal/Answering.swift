@@ -6,7 +6,7 @@ package struct Answering: Sendable {
     let node: any NodeService
     /// Code of this node's territory; nil at the centre. It stays while the node runs, so no request asks for it again.
     let territory: String?
-    private let handlers: Handlers
+    let handlers: Handlers
     let certificate = GivenCertificate()
 
     package init(node: any NodeService) {
@@ -44,16 +44,25 @@ package struct Answering: Sendable {
                 guard !isForwarded else { throw NodeError.movedLead.problem }
                 return try await forward(question)
             }
+            if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
             if row.scope == .centre, isTerritory, !isHeld { return try await forward(question) }
             try await requireSecondOfficer(for: admitted)
             return try await answerHere(question)
         } catch {
-            return .problem(error)
+            var problem = error
+            if question.call.operation.isRead { problem.isDefinite = true }
+            var reply = Reply.problem(problem)
+            reply.isRebuilding = problem.status == 404 && isRebuilding(for: question)
+            return reply
         }
     }
 
     var isTerritory: Bool { territory != nil }
+
+    private func isRebuilding(for question: Question) -> Bool {
+        isTerritory && Operation.readingRecords.contains(question.call.operation) && node.condition.lacksRecords
+    }
 
     /// Throws if a query for personal data has no basis or purpose, and a decision of the centre requires them.
     private func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
@@ -84,6 +93,7 @@ package struct Answering: Sendable {
             var reply = Reply(
                 await completed(answer, question), status: question.row.status, copies: node.condition.copies)
             reply.isIncomplete = Operation.readingRecords.contains(question.call.operation) && node.hasUnreadRecords
+            reply.isRebuilding = isRebuilding(for: question)
             return reply
         } catch {
             guard error.code == .notFound, question.row.traits.contains(.isAlsoAtCentre), isTerritory else {
@@ -120,7 +130,7 @@ package struct Answering: Sendable {
 
     // MARK: Other nodes
 
-    private func forward(_ question: Question) async throws(ProblemAnswer) -> Reply {
+    func forward(_ question: Question) async throws(ProblemAnswer) -> Reply {
         let answer = try await asked { () async throws(NodeError) in
             try await node.forward(Forwarding.bytes(question))
         }

@@ -201,8 +201,8 @@ extension Response {
         if !allowed.isEmpty {
             headers[.allow] = (allowed + (allowed.contains("GET") ? ["HEAD"] : [])).joined(separator: ", ")
         }
-        if reply.isIncomplete, let field = HTTPField.Name(Contract.Operation.incompleteField) {
-            headers[field] = "unread-records"
+        if reply.isIncomplete || reply.isRebuilding, let field = HTTPField.Name(Contract.Operation.incompleteField) {
+            headers[field] = reply.isRebuilding ? Contract.Operation.rebuildingMark : "unread-records"
         }
         if reply.blockCount > 0, let field = HTTPField.Name(Contract.Operation.blocksField) {
             headers[field] = String(reply.blockCount)

@@ -28,7 +28,8 @@ struct PersonFind: NodeCommand {
             can lack the IIN. Alternative spellings, previous names and passport transliterations also match.
 
             Wanted persons are listed first, then the closest matches, at most ten. The centre writes every query to \
-            the audit log, with its basis and purpose, before it responds.
+            the audit log, with its basis and purpose, before it responds. An offline territory lists its own cards \
+            instead, and the exit status is 1.
 
             Other users of the machine can read a command line, so pass numbers on standard input. If you give no \
             other criteria, the input can be a list with one number per line. Each number gets its own result and \
@@ -103,7 +104,18 @@ struct PersonFind: NodeCommand {
 
     private func find(_ request: PersonFindRequest) async throws {
         try await connection.withClient { client in
-            let answer: PersonFindAnswer = try await client.ask(.findPersons, request)
+            let answer: PersonFindAnswer
+            do {
+                answer = try await client.ask(.findPersons, request)
+            } catch let problem as ProblemAnswer {
+                guard let cards = problem.local else { throw problem }
+                if json {
+                    Console.say(.members(["error": .string(problem.detail.text), "local": cards.json]))
+                } else {
+                    Console.say(RecordSearchCommand.offlineText(cards, try await Names(words, connection)))
+                }
+                throw problem
+            }
             guard !json else { return Console.say(answer.json) }
             try await say(answer, client)
         }

@@ -19,17 +19,21 @@ extension PersonFind {
         let names = json ? nil : try await Names(words, connection)
         let mayDecide = try connection.mayUse(.decidePersons)
         var results: [Checked] = []
-        func add(_ answer: PersonFindAnswer?, fault: String = "") {
+        func add(_ answer: PersonFindAnswer?, fault: String = "", local: RecordListAnswer? = nil) {
             let source = list[results.count]
             let (line, number) = (source.line, source.text)
             var text = "\(IINList.notChecked[words.language]): \(fault)"
             if let answer, let names { text = Self.text(answer, names, mayDecide: mayDecide) }
+            if let local, let names { text = RecordSearchCommand.offlineText(local, names) }
+            let cards = local.map { [JSONValue.Member("local", $0.json)] } ?? []
             results.append(
                 Checked(place: source.place, number: number, state: answer.map { WantedAnswer($0).state }, text: text))
             guard json, case .object(let members) = answer?.json ?? .members(["error": .string(fault)]) else { return }
-            Console.say(.object([.init("line", .integer(Int64(line))), .init("query", .string(number))] + members))
+            Console.say(
+                .object([.init("line", .integer(Int64(line))), .init("query", .string(number))] + members + cards))
         }
         var note = ""
+        var offline: ProblemAnswer?
         // A failure in the middle must not hide the wanted persons before it.
         defer {
             while results.count < list.count { add(nil, fault: Self.interrupted[words.language]) }
@@ -45,10 +49,16 @@ extension PersonFind {
                     add(try await client.ask(.findPersons, request(for: line.text)) as PersonFindAnswer)
                 } catch let problem as ProblemAnswer where problem.code == "invalid" {
                     add(nil, fault: ProblemText.text(problem, in: words.language))
+                } catch let problem as ProblemAnswer where problem.local != nil || problem.code == "no-line" {
+                    add(nil, fault: ProblemText.text(problem, in: words.language), local: problem.local)
+                    // After a timeout, each further line would wait as long.
+                    guard problem.code == "no-line" else { throw problem }
+                    offline = problem
                 }
             }
             if !json { note = await client.heldBackNote() }
         }
+        if let offline { throw offline }
         let failed = results.count { $0.state == nil }
         guard failed == 0 else {
             throw Failure(

@@ -10,6 +10,7 @@ package struct RecordCommands: AsyncParsableCommand {
         subcommands: [
             RecordShow.self, RecordList.self, RecordHistory.self, RecordPaperCommand.self, RecordCorrect.self,
             RecordCancel.self, RecordTransferCommand.self, RecordJoin.self,
+            RecordSearchCommand.self, RecordUnsent.self,
         ])
 
     package init() {}
@@ -39,6 +40,9 @@ struct RecordShow: NodeCommand {
         head.add(language.word("kind"), names.kind(record.kind))
         head.add(language.word("territory"), record.territory)
         head.add(language.word("state"), language.word(record.state))
+        if !record.unsent.isEmpty {
+            head.add(LocalWords.unsent[language].lowercased(), record.unsent.joined(separator: ", "))
+        }
         if let day = record.accountedOn { head.add(language.word("accounted on"), day) }
         if let sender = record.unregisteredSender {
             head.add(language.word("sender"), "\(sender), which is not registered")

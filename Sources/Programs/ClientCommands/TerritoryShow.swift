@@ -52,6 +52,10 @@ struct TerritoryShow: NodeCommand {
         head.add("connection to the centre", (territory.isConnected ? "connected" : "offline") + since)
         for fault in territory.lineFaults { head.add(LineFaultText.title, LineFaultText.text(fault)) }
         if let cap = territory.cap { head.add("cap", FreshnessText.text(cap)) }
+        if let count = territory.waitingDocuments {
+            let hint = count > 0 ? " (`esep record unsent` lists them)" : ""
+            head.add("documents waiting to be sent", DisplayText.grouped(count) + hint)
+        }
         head.add("entries waiting to be sent", DisplayText.grouped(territory.waiting))
         for row in territory.report.map(NodeReportText.all) ?? [] { head.add(row.name, row.value) }
         guard let owed = territory.owed else {

@@ -80,5 +80,5 @@ extension SubjectQuery {
         return party
     }
 
-    fileprivate var year: Int? { if case .name(_, _, _, _, _, _, let year) = self { year } else { nil } }
+    package var year: Int? { if case .name(_, _, _, _, _, _, let year) = self { year } else { nil } }
 }

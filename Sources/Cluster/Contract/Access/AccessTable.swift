@@ -8,6 +8,8 @@ package enum AccessTable {
         submitDocuments     T         -          -       -         -   -       -        -
         listRecords         T         N          -       -         N   N       -        -
         findPlate           Tp        Nb         -       -         Nb  -       -        -
+        searchRecords       Tp        Nb         -       -         Nb  -       -        -
+        listUnsent          T         N          -       -         N   N       -        -
         describeRecords     Tp        Nb         -       -         Nb  -       -        -
         showRecord          Tp        Nb         -       Fb        Nb  -       -        -
         showHistory         Tp        Nb         -       Fb        Nb  -       -        -

@@ -36,6 +36,21 @@ extension Operation {
             "/v1/plates", .here, "List the records that name a number plate. Audited.",
             query: [.required("plate", "The whole plate, such as 123ABC02.")] + listRecords.row.query
                 + [.basis, .purpose], answer: .one(RecordListAnswer.self)))
+    package static let searchRecords = Operation(
+        "searchRecords",
+        .post(
+            "/v1/record-search", .here,
+            "Search a territory's own cards by person, organisation, plate or case. Works offline. Audited.",
+            query: listRecords.row.query.filter { ["territory", "kind", "day", "after"].contains($0.name) }
+                + [.limit, .basis, .purpose],
+            example: RecordSearchRequest(PersonFindRequest(surname: "Ахметов", name: "Ержан", basis: "", purpose: "")),
+            answer: .one(RecordListAnswer.self)))
+    package static let listUnsent = Operation(
+        "listUnsent",
+        .get(
+            "/v1/unsent", .here, "List the documents at a territory's node that the centre has not acknowledged.",
+            query: [.optional("after", "The value of next in the previous page."), .limit],
+            answer: .one(RecordListAnswer.self)))
     package static let describeRecords = Operation(
         "describeRecords",
         .get(
@@ -110,7 +125,7 @@ extension Operation {
 
     static let records = [
         submitDocuments, listRecords, findPlate, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
-        listDiscrepancies,
+        searchRecords, listUnsent, listDiscrepancies,
         showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords,
     ]
 

@@ -25,6 +25,8 @@ package struct Operation: Sendable {
         queries)
     /// Header field that marks such an answer. Lists and files have no place for a member.
     package static let incompleteField = "Esep-Incomplete"
+    /// Value of that field at a territory's node that still lacks records of its territory.
+    package static let rebuildingMark = "rebuilding"
     /// Header field of a list of account entries, with the number of acts that keep entries off such lists.
     package static let blocksField = "Esep-Blocks"
 

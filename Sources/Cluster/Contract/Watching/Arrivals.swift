@@ -2,7 +2,7 @@
 package struct Arrivals: Sendable {
     /// Number of territories that are not closed.
     package let total: Int
-    /// Number of territories with a node that has no line.
+    /// Number of territories without any connected node.
     package let withoutLine: Int
     /// Number of territories with a node whose waiting entries do not arrive over its line.
     package let stalled: Int
@@ -16,13 +16,13 @@ package struct Arrivals: Sendable {
     package init(_ all: [TerritoryAnswer]) {
         nodes = all.filter { $0.flow != .closed }
         total = Self.territories(nodes)
-        withoutLine = Self.territories(nodes.filter { $0.flow == .away || $0.flow == .fenced })
+        withoutLine = total - Self.territories(nodes.filter { $0.flow == .arriving || $0.flow == .stalled })
         stalled = Self.territories(nodes.filter { $0.flow == .stalled })
     }
 
     private static func territories(_ nodes: [TerritoryAnswer]) -> Int { Set(nodes.map(\.territory)).count }
 
-    /// Summary such as `18 of 20 territories offline.`; nil if the cards of all nodes arrive.
+    /// Summary such as `18 of 20 territories offline.`; nil if the cards of all territories arrive.
     package var heading: String? {
         let parts = [(withoutLine, "offline"), (stalled, "with cards that do not arrive")]
             .filter { $0.0 > 0 }.map { "\($0) of \(total) territories \($1)." }
@@ -37,7 +37,8 @@ package struct Arrivals: Sendable {
         func names(_ nodes: [TerritoryAnswer]) -> String? {
             nodes.isEmpty ? nil : nodes.map(\.node).joined(separator: ", ")
         }
-        let isMostAway = 2 * Self.territories(away(forSeconds: Self.returnSeconds)) > total
+        let absent = away(forSeconds: Self.returnSeconds)
+        let isMostAway = 2 * Self.territories(nodes.filter { !absent.contains($0) }) < total
         return [
             isMostAway ? "Most territories are offline: check the network of the centre." : nil,
             names(nodes.filter { $0.flow == .stalled }).map {

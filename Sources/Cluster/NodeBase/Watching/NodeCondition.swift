@@ -12,6 +12,8 @@ package struct NodeCondition: Hashable, Sendable {
     /// Disks that have every number given so far: 2, or 1 while the partner is away or behind. Nil without a partner.
     /// An answer that reads this after it got its number never claims a copy too many.
     package var copies: Int?
+    /// True while a territory's node has not received all records of its territory.
+    package var lacksRecords = false
 
     package init(hindrance: String? = nil, isAlive: Bool = true) {
         self.hindrance = hindrance

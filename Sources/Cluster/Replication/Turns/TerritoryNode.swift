@@ -43,6 +43,9 @@ package actor TerritoryNode: TurnTaking {
     package nonisolated let watch = TurnWatch()
     /// Reason why no document is registered, as of the last turn. Probes read it without waiting for a turn.
     package nonisolated let registrationStop = Mutex<Unavailability?>(.starting)
+    private nonisolated let isLacking: Mutex<Bool>
+    /// True if the node lacked records of its territory after the last turn.
+    package nonisolated var lacksRecords: Bool { isLacking.withLock { $0 } }
     package nonisolated let submissions = Replies<[SubmitOutcome]>()
     nonisolated let recordings = Replies<Result<LogAddress, NodeError>>(first: Ticket.firstAccess)
     nonisolated let questions = Replies<[UInt8]?>()
@@ -104,6 +107,7 @@ package actor TerritoryNode: TurnTaking {
         (dialing, dial) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         (partnerCalls, callPartner) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
         partnerStanding = Mutex(PartnerStanding(role))
+        isLacking = Mutex(role.lacksRecords)
     }
 
     /// State of the second copy; nil for a node without a partner.
@@ -204,6 +208,7 @@ package actor TerritoryNode: TurnTaking {
                 carryOut { () throws(StorageError) in try store.mark(commit.marks) }
             }
             deferred = turn.deferred
+            isLacking.withLock { $0 = role.lacksRecords }
             if role.pairing != nil { partnerStanding.withLock { $0 = PartnerStanding(role) } }
             for remark in turn.remarks { logger.notice("\(remark)") }
             for effect in turn.immediateEffects { carryOut { () throws(StorageError) in try perform(effect) } }

@@ -22,6 +22,7 @@ package struct FormerProgress: Hashable, Sendable {
     /// Last entry of this log that is stored here. Entries after `held` are compared when the centre's entries arrive.
     package var local: EntryIndex
     /// Last entry of the centre's log of this author. That log no longer grows.
+    /// For a copy: its end when the copy began.
     package var goal: EntryIndex
     /// Highest index that the log's node ever reported.
     package var told: EntryIndex

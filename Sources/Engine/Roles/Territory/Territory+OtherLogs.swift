@@ -27,6 +27,16 @@ extension Territory {
         others.list.contains { log in (copy(of: log.author)?.held ?? 0) < log.frontier.index }
     }
 
+    /// True while a new, restored or returning node lacks records of its territory. Paired nodes lack only entries
+    /// that no client has seen acknowledged.
+    package var lacksRecords: Bool {
+        if state.awaitsDownlink || state.mustRebuildIndex { return true }
+        if state.formers.contains(where: { $0.held < $0.goal }) { return true }
+        guard pairing?.phase != .paired else { return false }
+        if let link = partnership?.link, copy(of: link.author.number)?.held ?? 0 < link.last { return true }
+        return lacksCopiedEntries || seat.seat > 1 && state.pass.isEmpty && state.downlink == 0
+    }
+
     /// Entries of the copies after which a receipt must bring the centre's logs, if those are longer.
     package var copyRequests: [Frontier] {
         state.formers.filter { $0.kind != .continued }.map { copy in
@@ -64,6 +74,8 @@ extension Territory {
             let kind: FormerProgress.Kind = log.state == .ended ? .ended : .partner
             if (copy.kind, copy.key) != (kind, log.key) { work.turn.isDurable = true }
             (copy.kind, copy.name, copy.key) = (kind, log.name, log.key)
+            // The goal is stored, so that an interrupted first copy is still known as incomplete offline.
+            copy.goal = copy.held == 0 ? log.frontier.index : min(copy.goal, log.frontier.index)
             work.turn.keys += log.keys
             keep(copy, &work)
         }

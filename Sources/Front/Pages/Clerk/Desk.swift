@@ -110,7 +110,12 @@ struct DeskPanels {
         guard let own else { return .empty }
         let since = own.since.isEmpty ? "" : " (" + words.time(own.since) + ")"
         let line = visit(own.isConnected ? Self.connected : Self.cut) + since
-        return sum(Self.waitingEntries, words.count(own.waiting), by: "\(line)")
+        // The centre knows only the number of log entries, which include audited reads.
+        guard let count = own.waitingDocuments else {
+            return sum(Cluster.waiting, words.count(own.waiting), by: "\(line)")
+        }
+        let list: HTML = "<br><a href=\"\(visit.link(BacklogPage().path))\">\(visit(LocalWords.unsent))</a>"
+        return sum(Self.waitingEntries, words.count(count), by: "\(line)\(list, if: count > 0)")
     }
 
     // MARK: Lists

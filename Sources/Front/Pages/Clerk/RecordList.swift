@@ -24,9 +24,30 @@ struct RecordList: Page {
         let search = RecordSearch(visit, Dictionary(visit.form.map { ($0.name, $0.text) }) { first, _ in first })
         if let number = search.recordNumber { return .redirect(ClerkWords(visit).address(ofRecord: number)) }
         let found = try await records(search)
+        if search.findsPersons, !search.text.isEmpty, !search.isDayWrong, found.records.isEmpty, found.next == nil {
+            return await cards(search)
+        }
         let isKnown = search.text.isEmpty || (!found.records.isEmpty && !search.isForPerson)
         return isKnown && !search.isDayWrong
             ? .redirect(search.address(after: search.filter["after"])) : await page(found, search)
+    }
+
+    /// Searches the territory's cards for a text that is no record's number.
+    private func cards(_ search: RecordSearch) async -> PageReply {
+        let visit = search.visit
+        var content = ReasonsForm(visit: visit).folded(Self.needsReasons, given: nil)
+        if let reasons = ReadingReasons.shared.query(for: .searchRecords, visit, purpose: LocalCards.title) {
+            do throws(ProblemAnswer) {
+                let found: RecordListAnswer = try await visit.node.ask(
+                    .searchRecords, query: search.filter.merging(reasons) { $1 }, body: search.request)
+                let more = found.next.map(search.continuation) ?? .empty
+                content = "<div class=\"panel\">\(LocalCards(found: found, visit: visit).list)\(more)</div>"
+            } catch {
+                content = "<div class=\"panel\" role=\"alert\">\(Refusal(error, visit).reason)</div>"
+            }
+        }
+        let title = visit(Self.title)
+        return .page(title: title, "\(ClerkWords(visit).head(title))<div class=\"wide\">\(search.form)\(content)</div>")
     }
 
     private func page(_ found: RecordListAnswer, _ search: RecordSearch) async -> PageReply {
@@ -91,11 +112,15 @@ struct RecordList: Page {
     }
 
     private static let title = Labels(en: "Records", kk: "Жазбалар", ru: "Записи")
-    private static let registered = Labels(en: "Registered", kk: "Тіркелген уақыты", ru: "Зарегистрирована")
+    static let registered = Labels(en: "Registered", kk: "Тіркелген уақыты", ru: "Зарегистрирована")
     private static let caseNumber = Labels(en: "Case", kk: "Іс", ru: "Дело")
     private static let older = Labels(en: "Older records", kk: "Бұрынғы жазбалар", ru: "Более ранние записи")
     static let none = Labels(
         en: "There are no records here yet.", kk: "Мұнда әзірге жазба жоқ.", ru: "Здесь пока нет записей.")
+    private static let needsReasons = Labels(
+        en: "No record has this number. To search by person or plate, give your reasons and search again",
+        kk: "Мұндай нөмірлі жазба жоқ. Адам не көлік бойынша іздеу үшін негізін көрсетіп, қайта іздеңіз",
+        ru: "Записи с таким номером нет. Для поиска по лицу или госномеру укажите основание и повторите поиск")
     private static let notFound = Labels(
         en: "Nothing was found. Type the whole number: parts of it, names and IINs are not searched.",
         kk: "Ештеңе табылмады. Нөмірді толық жазыңыз: оның бөлігі, аты-жөні не ЖСН бойынша іздеу жүрмейді.",

@@ -50,8 +50,12 @@ struct RecordSheet {
     private var answer: Labels? {
         if isCancelled { return Self.cancelled }
         if !record.discrepancies.isEmpty { return Self.disputed }
-        return record.number == nil ? Self.unsent : nil
+        return record.number == nil ? Self.unsent : record.unsent.isEmpty ? nil : Self.changeSaved
     }
+
+    private static let changeSaved = Labels(
+        en: "Change saved, waiting to be sent", kk: "Өзгеріс сақталды, жіберуді күтіп тұр",
+        ru: "Изменение сохранено и ждёт отправки")
 
     /// Links to what the officer may do with the record.
     private var acts: HTML {
@@ -101,6 +105,7 @@ struct RecordSheet {
             (Self.confirmed, record.number ?? unconfirmed), (Self.provisional, record.provisional),
             (CommonWords.state, words.state(record.state)), (CommonWords.territory, words.territory(record.territory)),
         ]
+        if !record.unsent.isEmpty { lines.append((LocalWords.unsent, record.unsent.joined(separator: ", "))) }
         if let day = record.accountedOn { lines.append((Self.accounted, visit.day(day))) }
         if let sender = record.unregisteredSender { lines.append((Self.unregistered, sender)) }
         if !record.formerNumbers.isEmpty {

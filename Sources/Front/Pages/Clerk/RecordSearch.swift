@@ -30,6 +30,24 @@ struct RecordSearch {
     /// True if the text is the IIN of a person. No address may contain it.
     var isForPerson: Bool { Identification.number(reading: text, isOfEntity: false) != nil }
 
+    /// True if the node and the visitor's role allow a search by personal data.
+    var findsPersons: Bool { visit.visitor.place != nil && visit.may(.searchRecords) }
+
+    /// Search for everything that the text can mean. The node refuses twelve digits with a typing error.
+    var request: RecordSearchRequest {
+        var request = RecordSearchRequest()
+        request.bin = Identification.number(reading: text, isOfEntity: true)
+        if text.count(where: \.isNumber) == 12, !text.contains(where: \.isLetter) {
+            if isForPerson || request.bin == nil { request.iin = text }
+            return request
+        }
+        request.surname = text
+        if text.contains(where: \.isNumber) {
+            (request.plate, request.document, request.caseNumber) = (text, text, text)
+        }
+        return request
+    }
+
     /// The number of a record that the text means, also with blanks, `№` or letters of another keyboard.
     var recordNumber: String? { [text, WrittenNumbers.printed(text)].first(where: Self.isRecordNumber) }
 
@@ -71,7 +89,8 @@ struct RecordSearch {
         let dayState: HTML = isDayWrong ? " aria-invalid=\"true\" aria-describedby=\"day-r\"" : ""
         let day: HTML =
             "<input class=\"w-day\" id=\"day\" name=\"day\" data-kind=\"day\" value=\"\(value("day"))\"\(dayState)>"
-        let fields: HTML = "\(field("find", Self.find, find))\(field("kind", CommonWords.card, kinds))\(place)"
+        let fields: HTML =
+            "\(field("find", findsPersons ? Self.findAny : Self.find, find))\(field("kind", CommonWords.card, kinds))\(place)"
         let button: HTML = "<button class=\"button\">\(visit(CommonWords.find))</button>"
         let remark: HTML = "<p class=\"remark bad\" id=\"day-r\">\(visit(Self.wrongDay))</p>"
         let line: HTML = "<div class=\"ask-line\">\(fields)\(field("day", Self.day, day))\(button)</div>"
@@ -124,6 +143,9 @@ struct RecordSearch {
     private static let find = Labels(
         en: "Record, case or document number", kk: "Жазбаның, істің не құжаттың нөмірі",
         ru: "Номер записи, дела или документа")
+    private static let findAny = Labels(
+        en: "Number, name, IIN, BIN or plate", kk: "Нөмір, аты-жөні, ЖСН, БСН не көлік нөмірі",
+        ru: "Номер, имя, ИИН, БИН или госномер")
     private static let day = Labels(en: "Registered on", kk: "Тіркелген күні", ru: "День регистрации")
     private static let any = Labels(en: "All", kk: "Барлығы", ru: "Все")
     private static let wrongDay = Labels(

@@ -85,7 +85,8 @@ extension LookPage {
             return .redirect(visit.link(LookText.path(visit)) + "?answer=" + key)
         } catch {
             form.problems = [LookProblem(error, visit)]
-            return .page(title: title, question(title, form), status: error.status)
+            let cards = error.local.map { LocalCards(found: $0, visit: visit).offline } ?? .empty
+            return .page(title: title, question(title, form, above: cards), status: error.status)
         }
     }
 

@@ -27,14 +27,16 @@ struct PersonListPage: LookPage {
         var failure: String?
         for line in lines {
             var found: PersonFindAnswer?
+            var local: RecordListAnswer?
             do throws(ProblemAnswer) {
                 let request = PersonFindRequest(
                     iin: line.text, basis: visit.field("basis"), purpose: visit.field("purpose"))
                 if line.isReadable, failure == nil { found = try await visit.node.ask(look, body: request) }
             } catch {
                 // A failure in the middle must not hide the wanted persons before it.
-                guard first != nil else { throw error }
-                failure = LookProblem(error, visit).text
+                guard first != nil || error.local != nil || !results.isEmpty else { throw error }
+                local = error.local
+                if local == nil || error.code != "no-line" { failure = LookProblem(error, visit).text }
             }
             first = first ?? found
             results.append(
@@ -42,7 +44,7 @@ struct PersonListPage: LookPage {
                     "place": .string(line.place), "query": .string(line.text),
                     "wanted": found.map { WantedAnswer($0).json } ?? .null,
                     "names": .texts(found?.subjects.map { $0.names.first ?? "–" } ?? []),
-                    "failure": .text(line.isReadable ? failure : nil),
+                    "failure": .text(line.isReadable ? failure : nil), "local": local?.json ?? .null,
                 ]))
         }
         return .members(["results": .array(results), "freshness": .values(first?.freshness ?? [])])
@@ -64,7 +66,8 @@ struct PersonListPage: LookPage {
             return "<section class=\"panel\"><h2>\(title)</h2>\(table)</section>"
         }
         let summary = groups.map(\.title).joined(separator: " · ")
-        let freshness = LookWords(visit).freshness(try fields.values("freshness"))
+        let known: [FreshnessAnswer] = try fields.values("freshness")
+        let freshness = known.isEmpty ? .empty : LookWords(visit).freshness(known)
         return "<p role=\"status\"><b>\(summary)</b></p>\(freshness)\(panels)"
     }
 
@@ -78,12 +81,15 @@ struct PersonListPage: LookPage {
             let head = wanted.state == .noOpenSearch ? visit(WantedView.notWanted) : line.head
             text = ([head] + line.parts).joined(separator: " · ")
         }
+        let local: RecordListAnswer? = try result.optionalValue("local")
+        if local != nil { text = visit(LocalWords.notAsked) }
+        let cards = local.map { LocalCards(found: $0, visit: visit).list } ?? .empty
         let button: HTML = "<button class=\"button\">\(visit(LookText.show))</button>"
         let open = visit.form(
             to: PersonPage().path, LookForm.hidden("iin", number) + LookForm.sameReasons(kept) + button)
         return """
-            <tr><th scope="row">\(number)<br>\(names.joined(separator: "; "))</th><td>\(place)</td><td>\(text)</td>\
-            <td>\(open, if: !names.isEmpty)</td></tr>
+            <tr><th scope="row">\(number)<br>\(names.joined(separator: "; "))</th><td>\(place)</td>\
+            <td>\(text)\(cards)</td><td>\(open, if: !names.isEmpty)</td></tr>
             """
     }
 

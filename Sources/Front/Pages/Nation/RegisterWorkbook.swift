@@ -78,7 +78,7 @@ package struct RegisterWorkbook {
                 ? LookWords.cancelled[language] : states.last { $0.code == code }?.labels[language] ?? code
         }
         let facts = entry.search.map(WantedWords(catalogue, language, on: today).facts) ?? []
-        var remarks = entry.remarks.map { catalogue.newest.rule($0)?.message[language] ?? $0 }
+        var remarks = WantedWords(catalogue, language, on: today).remarks(entry.remarks, entry.grounds)
         if entry.isConflict { remarks.append(AccountView.disagrees[language]) }
         remarks += (entry.search?.disputedBy ?? []).map { "\(Self.restricted[language]): \($0.act)" }
         let place = catalogue.newest.regions.first { $0.code == entry.territory }?.labels[language] ?? entry.territory

@@ -7,6 +7,7 @@ extension Frame.LineCut {
         guard !own.isConnected else { return nil }
         self.init(
             since: FieldWords.moment(own.since).map(visit.moment) ?? "",
-            waiting: visit.number(Int(clamping: own.waiting)))
+            waiting: visit.number(Int(clamping: own.waitingDocuments ?? own.waiting)))
+        if visit.may(.listUnsent) { list = visit.link(BacklogPage().path) }
     }
 }

@@ -193,6 +193,7 @@ struct PageServer: Sendable {
         frame.formToken = visit.formToken
         frame.menu = MenuItem.menu(for: visit.visitor, at: address.path, of: pages)
         if let own = await answering.ownTerritory() { frame.cut = Frame.LineCut(own, visit) }
+        frame.isRebuilding = territory != nil && node.condition.lacksRecords
         return frame
     }
 

@@ -21,8 +21,9 @@ package struct OwnTerritory {
         let now = SystemClock.wallMilliseconds
         let seats = try overview.seats().filter { $0.territory == code }
         let lines = try overview.lines(now: now).filter { $0.territory == code }
-        // The node that needs an operator first speaks for its territory.
-        let worst = lines.max { $0.flow < $1.flow }
+        // A territory is online if either partner is. Of its connected nodes, the one with more trouble is shown.
+        let connected = lines.filter { $0.state == "connected" }
+        let worst = (connected.isEmpty ? lines : connected).max { $0.flow < $1.flow }
         let seat = seats.first { UInt64($0.seat) == worst?.seat }
         // The last message of a lost line is the best sign of its end.
         let since =

@@ -34,7 +34,7 @@ extension CardTie {
 
 extension PartyIdentity {
     /// Present name of a person or an organisation; nil if the card has none.
-    var fullName: String? { [name?.text ?? ""].first { !$0.isEmpty } ?? entityNames.first }
+    package var fullName: String? { [name?.text ?? ""].first { !$0.isEmpty } ?? entityNames.first }
 }
 
 extension PartyIdentity.Name {

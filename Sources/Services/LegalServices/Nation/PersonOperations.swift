@@ -19,10 +19,13 @@ package struct PersonOperations {
     let acts: CentreActs
     let overview: TerritoryOverview
     let check: AccountsCheck
+    let terms: ConflictTerms
 
     package init(
-        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck
+        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck,
+        terms: ConflictTerms
     ) {
+        self.terms = terms
         self.store = store
         self.law = law
         self.acts = acts
@@ -83,7 +86,9 @@ package struct PersonOperations {
         let persons = try NodeError.translated(
             store.personalData.withoutOwnData(found.subjects, for: showsSearches ? query : nil))
         // The journal names everybody who is shown.
-        let shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
+        var shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
+        var (anchors, isPartial) = try valueConflicts.anchors(matching: query)
+        for anchor in anchors { shown += try NodeError.translated(store.records.subjects(of: anchor)) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
         try acts.requireLead(in: term)
         let day = try NodeError.translating { () throws(StorageError) in try store.day() }
@@ -96,12 +101,15 @@ package struct PersonOperations {
             answer.isSomebodyElse = !subject.canBeSought
             answer.isApproximate = subject.isApproximate
             subjects.append(answer)
+            if subject.canBeSought, answer.blocks.isEmpty { anchors += subject.records.map(\.anchor) }
         }
         var answer = PersonFindAnswer(
             freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
             leftOut: UInt64(found.leftOut), derivedPercent: percent)
         answer.searchesLeftOut = UInt64(found.searchesLeftOut)
-        answer.isPartlyCompared = found.isPartlyCompared
+        answer.isPartlyCompared = found.isPartlyCompared || isPartial
+        let ofEntries = subjects.filter { !$0.isSomebodyElse }.flatMap(\.accounts).flatMap(\.conflicts)
+        answer.conflicts = Set(try valueConflicts.marks(anchors: anchors) + ofEntries).sorted { $0.record < $1.record }
         answer.unreadRecords = try unreadRecords()
         return answer
     }
@@ -151,9 +159,10 @@ package struct PersonOperations {
         _ account: StoredAccount, of asked: AskedIdentity, blocks: [RestrictionAnswer], showsSearch: Bool, on day: Day
     ) throws(NodeError) -> SubjectAnswer.Account {
         var answer = view(account, on: day)
-        answer.grounds = try grounds(of: account, on: day)
+        let entry = try entry(of: account)
+        answer.grounds = try grounds(of: account, entry, on: day)
         answer.remarks = answer.grounds.map(\.code)
-        guard let entry = try entry(of: account) else { return answer }
+        guard let entry else { return answer }
         if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }
         guard !account.isEnded(on: day) else { return answer }
         // A tie names facts, and none of their values.
@@ -296,6 +305,10 @@ package struct PersonOperations {
             .joined(separator: "; ")
     }
 
+    var valueConflicts: ValueConflicts {
+        ValueConflicts(queries: RecordQueries(store: store, law: law, acts: acts), terms: terms)
+    }
+
     private var searchCards: SearchCards { SearchCards(queries: RecordQueries(store: store, law: law, acts: acts)) }
 
     private var substances: EntrySubstances {
@@ -311,8 +324,11 @@ package struct PersonOperations {
     }
 
     /// Returns the remarks that stand beside an account entry.
-    private func grounds(of account: StoredAccount, on day: Day) throws(NodeError) -> [RemarkAnswer] {
+    private func grounds(of account: StoredAccount, _ entry: AccountEntry?, on day: Day) throws(NodeError)
+        -> [RemarkAnswer]
+    {
         try NodeError.translated(store.remarks.grounds(of: account, on: day)).map { RemarkAnswer($0) }
+            + valueConflicts.remarks(on: entry)
     }
 
     func view(
@@ -330,7 +346,7 @@ package struct PersonOperations {
             history: (entry?.history ?? []).map(AccountAnswer.Change.init), isConflict: account.isConflict)
         answer.until = account.until?.text
         answer.ended = account.ended?.text
-        answer.grounds = try grounds(of: account, on: day)
+        answer.grounds = try grounds(of: account, present, on: day)
         answer.remarks = answer.grounds.map(\.code)
         guard let entry else { return answer }
         if blocks.isEmpty { answer.substance = try substances.answer(about: entry) }

@@ -45,7 +45,7 @@ package struct Disclosure {
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)
         sheet.number = String(position)
-        sheet.notices = try UnreadNotice.lines(persons.store, in: language)
+        sheet.notices += try UnreadNotice.lines(persons.store, in: language)
         if let official = law.current.officers.officer(named: caller.officer) {
             (sheet.office, sheet.official) = (official.body, official.nameWithPost)
         }
@@ -109,6 +109,8 @@ package struct Disclosure {
         let own = try OwnRecords(of: subject, queries)
         // Without the secret cards, this number would lead to nobody.
         guard own.person.identities.contains(where: { $0.iin == iin }) else { return sheet }
+        sheet.notices = try persons.valueConflicts
+            .marks(anchors: own.person.records.map(\.anchor), entries: own.entries.map(\.derived)).notice(in: language)
         sheet.entries = own.entries.map { entry($0, on: day, language) }
         let edition = law.catalogue.edition(on: SystemClock.today)
         for record in own.records.suffix(Self.most) { add(record, to: &sheet, edition) }

@@ -115,7 +115,8 @@ package struct PublishedList {
         guard isListed ?? false else { return nil }
         var entry = PublishedListAnswer.Entry(
             number: ConfirmedNumber(number).text, person: nil, withdrawn: check.withdrawn?.text)
-        if check.isPublished, let subject = account?.entry?.subject, try isDoubtful(subject) {
+        let hasConflict = verdict?.record.shownDiscrepancies.isEmpty == false
+        if check.isPublished, let subject = account?.entry?.subject, try isDoubtful(subject) || hasConflict {
             // A published name cannot be taken back.
             entry.isWaiting = true
         } else if check.isPublished, let verdict {

@@ -51,7 +51,9 @@ package struct ConvictionCertificate {
         let named = try await namesakes(byName, caller)
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
         let edition = law.catalogue.edition(on: SystemClock.today)
-        let convictions = try lines(Self.convictions(of: found, among: named, in: edition), edition, language)
+        let inForce = try Self.convictions(of: found, among: named, in: edition)
+        let conflicts = inForce.flatMap(\.conflicts) + [found, named].flatMap { Self.conflicts(in: $0, edition) }
+        let convictions = try conflicts.notice(in: language) + lines(inForce, edition, language)
 
         let official = law.current.officers.officer(named: caller.officer)
         let person = "\(names.joined(separator: " ")), \(birth.words), \(iin)"
@@ -169,6 +171,15 @@ package struct ConvictionCertificate {
                     """)
         }
         return own
+    }
+
+    /// Returns the conflicts that can hide a conviction: those of verdicts and ended entries. A mark for another card
+    /// could reveal an open investigation.
+    private static func conflicts(in found: PersonFindAnswer, _ edition: Edition) -> [ConflictMark] {
+        let types = edition.accountTypes.filter { !$0.convicted.isEmpty }.map(\.code)
+        let ended = found.subjects.flatMap(\.accounts).filter { types.contains($0.type) && $0.ended != nil }
+        return ended.flatMap(\.conflicts)
+            + found.conflicts.filter { edition.kind($0.kind)?.field(path: "sentence_kind") != nil }
     }
 
     // MARK: Words

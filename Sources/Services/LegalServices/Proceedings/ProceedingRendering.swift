@@ -111,7 +111,8 @@ package struct ProceedingRendering {
                 .notFound, "This proceeding has no letter about its last step.",
                 remedy: "`esep desk show` shows the state and the possible steps.", field: "number", words: .noLetter)
         }
-        return paper
+        let hasConflict = [opening, record].contains { !$0.shownDiscrepancies.isEmpty }
+        return hasConflict ? ConflictMark.notice[language] + "\n\n" + paper : paper
     }
 }
 

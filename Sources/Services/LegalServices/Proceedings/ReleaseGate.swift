@@ -164,12 +164,7 @@ package struct ReleaseGate {
         let position = try position()
         let answer = try await persons.findPersons(query, caller: caller)
         let accountTypes = law.catalogue.all(\.accountTypes, by: \.code, on: today)
-        func nothing(_ reason: Labels) -> ReleaseAnswer {
-            let none: [SubjectAnswer.Account] = []
-            return ReleaseAnswer(
-                text: reason[language], position: position,
-                content: .members(["accounts": .values(none), "freshness": .values(answer.freshness)]))
-        }
+        func nothing(_ reason: Labels) -> ReleaseAnswer { release([reason[language]], [], of: answer, at: position) }
         var known: [SubjectAnswer] = []
         for subject in answer.subjects where !subject.isSomebodyElse {
             if try isInCase(subject, of: person) { known.append(subject) }
@@ -210,12 +205,32 @@ package struct ReleaseGate {
             if possible[0].hasTooManyNamesakes { return nothing(Self.crowded) }
             // Without an IIN, the entry of anybody who fits the question can be meant.
             let isOpen = answer.subjects.contains { !$0.isSomebodyElse && !open($0.accounts).isEmpty }
-            return nothing(person.party.iin == nil && (answer.isCut || isOpen) ? Self.uncertain : Self.nothing)
+            if person.party.iin == nil, answer.isCut || isOpen { return nothing(Self.uncertain) }
+            return marked(nothing(Self.nothing), by: answer.conflicts, types, language)
         }
         let lines = try held.map { account throws(NodeError) in try line(of: account, accountTypes, language) }
-        return ReleaseAnswer(
+        return marked(release(lines, held, of: answer, at: position), by: answer.conflicts, types, language)
+    }
+
+    private func release(
+        _ lines: [String], _ entries: [SubjectAnswer.Account], of answer: PersonFindAnswer, at position: UInt64
+    ) -> ReleaseAnswer {
+        ReleaseAnswer(
             text: lines.joined(separator: "\n"), position: position,
-            content: .members(["accounts": .values(held), "freshness": .values(answer.freshness)]))
+            content: .members(["accounts": .values(entries), "freshness": .values(answer.freshness)]))
+    }
+
+    /// Adds the notice if a conflict can change one of the requested registers.
+    private func marked(
+        _ answer: ReleaseAnswer, by conflicts: [ConflictMark], _ types: [String], _ language: Language
+    ) -> ReleaseAnswer {
+        let registers = conflicts.flatMap { persons.valueConflicts.registers(of: $0.kind) }
+        guard registers.contains(where: { types.isEmpty || types.contains($0.code) }),
+            case .object(let members) = answer.content
+        else { return answer }
+        return ReleaseAnswer(
+            text: ConflictMark.notice[language] + "\n" + answer.text, position: answer.position,
+            content: .object(members + [.init("has_conflicts", .bool(true))]))
     }
 
     private func line(
@@ -244,9 +259,7 @@ package struct ReleaseGate {
         }
         let words = WantedWords(law.catalogue, language, on: today)
         let lines = open.map { words.line($0).text } + [Self.blocked(by: blocks)[language]]
-        return ReleaseAnswer(
-            text: lines.joined(separator: "\n"), position: position,
-            content: .members(["accounts": .values(open.map(\.entry)), "freshness": .values(answer.freshness)]))
+        return release(lines, open.map(\.entry), of: answer, at: position)
     }
 
     private func subject(_ answer: SubjectAnswer) throws(NodeError) -> StoredSubject? {

@@ -16,6 +16,8 @@ import TerritoryShard
 extension CentreService {
     var handlers: Handlers {
         var handlers = localHandlers
+        handlers[.searchRecords] = { _ throws(NodeError) in throw .territorySearchOnly }
+        handlers[.listUnsent] = { _ throws(NodeError) in throw .territoryListOnly }
         KnownDecisions(law: law, configuration: files.configuration) { [store] () throws(StorageError) in
             try store.decisions().map(\.decision)
         }.add(to: &handlers)

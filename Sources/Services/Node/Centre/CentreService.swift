@@ -48,6 +48,7 @@ final class CentreService: SignalledNode {
     let states = StateWatch()
     private let listening = Milestone()
     let accountsCheck = AccountsCheck()
+    let conflictTerms = ConflictTerms()
     let addresses: GroupAddresses
     let desk: BundleStore
     let signIns: SignIns
@@ -406,7 +407,8 @@ extension CentreService {
     }
 
     var persons: PersonOperations {
-        PersonOperations(store: store, law: law, acts: acts, overview: overview, check: accountsCheck)
+        PersonOperations(
+            store: store, law: law, acts: acts, overview: overview, check: accountsCheck, terms: conflictTerms)
     }
 
     var reports: ReportOperations {

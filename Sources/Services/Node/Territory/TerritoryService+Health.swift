@@ -11,8 +11,11 @@ extension TerritoryService {
         var condition = NodeCondition(
             hindrance: node.watch.hindrance ?? node.index.lack ?? stop, isAlive: !node.watch.isDead)
         condition.copies = node.partner?.copies
+        condition.lacksRecords = lacksRecords
         return condition
     }
+
+    var lacksRecords: Bool { node.lacksRecords }
 
     func health(_ standing: TerritoryNode.Standing) -> HealthAnswer {
         let line = node.lines.line

@@ -75,6 +75,7 @@ extension TerritoryService {
             territory: node.seat.territory, isConnected: line.isOpen,
             since: (line.since ?? lastContact.time).map { Moments.text(milliseconds: $0) } ?? "",
             waiting: state.last - min(state.last, state.frontier), owed: nil)
+        answer.waitingDocuments = try NodeError.translated(UnsentRows(node.store, state).count())
         answer.lineFaults = lineFaults
         answer.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         answer.report =
@@ -93,6 +94,8 @@ extension TerritoryService {
         backups.add(to: &handlers)
         addBundles(to: &handlers)
         handlers[.showTerritory] = { _ throws(NodeError) in .value(try await self.ownTerritory()) }
+        handlers[.searchRecords] = { call throws(NodeError) in .value(try await self.search(call)) }
+        handlers[.listUnsent] = { call throws(NodeError) in .value(try await self.unsent(call)) }
         handlers[.listFindings] = { call throws(NodeError) in .list(try self.heldFindings(call)) }
         handlers[.showDesk] = { call throws(NodeError) in .value(try await self.waitingWork(for: call.caller)) }
         return handlers

@@ -1,0 +1,46 @@
+import Contract
+import NodeBase
+
+extension Answering {
+    /// Forwards a person query. If the centre is unavailable, the query fails with the territory's own cards attached.
+    func findPersons(_ question: Question) async -> Reply {
+        let reply: Reply
+        do throws(ProblemAnswer) { reply = try await forward(question) } catch { reply = .problem(error) }
+        guard (502...504).contains(reply.status), var problem = try? ProblemAnswer(json: reply.json()) else {
+            return reply
+        }
+        problem.isDefinite = true
+        do throws(NodeError) {
+            let query: PersonFindRequest = try question.call.request()
+            var call = ServiceCall(.searchRecords, body: RecordSearchRequest(query).bytes, caller: question.call.caller)
+            (call.caller.basis, call.caller.purpose) = (query.basis, query.purpose)
+            guard query.basis.isReason, query.purpose.isReason else {
+                throw NodeError(.forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.")
+            }
+            if case .value(let cards) = try await handlers.answer(call) { problem.local = cards as? RecordListAnswer }
+            problem.detail = NodeError.registersNotAsked.sentence
+        } catch {
+            problem.remedy = error.sentence
+        }
+        var failure = Reply.problem(problem)
+        failure.isRebuilding = node.condition.lacksRecords
+        return failure
+    }
+}
+
+extension NodeError {
+    fileprivate static let registersNotAsked = NodeError(
+        .noLine, "There is no connection to the centre, so the national registers were not asked.")
+}
+
+extension Contract.Operation {
+    /// True if the operation only reads, so that a caller can repeat it after any failure.
+    var isRead: Bool {
+        row.method == .get
+            || [
+                .findPersons, .runQuery, .listQueryCards, .searchJournal, .disclosePerson, .certifyPerson,
+                .planPersonal,
+            ]
+            .contains(self)
+    }
+}

@@ -1,0 +1,49 @@
+import Admin
+import CentreState
+import Contract
+import Law
+import NodeBase
+
+/// Validated search of a territory's cards.
+struct CardSearch {
+    let party: PartySearch
+    private var plate: SearchTerm?
+    private var caseNumber: String?
+    /// Index terms of which each matching record has one.
+    private(set) var terms: Set<SearchTerm>
+
+    init(_ request: RecordSearchRequest, _ catalogue: Catalogue) throws(NodeError) {
+        var sought = PartyIdentity(slot: 0, isEntity: false)
+        if let iin = request.iin { sought.iin = try SubjectQuery.number(iin, isOfEntity: false, field: "iin") }
+        if let bin = request.bin { sought.bin = try SubjectQuery.number(bin, isOfEntity: true, field: "bin") }
+        let year = request.birth.flatMap(Day.birthYear)
+        if let birth = request.birth, year == nil { sought.birthDay = try Day(birth, of: "birth") }
+        sought.name = .init(
+            surname: request.surname ?? "", name: request.name ?? "", patronymic: request.patronymic ?? "")
+        sought.documentNumbers = request.document.map { [$0] } ?? []
+        party = PartySearch(sought, year: year)
+        (plate, caseNumber, terms) = (request.plate.map(SearchTerm.plate), request.caseNumber, party.terms)
+        if let plate { terms.insert(plate) }
+        terms.formUnion(RecordFilter(limit: 1, first: FirstDocument(caseNumber: caseNumber)).terms(in: catalogue) ?? [])
+        guard !terms.isEmpty, !terms.contains(where: \.text.isEmpty) else {
+            throw NodeError(
+                .invalid, "This office's cards were not searched, because that needs a surname or a whole number.",
+                field: "surname")
+        }
+    }
+
+    /// True if the record has the plate or the case number. The index also has corrected and restricted values.
+    func matchesNumber(of record: ReadRecord, _ documents: [FirstDocument]) -> Bool {
+        if caseNumber != nil, FirstDocument(caseNumber: caseNumber).admits(documents) { return true }
+        guard let plate else { return false }
+        return record.readings.contains { record.kind.searchTerms(of: $0).contains(plate) }
+    }
+}
+
+extension NodeError {
+    static let territorySearchOnly = NodeError(
+        .wrongRole, "Only a territory's node searches its own cards. Nothing was shown.",
+        remedy: "At the centre, use `esep person find` or `esep record list`.")
+    static let territoryListOnly = NodeError(
+        .wrongRole, "Only a territory's node knows its unsent documents. Repeat the request there.")
+}

@@ -1,0 +1,99 @@
+import Contract
+import Law
+import LegalServices
+import NodeBase
+import Records
+import Replication
+import Roles
+import Storage
+import StoreBase
+import TerritoryShard
+import Vault
+
+/// Search of the cards that a territory holds. It lists cards, and derives no register (Law 510, Art. 14.1).
+extension TerritoryService {
+    func search(_ call: ServiceCall) async throws(NodeError) -> RecordListAnswer {
+        if !call.caller.reach.includesShard(of: node.seat.territory) { try call.caller.requireNation() }
+        let search = try CardSearch(call.request(), catalogue)
+        let (after, limit) = (try call.after(), min(try call.limit(), Limits.listLines))
+        let day = FirstDocument(day: try call.day("day"))
+        let isShowable = try await node.showable()
+        let found = try NodeError.translated(
+            node.index.values(of: search.terms.map { files.blind.token($0.domain, $0.text) }))
+        let openings = try Set(found.joined()).map { value throws(NodeError) in
+            try NodeError.translated(node.store.opening(of: LogAddress(packed: Int64(clamping: value))))
+        }
+        var list = RecordListAnswer(records: [], next: nil)
+        list.isPartial = node.lacksRecords || node.index.lacks > 0 || found.contains { $0.count >= IndexLimits.values }
+        var last = after
+        for opening in Set(openings).sorted(by: >) where after == 0 || opening.packed < after {
+            await Task.yield()
+            guard let record = try read(opening: opening), isShowable(opening) else {
+                list.isPartial = true
+                continue
+            }
+            if record.documents.contains(where: \.isUnread) { list.isPartial = true }
+            let (party, documents) = (
+                record.possibleParties.first(where: search.party.matches), record.listed(catalogue)
+            )
+            guard party != nil || search.matchesNumber(of: record, documents), day.admits(documents) else { continue }
+            var line = line(of: record)
+            guard line.kind == call.kind ?? line.kind, line.territory == call.query["territory"] ?? line.territory
+            else { continue }
+            guard list.records.count < limit else {
+                list.next = String(last)
+                break
+            }
+            (line.party, last) = (party?.summary, opening.packed)
+            list.records.append(line)
+            guard party != nil else { continue }
+            let later = try followUps(of: record).filter { isShowable($0.documents[0].at) }
+            if later.count > Limits.listLines { list.isPartial = true }
+            for card in later.suffix(Limits.listLines) {
+                list.records.append(self.line(of: card))
+                list.records[list.records.count - 1].refersTo = line.provisional
+            }
+        }
+        try await auditSearch(finding: list.records, call.caller)
+        let values = try clearValues(of: list.records.map(\.provisional), for: call.caller)
+        for (place, about) in values.enumerated() { list.records[place].about = about }
+        return list
+    }
+
+    /// Returns the cards that refer to a record and name no person, such as the end of a wanted notice.
+    private func followUps(of record: ReadRecord) throws(NodeError) -> [ReadRecord] {
+        let names =
+            record.documents.flatMap { ["\($0.entry.sender)/\($0.entry.document)", record.provisional(of: $0)] }
+            + (record.confirmed.map { [ConfirmedNumber($0).text] } ?? [])
+        var found: [LogAddress: ReadRecord] = [:]
+        for kind in catalogue.all(\.kinds, by: \.code) {
+            for field in kind.fields where field.isKey {
+                guard case .reference(let kinds) = field.type, kinds.contains(record.kind.code) else { continue }
+                for name in names {
+                    for card in try records(kind: kind.code, path: field.path, text: name)
+                    where card.values.text(field.number) == name && card.unrestricted.possibleParties.isEmpty {
+                        found[card.documents[0].at] = card
+                    }
+                }
+            }
+        }
+        return found.values.sorted { $0.documents[0].stamp < $1.documents[0].stamp }
+    }
+
+    private func line(of record: ReadRecord) -> RecordListAnswer.Line {
+        let number = record.provisional(of: record.documents[0])
+        var line = RecordListAnswer.Line(
+            number: record.confirmed.map { ConfirmedNumber($0).text }, provisional: number, kind: record.kind.code,
+            territory: String(number.prefix { $0 != "/" }),
+            state: record.merged.isCancelled ? .cancelled : record.confirmed == nil ? .registered : .accounted,
+            first: FirstDocument(record.listed(catalogue)))
+        line.hasConflicts = !record.shownDiscrepancies.isEmpty
+        return line
+    }
+}
+
+extension PartyIdentity {
+    fileprivate var summary: String {
+        [fullName, birthDay?.words, iin ?? bin].compactMap(\.self).joined(separator: ", ")
+    }
+}

@@ -1,0 +1,169 @@
+import Foundation
+import TestSupport
+import Testing
+
+extension ProcessTests {
+    /// Reads at an office that is offline or being rebuilt, and results after its corrections have caused conflicts.
+    @Suite struct OfflineReads {
+        private let reasons = ["--basis", "test", "--purpose", "training"]
+        /// Number of the person in the catalogue's examples, and two other valid numbers with the same birth date.
+        private let iin = "850707100017"
+        private let losingIIN = "850707100027"
+        private let winningIIN = "850707100037"
+
+        @Test func resultsThatRestOnConflictingValuesSaySoUntilTheConflictIsResolved() throws {
+            let cluster = try TestCluster()
+            let (centre, office) = (cluster.centre, try cluster.join("KZ-39"))
+            let (notice, verdict) = (try register("WN-1", at: office), try register("CT-1", at: office))
+            func firstLine(_ query: String...) throws -> String {
+                String(try centre.done(["person", "find"] + query + reasons).output.prefix { $0 != "\n" })
+            }
+            func certificate() throws -> String {
+                let person = ["--iin", iin, "--surname", "Әбдірахманов", "--name", "Қайрат", "--birth", "1985-07-07"]
+                return try centre.done(["personal", "certify", "--language", "en"] + person + reasons).output
+            }
+            try apart(cluster, office) { node in
+                try correct(notice, "measure=LOCATE", at: node)
+                if node === office { try correct(notice, "measure=DETAIN", at: node) }
+                try correct(verdict, "sentence_months=\(node === office ? 36 : 12)", at: node)
+            }
+            let line = try firstLine("--iin", iin)
+            #expect(line.hasPrefix("WANTED, BUT ASK FIRST") && line.contains("conflicting values"), "\(line)")
+            #expect(try centre.done(["account", "list"] + reasons).output.contains("conflicting values"))
+            #expect(try certificate().contains("CONFLICTING VALUES"))
+            let sheet = try centre.done(["personal", "disclose", "--iin", iin, "--language", "en"] + reasons)
+            #expect(sheet.output.contains("CONFLICTING VALUES"))
+
+            try resolve(notice, "measure", at: centre)
+            try resolve(verdict, "sentence_months", at: centre)
+            #expect(try !firstLine("--iin", iin).contains("conflicting") && !certificate().contains("CONFLICTING"))
+
+            try apart(cluster, office) { node in
+                try correct(notice, "person.iin=\(node === office ? winningIIN : losingIIN)", at: node)
+                try correct(notice, "person.surname=\(node === office ? "Оспанов" : "Тлеуберген")", at: node)
+            }
+            for line in [
+                try firstLine("--iin", losingIIN), try firstLine("--iin", winningIIN),
+                try firstLine("--surname", "Тлеуберген", "--name", "Қайрат"),
+            ] {
+                #expect(line.contains("conflicting values") && !line.hasPrefix("Not wanted"), "\(line)")
+            }
+            try untilTrue("the office finds both values") { try search(office, "--iin", losingIIN) == [notice] }
+            try resolve(notice, "person.iin", at: centre)
+            #expect(try firstLine("--iin", losingIIN).hasPrefix("Not wanted"))
+        }
+
+        @Test func anOfflineOfficeFindsItsCardsAndCountsOnlyDocumentsAsWaiting() throws {
+            let (cluster, port) = (try TestCluster(), try Ports.free())
+            let passwords = try ["registrar", "requester"].map { role in
+                let who = ["--name", "A \(role)", "--post", role, "--body", "Police", "--territory", "KZ-39"]
+                let added = try cluster.centre.json(["officer", "add", role, "--role", role] + who + Acts.grounds)
+                return try #require(added["password"].text)
+            }
+            let office = try cluster.join("KZ-39", starting: false)
+            office.extra = ["--http", "127.0.0.1:\(port)"]
+            try office.start()
+            let notice = try register("WN-1", at: office)
+            try untilTrue("the card is confirmed") { try office.confirmed().count == 1 }
+            let clerk = try Browser(port: port, login: "registrar", password: passwords[0])
+            let officer = try Browser(port: port, login: "requester", password: passwords[1])
+            #expect(try search(office, "--iin", iin) == [notice])
+            cluster.centre.stop()
+
+            for number in [iin, losingIIN] {
+                let result = try office.run(["person", "find", "--iin", number] + reasons)
+                #expect(result.status == 1 && result.output.hasPrefix("NOT KNOWN WHETHER WANTED"), "\(result)")
+                #expect(result.output.contains(notice) == (number == iin) && !result.errors.contains("may have been"))
+            }
+            let list = try office.run(
+                ["person", "find", "--iin", "-"] + reasons, input: Array("\(losingIIN)\n\(iin)\n".utf8))
+            #expect(list.status == 1 && list.output.contains(notice), "\(list)")
+            let page = try officer.text(
+                of: "persons", form: [("iin", iin), ("basis", "test"), ("purpose", "training")])
+            #expect(page.contains(notice) && page.contains("registers were not asked"))
+            #expect(!page.contains("Not wanted") && !page.contains("before you retry"))
+            let audited = try office.json(["journal", "show", "--officer", "requester", "--action", "record.list"])
+            #expect(audited.list.count == 1)
+
+            for text in [iin, "Абдрахманов", "Қайрат Әбдірахманов"] {
+                #expect(try clerk.text(of: "records", form: [("find", text)]).contains(notice), "\(text)")
+            }
+            #expect(try search(office, "--case", "263900031000017") == [notice])
+            #expect(try search(office, "--surname", "Әбдірахманов", "--name", "Ержан") == [])
+            #expect(try office.run(["record", "search", "--iin", "850707100018"] + reasons).status == 1)
+
+            try correct(notice, "measure=LOCATE", at: office)
+            let record = try clerk.text(of: "records/" + notice)
+            #expect(record.contains("Change saved, waiting to be sent") && record.contains("to be sent: 1</a>"))
+            #expect(try clerk.text(of: "backlog").contains("correction"))
+            #expect(try office.json(["record", "unsent"])["records"].list.map { $0["act"].text } == ["correct"])
+
+            let end = try register("WN-2", at: office)
+            #expect(try search(office, "--iin", iin) == [notice, end])
+            try cluster.centre.start()
+            try untilTrue("all is sent") { try office.json(["territory", "show"])["waiting_documents"].integer == 0 }
+        }
+
+        @Test func aHalfLoadedNodeSaysThatItsResultsAreIncomplete() throws {
+            let cluster = try TestCluster()
+            let first = try cluster.join("KZ-75")
+            let file = try cluster.generate("KZ-75", count: 400, seed: 1, kind: "CR-1")
+            _ = try first.register(file)
+            try first.waitForEmptyBacklog()
+            first.stop()
+            let port = try #require(cluster.centreAddress.split(separator: ":").last.flatMap { Int($0) })
+            let line = try Line(to: port, bytesPerSecond: 12_000)
+            defer { line.cut() }
+            let second = Seat(name: "kz-75-2", directory: cluster.folder.path("kz-75-2"))
+            let partner = ["--partner", "127.0.0.1:\(try Ports.free())"]
+            _ = try second.done(["node", "join", "--token", try cluster.token("KZ-75")] + partner)
+            second.extra = ["--peer", line.address]
+            try second.start()
+            try untilTrue("some records have arrived") {
+                try !second.ask("/v1/records?limit=1")["records"].list.isEmpty
+            }
+            cluster.centre.kill()
+            second.stop()
+            second.extra = []
+            try second.start()
+            try #require(try second.records().count < 400)
+
+            #expect(try second.done(["record", "list", "--case", "1"]).errors.contains("INCOMPLETE"))
+            let card = try #require(try TestFile.lines(file).last)
+            let response = try RawHTTP.exchange(socket: second.socket, "POST", "/v1/documents", body: card).json
+            #expect(response["warnings"].list.contains { $0["code"].text == "D020" })
+            try cluster.centre.start()
+            try untilTrue("the node is complete") { try second.done(["record", "list"]).errors.isEmpty }
+            #expect(try second.records().count == 400)
+            #expect(try !cluster.centre.done(["territory", "list"]).output.contains("territories offline"))
+        }
+
+        private func register(_ kind: String, at node: Seat) throws -> String {
+            try Desk(node).register(node.done(["catalogue", "show", kind, "--example"]).bytes)
+        }
+
+        private func correct(_ number: String, _ change: String, at node: Seat) throws {
+            _ = try node.done(["record", "correct", number, "--reason", "ERR", "--set", change])
+        }
+
+        private func resolve(_ number: String, _ field: String, at node: Seat) throws {
+            _ = try node.done(["discrepancy", "resolve", number, "--field", field, "--choice", "1", "--reason", "ERR"])
+        }
+
+        private func search(_ node: Seat, _ query: String...) throws -> [String?] {
+            try node.json(["record", "search"] + query + reasons)["records"].list.map { $0["provisional"].text }
+        }
+
+        /// Makes changes at the centre and then at the office, while the two cannot see each other.
+        private func apart(_ cluster: TestCluster, _ office: Seat, change: (Seat) throws -> Void) throws {
+            try office.waitForEmptyBacklog()
+            office.stop()
+            try change(cluster.centre)
+            cluster.centre.stop()
+            try office.start()
+            try change(office)
+            try cluster.centre.start()
+            try office.waitForEmptyBacklog()
+        }
+    }
+}
