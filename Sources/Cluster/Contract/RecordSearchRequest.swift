@@ -46,6 +46,7 @@ package enum LocalWords {
         en: "INCOMPLETE: this node has not yet received all records of its territory, so results may lack some.",
         kk: "ТОЛЫҚ ЕМЕС: бұл торап өз аумағының барлық жазбасын әлі алған жоқ, нәтижеде кейбірі болмауы мүмкін.",
         ru: "НЕПОЛНО: узел ещё не получил все записи своей территории, поэтому часть из них может отсутствовать.")
+    package static let rebuildingWarning = rebuilding.en
     package static let unsent = Labels(
         en: "Documents waiting to be sent", kk: "Жіберуді күтіп тұрған құжаттар", ru: "Документы, ожидающие отправки")
     package static let allSent = Labels(

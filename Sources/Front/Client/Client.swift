@@ -1,7 +1,6 @@
 import AsyncHTTPClient
 package import Contract
 import Foundation
-import Law
 package import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -212,7 +211,7 @@ package struct Client: Sendable {
     /// Warns once, although a command can ask for many pages.
     private static func warn(of cause: String) {
         guard !hasWarned.exchange(true, ordering: .relaxed) else { return }
-        if cause == Contract.Operation.rebuildingMark { return Console.complain(LocalWords.rebuilding.en) }
+        if cause == Contract.Operation.rebuildingMark { return Console.complain(LocalWords.rebuildingWarning) }
         Console.complain(
             "INCOMPLETE: the centre cannot read some records, so this answer can lack entries or be out of date. "
                 + "`esep node status` there names them.")

@@ -89,8 +89,8 @@ struct RecordSearch {
         let dayState: HTML = isDayWrong ? " aria-invalid=\"true\" aria-describedby=\"day-r\"" : ""
         let day: HTML =
             "<input class=\"w-day\" id=\"day\" name=\"day\" data-kind=\"day\" value=\"\(value("day"))\"\(dayState)>"
-        let fields: HTML =
-            "\(field("find", findsPersons ? Self.findAny : Self.find, find))\(field("kind", CommonWords.card, kinds))\(place)"
+        let label = findsPersons ? Self.findAny : Self.find
+        let fields: HTML = "\(field("find", label, find))\(field("kind", CommonWords.card, kinds))\(place)"
         let button: HTML = "<button class=\"button\">\(visit(CommonWords.find))</button>"
         let remark: HTML = "<p class=\"remark bad\" id=\"day-r\">\(visit(Self.wrongDay))</p>"
         let line: HTML = "<div class=\"ask-line\">\(fields)\(field("day", Self.day, day))\(button)</div>"
