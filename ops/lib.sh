@@ -298,6 +298,13 @@ quick_simulate() {
     printf '%s/simulate' "$(quick_folder)"
 }
 
+# The simulator for long runs. It shares the optimised modules and libraries of the released program.
+optimised_simulate() {
+    need_versions || true
+    logged_build "$root/.build" simulate "${optimised[@]}" --product simulate || return
+    printf '%s/simulate' "$(swift build "${optimised[@]}" --show-bin-path)"
+}
+
 # The simulator over a copy of the sources with the planted bugs in it.
 planted_simulate() {
     local copy=$root/.build-planted

@@ -4,51 +4,20 @@ import SystemSimulation
 import TestSupport
 import Testing
 
-/// Runs seeds of the system rung: real roles over real stores. `SYSTEM_SEEDS=N` sets their number. One third is fixed,
-/// one third is drawn from all ranges, and one third is fixed among the seeds with acts about personal data.
+/// Runs seeds of the system rung: real roles over real stores. `SYSTEM_SEEDS=N` sets their number. All are fresh seeds
+/// of the mixed range.
 /// `ops/simulate --rung system --seed S --seeds 1` prints the story of one seed.
 struct SystemRungTests {
     @Test func noSeedBreaksAPromiseOfTheSystem() async {
         let count = Self.number("SYSTEM_SEEDS", or: 6)
-        let drawn = DrawnSeeds(first: Self.number("SYSTEM_BASE", or: DrawnSeeds.drawn().first))
-        let third = count / 3
-        let parts: [(UInt64, name: String, seed: @Sendable (UInt64) -> UInt64)] = [
-            (count - 2 * third, "from 1", { 1 + $0 }),
-            (third, "drawn with SYSTEM_BASE=\(drawn.first)", { drawn[$0] }),
-            (third, "from \(SystemWorld.withPersonalActs + 1)", { SystemWorld.withPersonalActs + 1 + $0 }),
-        ]
-        for (seeds, name, seed) in parts where seeds > 0 {
-            let total = await Campaign(base: 0, seeds: seeds, jobs: 2).run {
-                SystemRung.report(seed($0))
-            }
-            for failure in total.failures {
-                Issue.record("seed \(failure.seed): \(failure.violation.map { "\($0)" } ?? "")")
-            }
-            #expect(total.counts[0] > Int(seeds), "the runs must register documents")
-            print("system: \(total.seeds) seeds \(name), \(Int(total.virtualSeconds)) virtual seconds")
+        let base = Self.number("SYSTEM_BASE", or: SystemWorld.freshSeed())
+        guard count > 0 else { return }
+        let total = await Campaign(base: base, seeds: count, jobs: 2).run { SystemRung.report($0) }
+        for failure in total.failures {
+            Issue.record("seed \(failure.seed): \(failure.violation.map { "\($0)" } ?? "")")
         }
-    }
-
-    /// Smaller seeds have one program, and later ones begin with the new program everywhere.
-    @Test func drawnSeedsHaveGroupsWithProgramsOfTwoLevels() {
-        let drawn = DrawnSeeds(first: 12)
-        let mixed = (0..<48 as Range<UInt64>).lazy.map { drawn[$0] }
-            .filter { (SystemWorld.withAllEvents..<SystemWorld.withPersonalActs).contains($0) }
-        #expect(mixed.contains { SystemRung.report($0).counts[3] == 1 })
-    }
-
-    @Test func drawnSeedsAreOfEachRangeAndNeverRepeat() {
-        let drawn = DrawnSeeds(first: 999_999_999)
-        let seeds = (0..<54 as Range<UInt64>).map { drawn[$0] }
-        #expect(Set(seeds).count == 54)
-        let ranges: [UInt64] = [
-            1, SystemWorld.withAllEvents, SystemWorld.withPersonalActs, SystemWorld.withCases, SystemWorld.withLastActs,
-            SystemWorld.withHostileTexts, SystemRung.restores.lowerBound, SystemWorld.withDials,
-            SystemWorld.withSecondSeats.lowerBound, SystemWorld.withPartners.lowerBound,
-            SystemWorld.withSticks.lowerBound, SystemRung.restoresWithPartners.lowerBound, .max,
-        ]
-        let counts = zip(ranges, ranges.dropFirst()).map { range in seeds.count { $0 >= range.0 && $0 < range.1 } }
-        #expect(counts == [6, 18, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3])
+        #expect(total.counts[0] > Int(count), "the runs must register documents")
+        print("system: \(total.seeds) seeds with SYSTEM_BASE=\(base), \(Int(total.virtualSeconds)) virtual seconds")
     }
 
     /// Returns the first recorded seed of each thousand million, where the kinds of faults change, or all others.

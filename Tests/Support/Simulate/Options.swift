@@ -12,8 +12,8 @@ struct Options {
                ops/simulate --planted [--rung system] [--seed S] [--bases N] [--seeds N] [--bug NAME]
                ops/simulate --prove
 
-        Without --seed, the seeds are drawn and the first is printed. The system rung takes them from all ranges of
-        seeds in turn, and prints the first of each range. With --seed S --seeds 1 the run of this seed is printed.
+        Without --seed, the seeds are drawn and the first is printed. The system rung takes them from its mixed
+        range. With --seed S --seeds 1 the run of this seed is printed. --minutes optimises all modules and libraries.
         --planted prints for each planted bug how many seeds it took to find it, from several bases. --prove checks
         that the seeds in Tests/Seeds find the planted bugs. Both build a copy of the sources that has the bugs.
         """

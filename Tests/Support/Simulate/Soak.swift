@@ -9,23 +9,13 @@ struct Soak {
 
     init(_ options: Options) { self.options = options }
 
-    /// Returns the seed at each place of the run, and a description of all seeds.
-    private func chooseSeeds() -> (at: @Sendable (UInt64) -> UInt64, description: String) {
-        if options.rung == .system, options.seed == nil {
-            let drawn = DrawnSeeds.drawn()
-            return ({ drawn[$0] }, "seeds from each range in turn: \(drawn)")
-        }
-        let base = options.seed ?? Simulate.drawnSeed()
-        return ({ base &+ $0 }, "seeds from \(base)")
-    }
-
     /// Returns true if all seeds passed.
     func run() async -> Bool {
-        let seeds = chooseSeeds()
+        let base = options.seed ?? (options.rung == .system ? SystemWorld.freshSeed() : Simulate.drawnSeed())
         var campaign = Campaign(
-            base: 0, seeds: options.seeds ?? (options.minutes == nil ? 1_000 : .max),
+            base: base, seeds: options.seeds ?? (options.minutes == nil ? 1_000 : .max),
             jobs: options.jobs ?? Simulate.cores)
-        Simulate.say("rung \(options.rung.rawValue), \(seeds.description); \(campaign.jobs) jobs")
+        Simulate.say("rung \(options.rung.rawValue), seeds from \(base); \(campaign.jobs) jobs")
         let start = ContinuousClock.now
         if let minutes = options.minutes {
             campaign.shouldContinue = { ContinuousClock.now - start < .seconds(minutes * 60) }
@@ -33,7 +23,7 @@ struct Soak {
         let rung = options.rung
         campaign.onFailure = { report in Simulate.say("seed \(report.seed): \(report.violation.map { "\($0)" } ?? "")")
         }
-        let total = await campaign.run { Story(rung: rung, seed: seeds.at($0), reduction: .none).report() }
+        let total = await campaign.run { Story(rung: rung, seed: $0, reduction: .none).report() }
         let passed = ContinuousClock.now - start
         summarise(total, seconds: Double(passed.components.seconds) + Double(passed.components.attoseconds) / 1e18)
         for failure in total.failures.sorted(by: { $0.seed < $1.seed }).prefix(5) {
@@ -45,11 +35,11 @@ struct Soak {
     private func summarise(_ total: Campaign.Total, seconds: Double) {
         let processor = Simulate.processorSeconds
         let hours = total.virtualSeconds / 3600
-        let rate = Simulate.shown(Double(total.seeds) / max(seconds, 0.001))
+        let rate = Simulate.shown(Double(total.seeds) * 60 / max(seconds, 0.001))
         let counts = zip(Story.counted(options.rung), total.counts).map { "\($1) \($0)" }.joined(separator: ", ")
         Simulate.say(
             """
-            \(total.seeds) seeds in \(Simulate.shown(seconds)) s: \(rate) seeds/s, \
+            \(total.seeds) seeds in \(Simulate.shown(seconds)) s: \(rate) seeds per minute, \
             \(Simulate.shown(hours)) virtual hours, \
             \(Simulate.shown(total.virtualSeconds / max(processor, 0.001))) times real time on one core \
             (\(Simulate.shown(processor)) s of processor time)

@@ -290,17 +290,18 @@ final class LostCentre {
 
 extension SystemWorld {
     /// True if the centre loses data after the run. Personal data need the acts that the centre would lose.
-    private var losesCentre: Bool { hasAllEvents && !hasPersonalActs }
+    private var losesCentre: Bool { has(.lostCentre) && !hasPersonalActs }
 
     /// Copies the files of a node of the centre once, when the faults have ended.
     func copyCentre() throws {
-        guard losesCentre, !hasSecondSeats, centreToLose == nil, let host = members.first else { return }
+        guard losesCentre, centreToLose == nil, let host = members.first else { return }
         centreToLose = try host.disk.copy(as: "centre-to-lose")
     }
 
     func loseCentre() throws {
         guard let disk = centreToLose else { return }
         say("the centre loses what it got since the faults ended, and some nodes fail")
+        reach(.lostCentre)
         let lost = try LostCentre(self, from: disk)
         defer { try? lost.close() }
         try lost.run()

@@ -12,19 +12,36 @@ extension Papers {
 
     /// Documents of each territory: first its cases, then those of `checked`.
     static let withCases: [[CheckedDocument]] = territories.enumerated().map { place, territory in
-        var checker = Checker(catalogue: catalogue)
-        let context = CheckContext(territory: territory, receivedMilliseconds: noon)
         let cases = (0..<casesPerTerritory).flatMap { number in
             let first = 500_000 + (place * casesPerTerritory + number) * 2
             return cards(of: number, in: territory, [People.person(first), People.person(first + 1)])
         }
-        let documents = cases.map { card -> CheckedDocument in
+        return Array((check(cases, in: territory) + checked[place]).prefix(perTerritory))
+    }
+
+    /// Pairs of different cards with one id, for each territory. In every second pair, their kinds differ, too.
+    static let withReusedIDs: [[[CheckedDocument]]] = territories.enumerated().map { place, territory in
+        (0..<4).map { pair in
+            (0..<2).map { side in
+                let number = casesPerTerritory + pair * 2 + side
+                let person = People.person(600_000 + place * 100 + number)
+                let all = cards(of: number, in: territory, [person], article: side == 0 ? "CC-191" : "CC-188")
+                var document = check(all, in: territory)[pair % 2 * side]
+                document.document = "reused-\(pair)"
+                return document
+            }
+        }
+    }
+
+    private static func check(_ cards: [String], in territory: String) -> [CheckedDocument] {
+        var checker = Checker(catalogue: catalogue)
+        let context = CheckContext(territory: territory, receivedMilliseconds: noon)
+        return cards.map { card in
             guard case .accepted(let document) = checker.check(Array(card.utf8), in: context) else {
                 preconditionFailure("the checker refuses \(card)")
             }
             return document
         }
-        return Array((documents + checked[place]).prefix(perTerritory))
     }
 
     /// Records of the first suspect and of the decision in each case of a territory.
@@ -39,7 +56,7 @@ extension Papers {
     }
 
     /// Returns a card for each suspect, and the decision that ends the case for all of them.
-    private static func cards(of number: Int, in territory: String, _ suspects: [Person]) -> [String] {
+    private static func cards(of number: Int, in territory: String, _ suspects: [Person], article: String = "CC-191") -> [String] {
         let name = "\(territory.lowercased())-case-\(number)"
         func card(_ kind: String, _ unit: String, _ suffix: String, day: String, _ fields: String) -> String {
             """
@@ -59,7 +76,7 @@ extension Papers {
             card(
                 "CR-2", "PERSON", "person-\(place)", day: "2026-01-14",
                 """
-                "status":"SUSP","articles":[{"code":"CC-191"}],"person":{\(one.1),"identity_kind":"EST",\
+                "status":"SUSP","articles":[{"code":"\(article)"}],"person":{\(one.1),"identity_kind":"EST",\
                 "sex":"\(one.0.isWoman ? "F" : "M")","citizenship":"KZ","birth_place":{"country":"KZ"}}
                 """)
         }

@@ -16,7 +16,8 @@ package enum SystemRung {
 
     /// Names of the values in `SeedReport.counts`.
     package static let counted =
-        ["documents acknowledged", "faults", "turns", "runs with programs of two levels in one group"]
+        ["documents acknowledged", "faults", "turns", "relayed connections of partners"]
+        + SystemFeature.allCases.map { "runs with \($0.rawValue)" }
         + PartnerCase.allCases.map(\.rawValue)
 
     /// Runs a seed and deletes its files.
@@ -31,9 +32,11 @@ package enum SystemRung {
             let world = SystemWorld(seed: seed, reduction: reduction, planted: planted)
             world.writeLine = writeLine
             let violation = world.run()
+            let reached = SystemFeature.allCases.map { world.reached.contains($0) ? 1 : 0 }
             return SeedReport(
                 seed: seed, violation: violation, virtualSeconds: world.virtualSeconds,
-                counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.hadTwoLevels ? 1 : 0]
+                counts: [world.oracle.acknowledged, world.nextFault, world.turns, world.relayedPartners]
+                    + reached
                     + (world.hasPartners ? PartnerCase.allCases.map { world.cases[$0] ?? 0 } : []))
         }
         do {

@@ -27,7 +27,9 @@ extension SystemWorld {
     /// can learn of it late or never. At least one body stays open.
     func askClosing(of place: Int, _ kind: SystemFault.Kind, _ dice: inout SplitMix) {
         let others = (0..<places).filter { $0 != place && closings[$0] != .retireBody }
-        guard let leader, !hasPartners, !others.isEmpty, closings[place] != .retireBody else { return }
+        guard let leader, has(.closings), !others.isEmpty, closings[place] != .retireBody else { return }
+        // Operators replace partners one at a time (`authorToReplace`).
+        guard kind == .retireBody || !isPaired(place) else { return }
         let territory = Papers.territories[place]
         let successor = kind == .retireBody && dice.next(below: 4) > 0 ? Papers.territories[dice.pick(others)] : ""
         closings[place] = kind
@@ -58,6 +60,8 @@ extension SystemWorld {
                 try host.close()
                 breakLines { $0.territory === host }
                 oracle.wasRestored(host.number, to: 0, archive)
+                paired.loses(host.site, archive, now: now)
+                reach(.closings)
                 host.isRetired = true
                 host.removeDisk()
             }

@@ -50,6 +50,7 @@ extension SystemWorld {
         nextExport += 1
         for copy in state.formers where copy.kind == .partner && copy.held > copy.frontier?.index ?? 0 {
             count(.deliveredByBundle)
+            reach(.earlyAmendments)
             try export(copy.author, after: copy.frontier?.index ?? 0, through: copy.held, from: host)
         }
         try export(host.seat.author, after: state.frontier, through: state.last, from: host)
@@ -59,7 +60,7 @@ extension SystemWorld {
         _ author: AuthorNumber, after frontier: EntryIndex, through last: EntryIndex, from host: TerritoryHost
     ) throws {
         guard let state = host.role?.state, let store = host.store else { return }
-        let last = try hasEarlyAmendments ? last : lastInOrder(of: author, after: frontier, through: last, at: host)
+        let last = try has(.earlyAmendments) ? last : lastInOrder(of: author, after: frontier, through: last, at: host)
         var after = frontier
         repeat {
             let most = chance.pick([1, 3, 40])
@@ -79,7 +80,7 @@ extension SystemWorld {
             let frame = Frame(
                 from: host, piece: piece, isFenced: state.fence != nil, isCopy: author != host.seat.author,
                 downlink: author == host.seat.author ? state.downlink : 0, export: nextExport,
-                reply: hasLastActs ? try host.replyKey() : nil, isChanged: isChanged)
+                reply: has(.bundles) ? try host.replyKey() : nil, isChanged: isChanged)
             carry(.frame(frame))
         } while after < last
         say("\(host.label) exports entries \(frontier + 1) to \(last) of \(author.number)")
@@ -122,6 +123,7 @@ extension SystemWorld {
         case .agrees:
             guard receipt.downlink.first <= state.downlink + 1 else { return }
             nextTicket += 1
+            reach(.bundles)
             host.receipts.arriving[nextTicket] = receipt.file
             give(.carried(Ticket(nextTicket), receipt.frontier, receipt.downlink), to: host)
         }

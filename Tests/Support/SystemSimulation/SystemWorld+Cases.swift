@@ -10,7 +10,7 @@ extension SystemWorld {
     /// The first seed with these events. Earlier seeds keep the events that they had.
     package static let withCases: UInt64 = 5_000_000_000
 
-    var hasCases: Bool { seed >= Self.withCases }
+    var hasCases: Bool { has(.cases) }
 
     /// True while a new member of the centre joins and nothing else may enter the log.
     var isQuiet: Bool { hasCases && !isHealing && agenda.now < quietUntil }
@@ -24,7 +24,7 @@ extension SystemWorld {
     /// Gives a copied node key numbers of its own, because a real start skips far more numbers than a run uses. In
     /// earlier seeds, two copies use the same numbers.
     func separateKeys(of copy: TerritoryHost) {
-        if hasCases || hasPartners { copy.leaves.mark = UInt64(copy.number) << 24 }
+        if hasCases || hasPartners || isMixed { copy.leaves.mark = UInt64(copy.number) << 24 }
     }
 
     // MARK: - Officers

@@ -25,12 +25,9 @@ extension SystemWorld {
         var meant: [ClientOracle.Meant] = []
         func hand(_ document: CheckedDocument) {
             let document = hostile(document)
-            let draft = keys.draft(document, host.sealer)
-            let writes = document.values.enumerated().map { place, value in
-                Write(field: value.field, place: UInt16(place), value: value.value)
-            }
-            drafts.append(draft)
-            meant.append(ClientOracle.Meant(act: draft.act, writes: writes))
+            reach(.cases, if: document.document.hasSuffix("-decision"))
+            drafts.append(keys.draft(document, host.sealer))
+            meant.append(ClientOracle.Meant(document))
         }
         for _ in 0...chance.next(below: 3) where host.submittedCount < documents {
             hand(papers[host.submittedCount])
@@ -40,6 +37,7 @@ extension SystemWorld {
         // answered.
         if host.submittedCount > 1, chance.next(below: 3) == 0 { hand(papers[chance.next(below: host.submittedCount)]) }
         if !isHealing {
+            reuseID(at: host)
             if chance.next(below: 100) < mix.sharedPerCent, let paper = paperOfAnother(host) { hand(paper) }
             // A clerk also tries the other node, with a document that the partner has just got or will get next.
             if let other = partners(of: host).first, chance.next(below: 2) == 0 {
@@ -78,8 +76,8 @@ extension SystemWorld {
         // Other seeds keep the bytes of their entries, on which their events depend.
         var act = amendment(
             shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer,
-            names: hasPartners ? LastingNames(shown.entries) : LastingNames())
-        guard hasPartners, let state = host.role?.state else { return act }
+            names: hasPartners || isMixed ? LastingNames(shown.entries) : LastingNames())
+        guard hasPartners || isMixed, let state = host.role?.state else { return act }
         for at in shown.entries.map(\.at)
         where at.author == host.seat.author
             || state.formers.contains(where: { $0.author == at.author && $0.local >= at.index })
@@ -112,7 +110,8 @@ extension SystemWorld {
             record = try store.records.find(chance.pick(acknowledged))
         }
         guard let documents = record?.documents.map({ ReadEntry($0) }), let first = documents.first(where: \.opens),
-            store.lawInForce.current.personal.closures(of: first.document.record).isEmpty
+            store.lawInForce.current.personal.closures(of: first.document.record).isEmpty,
+            !oracle.isReused(first.document.record)
         else { return }
         let sealer = Sealer(author: .centre, salt: leader.salt, leaves: centreLeaves)
         guard let act = amendment(documents, sender: "centre", target: first.document.record, sealer) else { return }
@@ -162,6 +161,6 @@ extension SystemWorld {
         let draft = keys.draft(
             act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(acts)",
             target: target, writes: names.added(to: writes), content: content, sealer)
-        return (draft, ClientOracle.Meant(act: act, writes: writes))
+        return (draft, ClientOracle.Meant(act: act, writes: writes, record: oracle.meaning(of: first.document)?.record))
     }
 }

@@ -31,6 +31,7 @@ extension SystemWorld {
     /// right before the line returns, or later.
     func startWithWrongClock(_ host: TerritoryHost, _ dice: inout SplitMix) throws {
         guard judgesClocks else { return }
+        reach(.rareEvents)
         host.skew = 300 * Self.day
         host.extraDocuments += 8
         for host in territories { host.mayDoubtClock = true }

@@ -38,6 +38,7 @@ extension SystemWorld {
         oracle.wasRestored(host.number, to: backup.answers, archive)
         paired.loses(host.site, archive, now: now)
         for seat in [host.seat, host.identity.seat, backup.shard.seat] { paired.mayMove(seat.author) }
+        reach(.storms)
         host.shard = backup.shard
         switch kind {
         case .store: try host.disk.replace(TerritoryHost.file, from: backup.disk)

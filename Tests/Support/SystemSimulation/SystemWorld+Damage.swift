@@ -11,13 +11,14 @@ extension SystemWorld {
     /// The first seed with these events. Earlier seeds keep the events that they had.
     package static let withHostileTexts: UInt64 = 9_000_000_000
 
-    var hasHostileTexts: Bool { seed >= Self.withHostileTexts }
+    var hasHostileTexts: Bool { has(.hostileTexts) }
 
     // MARK: - Cards
 
     /// Returns a document whose clear text looks like a part of a file. Every copy of a document gets the same text.
     func hostile(_ document: CheckedDocument) -> CheckedDocument {
         guard hasHostileTexts, let field = document.kind.field(path: "case_body") else { return document }
+        reach(.hostileTexts)
         let sum = document.document.utf8.reduce(0) { $0 + Int($1) }
         let text = sum % 4 == 0 ? HostileText.all[sum / 4 % HostileText.all.count] : HostileText.frame(shift: sum / 4)
         var document = document
@@ -43,6 +44,7 @@ extension SystemWorld {
         try file.write(contentsOf: [byte ^ (1 << UInt8(dice.next(below: 8)))])
         try file.close()
         host.isDamaged = true
+        reach(.damagedLogs)
         say("centre-\(host.id) stops, and byte \(place) of its Raft log changes")
         breakLines { $0.centre === host }
         agenda.add(.startCentre(host), after: dice.next(in: 1_000...2_000_000))

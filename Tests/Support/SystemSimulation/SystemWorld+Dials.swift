@@ -76,6 +76,7 @@ extension SystemWorld {
     private func open(_ host: TerritoryHost, to centre: CentreHost, through follower: CentreHost?) {
         if let level = centre.role?.level { host.levelInForce.raise(to: level) }
         if let follower { say("\(host.label) reaches centre-\(centre.id) through centre-\(follower.id)") }
+        if follower != nil, isPaired(host.place) { relayedPartners += 1 }
         let line = Line(Session(nextSession), host, centre, through: follower)
         nextSession += 1
         lines[line.session] = line
@@ -133,6 +134,7 @@ extension SystemWorld {
 
     /// Injects one of the faults of these seeds among the others.
     func impair(_ kind: SystemFault.Kind, _ centre: CentreHost, _ territory: TerritoryHost, _ dice: inout SplitMix) {
+        reach(.halfFaults)
         let time = dice.next(in: 3_000_000...30_000_000)
         switch kind {
         case .stallLeader: leader?.pausedUntil = agenda.now + UInt64(time)

@@ -43,6 +43,7 @@ extension SystemWorld {
             try crash(territory, restartAfter: dice.next(in: 10_000...1_000_000), losesPower: false, losesIndex: true)
             try crash(centre, restartAfter: dice.next(in: 10_000...1_000_000), losesPower: false, losesIndex: true)
         case .clockJumpCentre, .clockJumpTerritory:
+            reach(.clockJumps)
             let skew = drawClockError(&dice)
             if fault.kind == .clockJumpCentre { centre.skew = skew } else { territory.skew = skew }
             for host in territories { host.mayDoubtClock = judgesClocks }
@@ -248,7 +249,9 @@ extension SystemWorld {
     /// Returns true if all territories have seats, all voters have applied every document, and every territory has its
     /// receipts.
     func isHealed() throws -> Bool {
-        guard agenda.now > healingSince + 3_000_000 else { return false }
+        guard agenda.now > healingSince + 3_000_000, agenda.now >= nextHealingCheck else { return false }
+        // The check reads the stores. Other seeds run it after each event, and their later events depend on that.
+        if isMixed { nextHealingCheck = agenda.now + 100_000 }
         guard let missing = try missingToHealing() else { return true }
         if agenda.now > healingSince + Self.healingLimit { throw Violation("liveness", "\(unhealed); \(missing)") }
         return false
@@ -274,7 +277,9 @@ extension SystemWorld {
             guard host.role?.applied == role.applied else { return "centre-\(host.id) has not applied the log" }
             guard host.role?.level == host.newest else { return "centre-\(host.id) works at an old level" }
         }
-        guard try active.count == sites.count - closed().count else { return "a territory has no node" }
+        let closed = try closed()
+        let openSites = sites.count { closed[Papers.territories[$0.place]] == nil }
+        guard active.count == openSites else { return "a territory has no node" }
         guard try isHandedOver() else { return "a record was not handed over" }
         guard try hasRightDay(leader) else { return "the leader has a wrong day" }
         if let waiting = try missingToErasure() { return waiting }

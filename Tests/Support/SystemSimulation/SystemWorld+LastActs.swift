@@ -18,7 +18,7 @@ extension SystemWorld {
     /// The first seed with these events. Earlier seeds keep the events that they had.
     package static let withLastActs: UInt64 = 6_000_000_000
 
-    var hasLastActs: Bool { seed >= Self.withLastActs }
+    var hasLastActs: Bool { has(.lastActs) }
 
     struct LastActs {
         enum Step { case copy, destroyNew, settle, correct, destroyMinor, wait }
@@ -156,7 +156,7 @@ extension SystemWorld {
 
     /// Returns true if the record describes a person whose data can be destroyed now.
     private func isFree(_ record: RecordID) throws -> Bool {
-        guard let store = leader?.store else { return false }
+        guard let store = leader?.store, !oracle.isReused(record) else { return false }
         let lines = try self.lines(ofPersonIn: record, store)
         let register = store.lawInForce.current.personal
         return try !lines.isEmpty && lines.allSatisfy { register.matters(of: $0.record).isEmpty }
@@ -175,6 +175,7 @@ extension SystemWorld {
         guard let leader, let store = leader.store else { return false }
         let register = store.lawInForce.current.personal
         if let matter = register.matters(of: record).last(where: { $0.state == .blocked }) {
+            reach(.lastActs)
             decide(.destroy, matter.number, at: leader)
             return true
         }

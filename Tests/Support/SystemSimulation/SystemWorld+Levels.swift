@@ -13,8 +13,9 @@ extension SystemWorld {
 
     /// Draws the level that a new node's program supports.
     func firstProgram() -> Level {
-        if hasPersonalActs || hasSecondSeats || hasPartners || !hasAllEvents { return .newest }
-        return chance.next(below: 2) == 0 ? .newest : .oldest
+        guard has(.rollingUpgrade), chance.next(below: 2) > 0 else { return .newest }
+        // Partners need the fifth level.
+        return hasPartners || isMixed && seed % 2 == 0 ? .fifth : .oldest
     }
 
     /// Gives a starting node the new program: by chance, or if the group's level requires it.
@@ -29,7 +30,7 @@ extension SystemWorld {
     /// Exchanges greetings with all running nodes.
     func greet(_ host: CentreHost) {
         for other in centres where other !== host && other.isUp {
-            if other.newest != host.newest { hadTwoLevels = true }
+            reach(.rollingUpgrade, if: other.newest != host.newest)
             give(.greeted(other.id, other.newest), to: host)
             give(.greeted(host.id, host.newest), to: other)
             if hasAllEvents { offerAgain(other, to: host) }

@@ -19,11 +19,13 @@ extension SystemWorld {
 
     /// Returns false if no trial is left.
     func beginLineTrial() throws -> Bool {
-        guard hasDials, lineTrials < LineTrial.allCases.count, let leader, let role = leader.role else { return false }
+        let count = isMixed ? 1 : LineTrial.allCases.count
+        guard has(.lineTrials), lineTrials < count, let leader, let role = leader.role else { return false }
         let voters = members.filter { role.replica.committedMembership.voters.contains($0.id) }
         guard voters.count >= 3 else { return false }
         let trial = LineTrial.allCases[(Int(seed % 3) + lineTrials) % LineTrial.allCases.count]
         lineTrials += 1
+        reach(.lineTrials)
         isInLineTrial = true
         say("the trial \(trial) begins: centre-\(leader.id) leads")
         var limit = Self.arrivalLimit

@@ -22,7 +22,7 @@ extension SystemWorld {
     /// Draws the space that other programs leave on the disk of a starting node: for no copy of its store, for one or
     /// for several. In earlier seeds, and while the system heals, there is always enough.
     func drawRoom(of host: CentreHost) {
-        guard seed >= Self.withSmallDisks, !isHealing else { return host.room = nil }
+        guard has(.smallDisks), !isHealing else { return host.room = nil }
         let sizes: [UInt64?] = [nil, 0, 1, 4, 16]
         host.room = chance.pick(sizes).map { $0 * host.storeBytes }
     }
@@ -80,6 +80,7 @@ extension SystemWorld {
         host.offers.begin()
         host.removeCopy()
         guard agenda.now >= host.fullUntil else { return copyFails(host, "the disk is full") }
+        reach(.smallDisks, if: !host.hasRoomForCopy)
         guard host.hasRoomForCopy else { return copyFails(host, "the disk has no room for it") }
         give(.holdLog(true), to: host)
         let disk = try DiskImage.make("copy")

@@ -15,7 +15,8 @@ extension SystemWorld {
     /// The first seed with acts about personal data. Earlier seeds keep the events that they had.
     package static let withPersonalActs: UInt64 = 4_000_000_000
 
-    var hasPersonalActs: Bool { seed >= Self.withPersonalActs }
+    /// True if officers can destroy data, during the faults or after them.
+    var hasPersonalActs: Bool { has(.personalActs) || hasLastActs }
 
     /// The first seed whose territories keep used reply keys while they have no line, until the next destruction, as
     /// real nodes do. In earlier seeds, each round deletes them, so that these seeds keep the events that they had.
@@ -35,6 +36,7 @@ extension SystemWorld {
         isolateSometimes(leader)
         let register = store.lawInForce.current.personal
         let blocked = register.list.filter { $0.state == .blocked }
+        reach(.personalActs, if: !blocked.isEmpty)
         let held = register.list.filter { $0.state == .held }
         switch personalDice.next(below: 8) {
         case 0...2: try begin(.block, register, leader, store)
@@ -58,7 +60,8 @@ extension SystemWorld {
     ) throws {
         let acknowledged = active.flatMap { (oracle.latest[$0.number] ?? [:]).keys }.sorted()
         guard !acknowledged.isEmpty,
-            let record = try store.records.find(difficultRecord() ?? personalDice.pick(acknowledged))
+            let record = try store.records.find(difficultRecord() ?? personalDice.pick(acknowledged)),
+            !record.documents.contains(where: { oracle.isReused($0.entry.record) })
         else { return }
         let subjects = try store.records.subjects(of: record.anchor)
         guard !subjects.isEmpty else { return }

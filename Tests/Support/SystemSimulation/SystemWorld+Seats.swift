@@ -93,7 +93,7 @@ extension SystemWorld {
         // A closing that was requested earlier may close this seat as well.
         if closings[node.place] != nil { node.isSuspect = true }
         node.shard.countsLeaves = hasPersonalActs
-        (node.storesAsNode, node.partnerSettings) = (hasPartners, partnerSettings(at: node.site))
+        (node.storesAsNode, node.partnerSettings) = (hasPartners || isMixed, partnerSettings(at: node.site))
         node.skew = Int64(chance.next(in: -mix.skew...mix.skew))
         node.mayDoubtClock = territories.contains(where: \.mayDoubtClock)
         archive.territories[node.identity.seat.author.number] = node.name

@@ -41,6 +41,7 @@ extension SystemWorld {
     func seatsAreWhole() throws {
         guard hasSecondSeats, let store = leader?.store else { return }
         let seats = try store.seats()
+        reach(.secondSeats, if: seats.contains { $0.name == Self.secondName })
         for seat in seats where seat.name == Self.secondName && seat.closed.isEmpty {
             guard let successor = seats.first(where: { $0.author == seat.successor }),
                 try store.seating.report(of: successor, limit: 0)?.cause != .rebuilt

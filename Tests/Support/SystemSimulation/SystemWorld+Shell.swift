@@ -216,11 +216,11 @@ extension SystemWorld {
         deliver(message, on: line, isUpward: isUpward)
     }
 
-    /// Adds the keys to the centre's list of a territory's other logs. Seeds without partners send no such list, so
-    /// that they keep the events that they had.
+    /// Adds the keys to the centre's list of a territory's other logs. Older ranges without partners send no such list,
+    /// so that they keep the events that they had.
     private func completed(_ message: UplinkMessage, on line: Line) throws -> UplinkMessage? {
         guard case .logs(let logs) = message else { return message }
-        return hasPartners ? try line.centre.keys.map { .logs(try $0.addingKeys(to: logs)) } : nil
+        return hasPartners || isMixed ? try line.centre.keys.map { .logs(try $0.addingKeys(to: logs)) } : nil
     }
 
     /// Delivers the messages that mended lines have held.

@@ -62,7 +62,9 @@ extension SystemWorld {
         guard let state = host.role?.state, let store = host.store else { return }
         var message = message
         switch message {
-        case .reseated: guard seed == seatSeed(of: host) else { return }
+        case .reseated:
+            guard seed == seatSeed(of: host) else { return }
+            reach(.sticks)
         case .former(let batch):
             guard let wanted = state.wanted(of: batch) else { return }
             message = .former(wanted)

@@ -10,6 +10,7 @@ extension SystemWorld {
     /// not vote again. This counts as a lost disk, and happens only if the other voters are a quorum without the node.
     func putBack(_ host: CentreHost) throws {
         guard canLose(host), try host.putBack() else { return }
+        reach(.rareEvents)
         say("centre-\(host.id) is put back")
         breakLines { $0.centre === host }
         agenda.add(.startCentre(host), after: chance.next(in: 1_000...500_000))
@@ -61,6 +62,7 @@ extension SystemWorld {
     /// Moves the lead to another node after the paused follower has received the whole copy.
     func transferLead(from host: CentreHost) {
         pausedFollower = nil
+        reach(.rareEvents)
         if hasCases { quietUntil = min(quietUntil, agenda.now + 3_000_000) }
         nextChange += 1
         let transfer = CentreInput.transfer(Ticket(nextChange), to: nil)

@@ -100,8 +100,12 @@ package final class SystemWorld {
     package let seed: UInt64
     let hasSecondSeats: Bool
     let hasPartners: Bool
-    let hasEarlyAmendments: Bool
-    /// Nil in seeds outside `withSticks`.
+    package let features: Set<SystemFeature>
+    /// Features that have had an effect on this run.
+    package internal(set) var reached: Set<SystemFeature> = []
+    /// Connections of partners to the leader that a follower relayed.
+    package internal(set) var relayedPartners = 0
+    /// Nil without restores by bundle.
     var sticks: Sticks?
     package let mix: SystemMix
     package var writeLine: ((String) -> Void)?
@@ -138,6 +142,7 @@ package final class SystemWorld {
     var isInLineTrial = false
     var isHealing = false
     var healingSince: UInt64 = 0
+    var nextHealingCheck: UInt64 = 0
     var alike = AppliedAlike()
     var downlinks = DownlinkInOrder()
     var oracle = ClientOracle()
@@ -152,8 +157,6 @@ package final class SystemWorld {
     package internal(set) var cases: [PartnerCase: Int] = [:]
     package internal(set) var trace = SystemTrace()
     package internal(set) var turns = 0
-    /// True if running nodes of the centre had programs of two levels at the same time.
-    package internal(set) var hadTwoLevels = false
     /// Key numbers of the blocks that the centre seals, shared by all its nodes.
     let centreLeaves = Leaves(after: 0)
     var acts: UInt64 = 0
@@ -183,43 +186,47 @@ package final class SystemWorld {
     var nextChange = SystemWorld.firstChange
 
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
-        hasSecondSeats = Self.withSecondSeats.contains(seed)
-        hasPartners = Self.withPartners.contains(seed)
-        hasEarlyAmendments = hasPartners && seed >= Self.withEarlyAmendments
-        let hasSticks = Self.withSticks.contains(seed)
-        if hasSticks { sticks = Sticks() }
+        let isMixed = Self.mixed.contains(seed)
+        let isSpecial = [Self.withSecondSeats, Self.withPartners, Self.withSticks].contains { $0.contains(seed) }
+        let like = Self.withPartners.contains(seed) && seed % 2 == 1 ? Self.withPersonalActs : Self.withAllEvents
+        let base = isSpecial ? like + seed % Self.withAllEvents : seed
+        let features = isMixed ? SystemFeature.drawn(for: seed) : SystemFeature.fixed(for: seed, base: base)
+        self.features = features
+        hasSecondSeats = features.contains(.secondSeats)
+        hasPartners = features.contains(.partners)
+        if features.contains(.sticks) { sticks = Sticks() }
         var dice = SplitMix(seed: seed ^ 0x5e5)
-        let like = hasPartners && seed % 2 == 1 ? Self.withPersonalActs : Self.withAllEvents
-        let seed = hasSecondSeats || hasPartners || hasSticks ? like + seed % Self.withAllEvents : seed
+        let seed = base
         self.seed = seed
         self.planted = planted
         self.reduction = reduction
         personalDice = SplitMix(seed: seed ^ 0x94)
         chance = SplitMix(seed: dice.next())
         var mix = SystemMix(&dice, reduction)
-        if seed >= Self.withCases { mix.prepareCases(isLogShort: seed % 2 == 0) }
+        if isMixed { mix.prepareMixed(features, &dice) }
+        if features.contains(.cases), !isMixed { mix.prepareCases(isLogShort: seed % 2 == 0) }
         // The time for cards to arrive is promised for lines within a country.
         if seed >= Self.withDials { mix.delay = 200...min(mix.delay.upperBound, 50_000) }
-        if hasPartners { mix.preparePartners(&dice, hasStorms: seed % 8 >= 6) }
+        if hasPartners, !isMixed { mix.preparePartners(&dice, hasStorms: seed % 8 >= 6) }
         self.mix = mix
         sites = (0..<mix.territories).flatMap { [hasPartners] place in
             (0..<(hasPartners && place % 2 == 0 ? 2 : 1)).map { Site(place: place, side: $0) }
         }
         var drawn = mix.drawFaults(&dice)
-        if seed >= Self.withAllEvents { drawn += mix.drawClockJumps(&dice, after: drawn.count) }
+        if features.contains(.clockJumps) { drawn += mix.drawClockJumps(&dice, after: drawn.count) }
         reopenPause = dice.pick([200_000, 200_000, 3_000_000])
-        if seed >= Self.withAllEvents { drawn += mix.drawRareEvents(&dice, after: drawn.count) }
-        if seed >= Self.withCases { drawn += mix.drawQuietJoin(&dice, after: drawn.count) }
-        if seed >= Self.withLastActs { drawn += mix.drawBundles(&dice, after: drawn.count) }
-        if seed >= Self.withHostileTexts { drawn += mix.drawDamage(&dice, after: drawn.count) }
-        if seed >= Self.withDials {
+        if features.contains(.rareEvents) { drawn += mix.drawRareEvents(&dice, after: drawn.count) }
+        if features.contains(.cases), !isMixed { drawn += mix.drawQuietJoin(&dice, after: drawn.count) }
+        if features.contains(.bundles) { drawn += mix.drawBundles(&dice, after: drawn.count) }
+        if features.contains(.damagedLogs) { drawn += mix.drawDamage(&dice, after: drawn.count) }
+        if features.contains(.halfFaults) {
             drawn += mix.drawHalfFaults(&dice, after: drawn.count)
             // These faults remove a voter for good, and the trials of lines need three.
-            drawn.removeAll { $0.kind == .putBackVoter || $0.kind == .damageVoter }
+            if !isMixed { drawn.removeAll { $0.kind == .putBackVoter || $0.kind == .damageVoter } }
         }
         if hasSecondSeats { drawn += mix.drawSecondSeats(&dice, after: drawn.count) }
         if hasPartners { drawn += mix.drawPartnerFaults(&dice, after: drawn.count) }
-        if hasSticks { drawn += mix.drawSticks(&dice, after: drawn.count) }
+        if features.contains(.sticks) { drawn += mix.drawSticks(&dice, after: drawn.count) }
         faults = drawn.sorted { ($0.time, $0.number) < ($1.time, $1.number) }
     }
 
@@ -268,13 +275,14 @@ package final class SystemWorld {
             \(mix.voters) voters, \(mix.territories) territories with \(mix.documents) documents each, \
             \(mix.wallRate == 1 ? "a short" : "a long") horizon
             """)
+        say("features: \(SystemFeature.allCases.filter(has).map(\.rawValue).joined(separator: ", "))")
         agenda.add(.seatNext, after: 1_000_000)
         agenda.add(.operate, after: mix.operatorInterval)
         agenda.add(.compare, after: 5_000_000)
         agenda.add(.heal, after: mix.duration)
         scheduleFault()
         guard hasPersonalActs else { return }
-        agenda.add(.judgePersons, after: 3_000_000)
+        if has(.personalActs) { agenda.add(.judgePersons, after: 3_000_000) }
         agenda.add(.tendKeyrings, after: 4_000_000)
     }
 

@@ -370,9 +370,11 @@ final class TerritoryHost {
     /// Returns the opening of a record and all entries that the shard has of it, opened with the node's keys. Blocked
     /// and destroyed data are left out. Returns nil if the node does not show the record.
     func read(_ record: RecordID) throws -> (opening: LogAddress, entries: [ReadEntry])? {
-        guard let store, let index, let keys, let opening = try index.known([record])[record]?.opening else {
-            return nil
-        }
+        try index?.known([record])[record].flatMap { try read(record, opening: $0.opening) }
+    }
+
+    func read(_ record: RecordID, opening: LogAddress) throws -> (opening: LogAddress, entries: [ReadEntry])? {
+        guard let store, let keys else { return nil }
         let closures = law.current.personal.closures(of: record)
         guard !store.recovered.awaitsDownlink || opening.author == seat.author else { return nil }
         let entries = try store.record(opening: opening).compactMap { row -> ReadEntry? in

@@ -30,12 +30,13 @@ extension SystemWorld {
         for (at, entry) in try centreEntries(store) {
             if case .document(let document) = entry.body { try plain.add(at, document) }
         }
-        try recordsHold(plain.records, store)
-        try confirmedNumbersAreGapless(plain.records, store)
+        try recordsHold(plain, store)
+        reach(.reusedIDs, if: Set(plain.reused.values.map(\.id)).count < plain.reused.count)
+        try confirmedNumbersAreGapless(plain, store)
         let closed = try closed()
         for territory in active {
             try shardHolds(plain, store, territory) {
-                archive.holders(of: $0, closed: closed).contains(territory.name)
+                archive.holders(of: plain.reused[$0]?.id ?? $0, closed: closed).contains(territory.name)
             }
         }
         try pairedNumbersHold(plain, store)
@@ -51,12 +52,12 @@ extension SystemWorld {
 
     /// Checks I2 and I6 at the centre: every record exists, with exactly the values that no author has knowingly
     /// replaced.
-    private func recordsHold(_ plain: [RecordID: PlainRecord], _ store: CentreStore) throws {
+    private func recordsHold(_ plain: PlainRecords, _ store: CentreStore) throws {
         var disputed: [Int64: Set<FieldNumber>] = [:]
         let register = store.lawInForce.current.personal
         var hidden: [Int64: Set<FieldNumber>] = [:]
-        for (id, model) in plain.sorted(by: { $0.key < $1.key }) {
-            guard let record = try store.records.find(id) else {
+        for (id, model) in plain.records.sorted(by: { $0.key < $1.key }) {
+            guard let record = try plain.find(id, in: store) else {
                 throw Violation("I2", "the centre lacks record \(id)")
             }
             let entries = record.documents.map { ReadEntry($0) }
@@ -79,8 +80,8 @@ extension SystemWorld {
             }
             if !fields.isEmpty { disputed[record.anchor] = Set(fields.keys) }
         }
-        guard try store.counts().records == UInt64(plain.count) else {
-            throw Violation("I4", "the centre has \(try store.counts().records) records of \(plain.count)")
+        guard try store.counts().records == UInt64(plain.records.count) else {
+            throw Violation("I4", "the centre has \(try store.counts().records) records of \(plain.records.count)")
         }
         let listed = try store.records.discrepancies(limit: .max).map { one in
             (record: one.record, fields: Set(one.fields).subtracting(hidden[one.record.anchor] ?? []))
@@ -93,10 +94,10 @@ extension SystemWorld {
         }
     }
 
-    private func confirmedNumbersAreGapless(_ plain: [RecordID: PlainRecord], _ store: CentreStore) throws {
+    private func confirmedNumbersAreGapless(_ plain: PlainRecords, _ store: CentreStore) throws {
         var given: [UInt16: [UInt32: Int64]] = [:]
-        for id in plain.keys.sorted() {
-            guard let record = try store.records.find(id) else { continue }
+        for id in plain.records.keys.sorted() {
+            guard let record = try plain.find(id, in: store) else { continue }
             for document in record.documents {
                 let isRepeat = document.confirmed == record.confirmed
                 let (year, serial) = (document.confirmed.year, document.confirmed.serial)
@@ -129,7 +130,7 @@ extension SystemWorld {
                     "I2", "\(territory.label) lacks entry \(entry.at.index) of its author \(entry.at.author.number)")
             }
             guard case .document(let document) = entry.entry.body else { continue }
-            let record = try store.records.find(document.record)
+            let record = try plain.find(oracle.record(of: document), in: store)
             let assigned = record?.documents.first { $0.at == plain.repeats[entry.at] ?? entry.at }?.confirmed
             guard let received = stored.confirmed, received == assigned else {
                 throw Violation(
@@ -141,8 +142,9 @@ extension SystemWorld {
         }
         for (id, model) in plain.records.sorted(by: { $0.key < $1.key })
         where holds(id) {
-            guard let shown = try territory.read(id), let view = shown.entries.merged else {
-                let record = try store.records.find(id)
+            let read = try plain.reused[id].map { try territory.read($0.id, opening: shard.opening(of: $0.entries[0])) }
+            guard let shown = try read ?? territory.read(id), let view = shown.entries.merged else {
+                let record = try plain.find(id, in: store)
                 let document = record?.documents.first?.entry.document ?? "nothing"
                 let holders = try record.map { try store.holders(of: $0.anchor).territories } ?? []
                 throw Violation("I2", "\(territory.label) cannot read \(document), which \(holders) hold")
@@ -156,7 +158,7 @@ extension SystemWorld {
             let kind = shown.entries.first(where: \.opens).flatMap { Papers.kind($0.document) }
             if let difference = model.difference(from: view, except: kind?.fields(in: closures, of: id) ?? []) {
                 let here = Set(shown.entries.map(\.at))
-                let lacking = try store.records.find(id)?.documents.map(\.at).filter { !here.contains($0) } ?? []
+                let lacking = try plain.find(id, in: store)?.documents.map(\.at).filter { !here.contains($0) } ?? []
                 let linked = try lacking.map { "\($0) hangs on \(try shard.opening(of: $0))" }.joined(separator: ", ")
                 throw Violation(
                     "holders", "record \(id) at \(territory.label), \(shown.opening): \(difference); \(linked)")

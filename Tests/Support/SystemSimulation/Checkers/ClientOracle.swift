@@ -1,3 +1,4 @@
+import Law
 import Records
 import Roles
 import Simulation
@@ -15,6 +16,8 @@ struct ClientOracle {
         var writes: [Write]
         /// Entries of the record that a partner saw in its territory's logs, with the digest of the log after each.
         var seen: [LogAddress: Digest] = [:]
+        /// Key of the record in the model, if another card has the same id.
+        var record: RecordID?
     }
 
     struct Acknowledgement {
@@ -45,7 +48,9 @@ struct ClientOracle {
     }
 
     /// Submitted documents, by identity. A document that two territories submit means the same at both.
-    private(set) var meant: [RecordID: Meant] = [:]
+    private var meant: [RecordID: Meant] = [:]
+    /// Different documents with one identity, by their unencrypted writes.
+    private var variants: [RecordID: [[Write]: Meant]] = [:]
     /// Acknowledgements, by machine and document.
     private(set) var latest: [Int: [RecordID: Acknowledgement]] = [:]
     /// Earlier acknowledgements of documents that a machine acknowledged again, under another seat.
@@ -68,6 +73,22 @@ struct ClientOracle {
         waiting[nextTicket] = drafts
         return Ticket(nextTicket)
     }
+
+    /// Notes a document whose id another document can have, too. Returns the ticket for the answer.
+    mutating func submitsReusingID(_ draft: Draft, meaning meant: Meant) -> Ticket {
+        variants[draft.identity, default: [:]][draft.writes] = meant
+        return submits([draft], meaning: [])
+    }
+
+    func isReused(_ identity: RecordID) -> Bool { variants[identity] != nil }
+
+    func meaning(of document: DocumentEntry) -> Meant? {
+        let identity = SimulatedKeys.identity(document)
+        return variants[identity]?[document.writes] ?? meant[identity]
+    }
+
+    /// Returns the key of a document's record in the model.
+    func record(of document: DocumentEntry) -> RecordID { meaning(of: document)?.record ?? document.record }
 
     /// Checks I2: an acknowledged entry is in the log at the time of the answer, and a repeat gets the same number.
     mutating func answered(_ ticket: Ticket, _ outcomes: [SubmitOutcome], by host: TerritoryHost) throws {
@@ -96,6 +117,7 @@ struct ClientOracle {
             case .repeated(let at, let number): try repeated(draft, at, number, by: host)
             // A document cannot be compared with one whose text was destroyed.
             case .otherContent where host.isDestroyed(draft.record): break
+            case .otherContent where isReused(draft.identity): break
             case .otherContent: throw Violation("intake", "\(host.label) holds other content of \(draft.document)")
             case .refused(let code, let field):
                 throw Violation("intake", "\(host.label) refuses \(draft.document): \(code) \(field)")
@@ -135,7 +157,8 @@ struct ClientOracle {
         let aside = host.hasJustSetAside ? try host.store?.aside.next(limit: .max).first { $0.at == at } : nil
         guard let bytes = try host.store?.entry(at)?.bytes ?? aside?.bytes,
             let entry = ReadEntry(at, bytes: bytes)?.document,
-            SimulatedKeys.identity(entry) == draft.identity, entry.number == number
+            SimulatedKeys.identity(entry) == draft.identity, entry.number == number,
+            !isReused(draft.identity) || entry.writes == draft.writes
         else { throw Violation("I2", "\(host.label) answers \(draft.document) with \(number), which is not its own") }
         lastAnswers[host.number, default: [:]][draft.identity] = LastAnswer(
             at: at, number: number, bytes: bytes, answer: answers)
@@ -194,5 +217,13 @@ struct ClientOracle {
             case .recorded, .seated, .indefinite: break
             }
         }
+    }
+}
+
+extension ClientOracle.Meant {
+    /// Describes a document that opens a record.
+    init(_ document: CheckedDocument) {
+        let writes = document.values.enumerated().map { Write(field: $1.field, place: UInt16($0), value: $1.value) }
+        self.init(act: .register, writes: writes)
     }
 }

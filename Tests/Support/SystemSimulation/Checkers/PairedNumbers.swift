@@ -135,6 +135,7 @@ extension SystemWorld {
     func pairedNumbersHold(_ plain: PlainRecords, _ store: CentreStore) throws {
         guard hasPartners else { return }
         countWorkAtBoth()
+        reach(.partners, if: !paired.promises.isEmpty)
         if !paired.promises.isEmpty { cases[.pairedNumber] = paired.promises.count }
         for promise in paired.promises {
             let at = try paired.address(of: promise, in: plain)

@@ -1,3 +1,4 @@
+import CentreState
 import Records
 import Roles
 import Simulation
@@ -7,6 +8,8 @@ import Vault
 /// to moved entries lead to their new addresses.
 struct PlainRecords {
     private(set) var records: [RecordID: PlainRecord] = [:]
+    /// Records that their id does not identify, by their keys in `records`.
+    private(set) var reused: [RecordID: (id: RecordID, entries: [LogAddress])] = [:]
     private let written: WrittenLogs
     private let archive: Archive
     private let oracle: ClientOracle
@@ -45,7 +48,15 @@ struct PlainRecords {
 
     private mutating func add(_ at: LogAddress, _ document: DocumentEntry, writes: [Write]) throws {
         let act = try meant(by: document, at).act
-        try records[document.record, default: PlainRecord()].add(at, act: act, writes)
+        let key = oracle.record(of: document)
+        try records[key, default: PlainRecord()].add(at, act: act, writes)
+        if key != document.record { reused[key, default: (document.record, [])].entries.append(at) }
+    }
+
+    /// Returns the centre's record for a key of the model.
+    func find(_ key: RecordID, in store: CentreStore) throws -> StoredRecord? {
+        guard let entries = reused[key]?.entries else { return try store.records.find(key) }
+        return try entries.compactMap { try store.records.record(at: $0.packed) }.first
     }
 
     /// Returns the present address of the entry that was written with this digest, moved or not; nil if the entry is
@@ -63,7 +74,7 @@ struct PlainRecords {
     }
 
     private func meant(by document: DocumentEntry, _ at: LogAddress) throws -> ClientOracle.Meant {
-        guard let meant = oracle.meant[SimulatedKeys.identity(document)] else {
+        guard let meant = oracle.meaning(of: document) else {
             throw Violation("I2", "no client submitted entry \(at.index) of author \(at.author.number)")
         }
         return meant
