@@ -56,7 +56,9 @@ extension Papers {
     }
 
     /// Returns a card for each suspect, and the decision that ends the case for all of them.
-    private static func cards(of number: Int, in territory: String, _ suspects: [Person], article: String = "CC-191") -> [String] {
+    private static func cards(of number: Int, in territory: String, _ suspects: [Person], article: String = "CC-191")
+        -> [String]
+    {
         let name = "\(territory.lowercased())-case-\(number)"
         func card(_ kind: String, _ unit: String, _ suffix: String, day: String, _ fields: String) -> String {
             """

@@ -59,9 +59,6 @@ extension [ReadEntry] {
     /// Record as the product merges these entries.
     var merged: RecordView? {
         guard let first = first(where: \.opens), let kind = Papers.kind(first.document) else { return nil }
-        let state = resolvingNames.reduce(into: RecordState()) { state, one in
-            state.apply(one.document, at: one.at, stamp: one.stamp, opened: one.opened.flatMap(\.writes))
-        }
-        return state.view { kind.field($0)?.accumulates ?? false }
+        return resolvingNames.merged(as: kind)
     }
 }

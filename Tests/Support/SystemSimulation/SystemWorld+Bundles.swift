@@ -103,7 +103,7 @@ extension SystemWorld {
     /// Carries a file by hand: usually once, sometimes twice or never.
     func carry(_ item: Item) {
         for _ in 0..<chance.pick([0, 1, 1, 1, 1, 2]) {
-            agenda.add(item, after: chance.next(in: 100_000...6_000_000))
+            agenda.add(item, after: chance.next(in: 100_000...(isMixed ? 3_000_000 : 6_000_000)))
         }
     }
 

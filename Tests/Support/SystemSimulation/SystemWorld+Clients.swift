@@ -47,6 +47,7 @@ extension SystemWorld {
             if chance.next(below: 100) < mix.correctionPerCent, let act = try amendment(at: host) {
                 drafts.append(act.draft)
                 meant.append(act.meant)
+                scheduleRetry(of: act.draft, act.meant.changes, from: host)
             }
             if chance.next(below: 8) == 0 {
                 acts += 1
@@ -77,14 +78,21 @@ extension SystemWorld {
         var act = amendment(
             shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer,
             names: hasPartners || isMixed ? LastingNames(shown.entries) : LastingNames())
-        guard hasPartners || isMixed, let state = host.role?.state else { return act }
-        for at in shown.entries.map(\.at)
-        where at.author == host.seat.author
-            || state.formers.contains(where: { $0.author == at.author && $0.local >= at.index })
-        {
-            act?.meant.seen[at] = try host.store?.digest(of: at)
-        }
+        if hasPartners || isMixed { act?.meant.seen = try digests(of: shown.entries, at: host) }
         return act
+    }
+
+    /// Returns the digest after each entry that is in a log of the node's territory.
+    func digests(of entries: [ReadEntry], at host: TerritoryHost) throws -> [LogAddress: Digest] {
+        let formers = host.role?.state.formers ?? []
+        var digests: [LogAddress: Digest] = [:]
+        for at in entries.map(\.at)
+        where at.author == host.seat.author
+            || formers.contains(where: { $0.author == at.author && $0.local >= at.index })
+        {
+            digests[at] = try host.store?.digest(of: at)
+        }
+        return digests
     }
 
     // MARK: - At the centre
@@ -110,8 +118,7 @@ extension SystemWorld {
             record = try store.records.find(chance.pick(acknowledged))
         }
         guard let documents = record?.documents.map({ ReadEntry($0) }), let first = documents.first(where: \.opens),
-            store.lawInForce.current.personal.closures(of: first.document.record).isEmpty,
-            !oracle.isReused(first.document.record)
+            store.lawInForce.current.personal.closures(of: first.document.record).isEmpty
         else { return }
         let sealer = Sealer(author: .centre, salt: leader.salt, leaves: centreLeaves)
         guard let act = amendment(documents, sender: "centre", target: first.document.record, sealer) else { return }
@@ -148,19 +155,30 @@ extension SystemWorld {
                 changes.append(.set(birth, .day(Papers.birthOfMinor)))
             }
         }
-        return amendment(first, act, changes, of: view, sender: sender, target: target, sealer, names: names)
+        return amendment(act, changes, of: entries, sender: sender, target: target, sealer, names: names)
     }
 
+    /// - Parameter retried: number of the document that this one repeats.
     func amendment(
-        _ first: ReadEntry, _ act: DocumentAct, _ changes: [Change], of view: RecordView, sender: String,
-        target: RecordID, _ sealer: Sealer, names: LastingNames = LastingNames()
+        _ act: DocumentAct, _ changes: [Change], of entries: [ReadEntry], sender: String, target: RecordID,
+        _ sealer: Sealer, names: LastingNames = LastingNames(), retried: UInt64? = nil
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
-        guard let kind = Papers.kind(first.document), let writes = try? view.correction(changes) else { return nil }
+        guard let first = entries.first(where: \.opens), let kind = Papers.kind(first.document),
+            var writes = try? entries.merged?.correction(changes)
+        else { return nil }
+        if isMixed, comparesPartners {
+            // As `ShownRecord.listingSeen` does.
+            let seen = entries.filter { $0.opens || act == .cancel && $0.document.act == .correct }
+            let dots = seen.map { Dot(at: $0.at, place: Dot.placeOfSeen) }.sorted()
+            writes.append(Write(field: RecordField.cancelled, place: UInt16(writes.count), value: nil, replaces: dots))
+        }
         acts += 1
-        let content = Digest.of(Array("act \(acts)".utf8))
+        let number = retried ?? acts
+        let content = Digest.of(Array("act \(number)".utf8))
         let draft = keys.draft(
-            act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(acts)",
+            act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(number)",
             target: target, writes: names.added(to: writes), content: content, sealer)
-        return (draft, ClientOracle.Meant(act: act, writes: writes, record: oracle.meaning(of: first.document)?.record))
+        let record = oracle.meaning(of: first.document)?.record
+        return (draft, ClientOracle.Meant(act: act, writes: writes, record: record, changes: changes))
     }
 }

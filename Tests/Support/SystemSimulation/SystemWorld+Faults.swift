@@ -167,7 +167,7 @@ extension SystemWorld {
             try mendCopies()
         }
         try tendBundles()
-        try tendSticks()
+        if !isMixed { try tendSticks() }
         try tendClocks()
         unblockSome()
         try receiptsAreTrue()

@@ -143,11 +143,11 @@ extension SystemWorld {
     private func makeMinor(_ record: RecordID) throws -> Bool {
         guard let leader, let found = try leader.store?.records.find(record) else { return false }
         let entries = found.documents.map { ReadEntry($0) }
-        guard let view = entries.merged, let first = entries.first(where: \.opens),
+        guard let first = entries.first(where: \.opens),
             let birth = Papers.kind(first.document)?.field(role: .birthDay)?.number
         else { return false }
         let act = amendment(
-            first, .correct, [.set(birth, .day(Papers.birthOfMinor))], of: view, sender: "centre", target: record,
+            .correct, [.set(birth, .day(Papers.birthOfMinor))], of: entries, sender: "centre", target: record,
             Sealer(author: .centre, salt: leader.salt, leaves: centreLeaves))
         guard let act else { return false }
         give(.submit(oracle.submits([act.draft], meaning: [act.meant]), [.document(act.draft)]), to: leader)

@@ -22,6 +22,8 @@ extension SystemWorld {
     }
 
     enum StickEvent {
+        /// Exports of all offline nodes. Mixed seeds have more of them, so that a restore can finish in a short run.
+        case round
         case requests(StickRequests)
         /// - Parameter seed: seed of the request that the message answers.
         case answer(TerritoryHost, author: AuthorNumber, UplinkMessage, seed: Secret?)
@@ -35,6 +37,9 @@ extension SystemWorld {
 
     func execute(_ event: StickEvent) throws {
         switch event {
+        case .round:
+            try tendSticks()
+            if !isHealing { agenda.add(.stick(.round), after: 2_000_000) }
         case .requests(let requests): try answer(requests)
         case .answer(let host, let author, let message, let seed):
             if host.seat.author == author { try take(message, answering: seed, at: host) }

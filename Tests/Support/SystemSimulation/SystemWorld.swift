@@ -46,6 +46,7 @@ package final class SystemWorld {
         case receiptArrives(CarriedReceipt)
         case stick(StickEvent)
         case work(TerritoryHost)
+        case retry(Retry)
         case operate
         case compare
         case mendLine(Int, Int)
@@ -281,6 +282,7 @@ package final class SystemWorld {
         agenda.add(.compare, after: 5_000_000)
         agenda.add(.heal, after: mix.duration)
         scheduleFault()
+        if isMixed, sticks != nil { agenda.add(.stick(.round), after: 4_000_000) }
         guard hasPersonalActs else { return }
         if has(.personalActs) { agenda.add(.judgePersons, after: 3_000_000) }
         agenda.add(.tendKeyrings, after: 4_000_000)
@@ -347,6 +349,7 @@ package final class SystemWorld {
         case .receiptArrives(let receipt): try arrives(receipt)
         case .stick(let event): try execute(event)
         case .work(let host): try work(host)
+        case .retry(let retry): try submit(retry)
         case .operate: try operate()
         case .compare: try compare()
         case .mendLine(let territory, let centre): mendLine(territory, centre)

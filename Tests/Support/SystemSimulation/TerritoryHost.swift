@@ -370,14 +370,18 @@ final class TerritoryHost {
     /// Returns the opening of a record and all entries that the shard has of it, opened with the node's keys. Blocked
     /// and destroyed data are left out. Returns nil if the node does not show the record.
     func read(_ record: RecordID) throws -> (opening: LogAddress, entries: [ReadEntry])? {
-        try index?.known([record])[record].flatMap { try read(record, opening: $0.opening) }
+        try index?.known([record])[record].flatMap { try read(record, containing: $0.opening) }
     }
 
-    func read(_ record: RecordID, opening: LogAddress) throws -> (opening: LogAddress, entries: [ReadEntry])? {
+    /// Selects one of the records with this id by an entry, as `TerritoryService.records(linkedTo:)` does.
+    func read(_ record: RecordID, containing at: LogAddress) throws -> (opening: LogAddress, entries: [ReadEntry])? {
         guard let store, let keys else { return nil }
+        let opening = try store.opening(of: at)
         let closures = law.current.personal.closures(of: record)
         guard !store.recovered.awaitsDownlink || opening.author == seat.author else { return nil }
+        var numbers: [LogAddress: Serial] = [:]
         let entries = try store.record(opening: opening).compactMap { row -> ReadEntry? in
+            numbers[row.at] = try row.confirmed ?? store.held(opening: row.at)?.confirmed
             guard let read = ReadEntry(row.at, bytes: row.bytes) else { return nil }
             var entry = read
             entry.opened = keys.open(read.document, at: row.at, salt: row.nonceSalt ?? 0).filter { block in
@@ -385,7 +389,9 @@ final class TerritoryHost {
             }
             return entry
         }
-        return (opening, entries)
+        let own = store.formers.map(\.author) + [seat.author]
+        let records = entries.separated(numbers: numbers, in: Papers.catalogue, isOwn: own.contains)
+        return (opening, records.first { $0.contains { $0.at == at } } ?? records[0])
     }
 }
 

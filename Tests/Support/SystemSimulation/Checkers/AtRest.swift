@@ -30,7 +30,7 @@ extension SystemWorld {
         for (at, entry) in try centreEntries(store) {
             if case .document(let document) = entry.body { try plain.add(at, document) }
         }
-        try recordsHold(plain, store)
+        try recordsHold(&plain, store)
         reach(.reusedIDs, if: Set(plain.reused.values.map(\.id)).count < plain.reused.count)
         try confirmedNumbersAreGapless(plain, store)
         let closed = try closed()
@@ -52,11 +52,11 @@ extension SystemWorld {
 
     /// Checks I2 and I6 at the centre: every record exists, with exactly the values that no author has knowingly
     /// replaced.
-    private func recordsHold(_ plain: PlainRecords, _ store: CentreStore) throws {
+    private func recordsHold(_ plain: inout PlainRecords, _ store: CentreStore) throws {
         var disputed: [Int64: Set<FieldNumber>] = [:]
         let register = store.lawInForce.current.personal
         var hidden: [Int64: Set<FieldNumber>] = [:]
-        for (id, model) in plain.records.sorted(by: { $0.key < $1.key }) {
+        for (id, written) in plain.records.sorted(by: { $0.key < $1.key }) {
             guard let record = try plain.find(id, in: store) else {
                 throw Violation("I2", "the centre lacks record \(id)")
             }
@@ -70,6 +70,11 @@ extension SystemWorld {
             let kind = entries.first(where: \.opens).flatMap { Papers.kind($0.document) }
             let closed = kind?.fields(in: closures, of: id) ?? []
             hidden[record.anchor] = closed
+            // Any one copy of a retried correction may count, but the holders must then agree with the centre.
+            let outcomes = written.outcomes
+            let model = outcomes.first { $0.difference(from: view, except: closed) == nil } ?? outcomes[0]
+            plain.records[id] = model
+            reach(.retriedCorrections, if: outcomes.count > 1)
             if let difference = model.difference(from: view, except: closed) {
                 let names = record.documents.map { "\($0.entry.document) at \($0.at)" }.joined(separator: ", ")
                 throw Violation("I6", "\(record.kind) \(id) at the centre: \(difference); it has \(names)")
@@ -79,6 +84,9 @@ extension SystemWorld {
                     && !(kind?.field(field)?.accumulates ?? false)
             }
             if !fields.isEmpty { disputed[record.anchor] = Set(fields.keys) }
+            if model.hasUnseenCorrection, let field = kind?.field(role: .act) {
+                disputed[record.anchor, default: []].insert(field.number)
+            }
         }
         guard try store.counts().records == UInt64(plain.records.count) else {
             throw Violation("I4", "the centre has \(try store.counts().records) records of \(plain.records.count)")
@@ -142,7 +150,7 @@ extension SystemWorld {
         }
         for (id, model) in plain.records.sorted(by: { $0.key < $1.key })
         where holds(id) {
-            let read = try plain.reused[id].map { try territory.read($0.id, opening: shard.opening(of: $0.entries[0])) }
+            let read = try plain.reused[id].map { try territory.read($0.id, containing: $0.entries[0]) }
             guard let shown = try read ?? territory.read(id), let view = shown.entries.merged else {
                 let record = try plain.find(id, in: store)
                 let document = record?.documents.first?.entry.document ?? "nothing"

@@ -18,6 +18,8 @@ struct ClientOracle {
         var seen: [LogAddress: Digest] = [:]
         /// Key of the record in the model, if another card has the same id.
         var record: RecordID?
+        /// Changes that the sender of a correction has stated.
+        var changes: [Change] = []
     }
 
     struct Acknowledgement {
@@ -51,6 +53,10 @@ struct ClientOracle {
     private var meant: [RecordID: Meant] = [:]
     /// Different documents with one identity, by their unencrypted writes.
     private var variants: [RecordID: [[Write]: Meant]] = [:]
+    /// Second copies of corrections, by their sealed blocks. Each node drafts its copy against its own values.
+    private var retries: [[SealedBlock]: Meant] = [:]
+    /// Identity of the retried correction, by record.
+    private(set) var retried: [RecordID: RecordID] = [:]
     /// Acknowledgements, by machine and document.
     private(set) var latest: [Int: [RecordID: Acknowledgement]] = [:]
     /// Earlier acknowledgements of documents that a machine acknowledged again, under another seat.
@@ -78,6 +84,19 @@ struct ClientOracle {
     mutating func submitsReusingID(_ draft: Draft, meaning meant: Meant) -> Ticket {
         variants[draft.identity, default: [:]][draft.writes] = meant
         return submits([draft], meaning: [])
+    }
+
+    /// Notes a correction that was submitted at another node before. Returns the ticket for the answer.
+    mutating func submitsAgain(_ draft: Draft, meaning meant: Meant) -> Ticket {
+        retries[draft.blocks] = meant
+        retried[draft.record] = draft.identity
+        return submits([draft], meaning: [])
+    }
+
+    /// - Parameter entry: first version of an entry, before any move.
+    func retry(in entry: Entry) -> Meant? {
+        guard case .document(let document) = entry.body else { return nil }
+        return retries[document.blocks]
     }
 
     func isReused(_ identity: RecordID) -> Bool { variants[identity] != nil }

@@ -15,11 +15,14 @@ struct PlainRecord {
 
     private var written: [Written] = []
     private var replaced: Set<Dot> = []
-    private var entries: Set<LogAddress> = []
+    private var entries: [LogAddress: (act: DocumentAct, replaces: [Dot])] = [:]
+    /// Copies of the correction that its sender has retried at another node.
+    var copies: [LogAddress] = []
 
     /// Adds an entry with all values that its author meant, including the sealed ones.
     mutating func add(_ at: LogAddress, act: DocumentAct, _ writes: [Write]) throws {
-        guard entries.insert(at).inserted else { return }
+        guard entries[at] == nil else { return }
+        entries[at] = (act, writes.flatMap(\.replaces))
         guard Set(writes.map(\.place)).count == writes.count else {
             throw Violation("I6", "two values of entry \(at.index) of author \(at.author.number) share a dot")
         }
@@ -37,11 +40,35 @@ struct PlainRecord {
         }
     }
 
+    /// Permitted results: exactly one of `copies` counts, and references to the others apply to it.
+    var outcomes: [PlainRecord] {
+        guard copies.count > 1 else { return [self] }
+        return copies.map { kept in
+            let dropped = copies.filter { $0 != kept }
+            var outcome = PlainRecord()
+            outcome.written = written.filter { !dropped.contains($0.dot.at) }
+            for (at, entry) in entries where !dropped.contains(at) {
+                let dots = entry.replaces.map { dropped.contains($0.at) ? Dot(at: kept, place: $0.place) : $0 }
+                outcome.entries[at] = (entry.act, dots)
+                outcome.replaced.formUnion(dots)
+            }
+            return outcome
+        }
+    }
+
+    /// True if the cancellations in force list the entries that their authors saw, and all miss one correction.
+    var hasUnseenCorrection: Bool {
+        let seen = entries.filter { $1.act == .cancel && !replaced.contains(Dot(at: $0, place: .max)) }
+            .map { $1.replaces.map(\.at) }
+        guard !seen.isEmpty, !seen.contains([]) else { return false }
+        return entries.contains { $1.act == .correct && !seen.joined().contains($0) }
+    }
+
     /// Returns true if a value was replaced. A document that came twice counts once: whoever replaces one of its values
     /// also replaces the copy.
     private func isGone(_ one: Written) -> Bool {
         if replaced.contains(one.dot) { return true }
-        guard one.opens else { return false }
+        guard one.opens, !replaced.isEmpty else { return false }
         let repetition = written.count { $0.says(one) && $0.dot.at == one.dot.at && $0.dot < one.dot }
         return written.contains { other in
             guard other.opens, other.says(one), replaced.contains(other.dot) else { return false }

@@ -7,7 +7,7 @@ import Vault
 /// Simple and slow models of all records, built from the archive. Each entry counts once, moved or not (I4). References
 /// to moved entries lead to their new addresses.
 struct PlainRecords {
-    private(set) var records: [RecordID: PlainRecord] = [:]
+    var records: [RecordID: PlainRecord] = [:]
     /// Records that their id does not identify, by their keys in `records`.
     private(set) var reused: [RecordID: (id: RecordID, entries: [LogAddress])] = [:]
     private let written: WrittenLogs
@@ -50,6 +50,7 @@ struct PlainRecords {
         let act = try meant(by: document, at).act
         let key = oracle.record(of: document)
         try records[key, default: PlainRecord()].add(at, act: act, writes)
+        if oracle.retried[key] == SimulatedKeys.identity(document) { records[key]?.copies.append(at) }
         if key != document.record { reused[key, default: (document.record, [])].entries.append(at) }
     }
 
@@ -84,8 +85,9 @@ struct PlainRecords {
     /// result has the present addresses.
     private func writes(of line: WrittenLogs.Line) throws -> [Write] {
         guard case .document(let document) = line.appended.entry.body else { return [] }
-        let meant = try meant(by: document, line.appended.at)
         let root = root(of: line)
+        let retry = written[root].flatMap { oracle.retry(in: $0.appended.entry) }
+        let meant = try retry ?? meant(by: document, line.appended.at)
         return meant.writes.map { write in
             var write = write
             write.replaces = write.replaces.compactMap { dot in
