@@ -25,12 +25,9 @@ extension SystemWorld {
         var meant: [ClientOracle.Meant] = []
         func hand(_ document: CheckedDocument) {
             let document = hostile(document)
-            let draft = keys.draft(document, host.sealer)
-            let writes = document.values.enumerated().map { place, value in
-                Write(field: value.field, place: UInt16(place), value: value.value)
-            }
-            drafts.append(draft)
-            meant.append(ClientOracle.Meant(act: draft.act, writes: writes))
+            reach(.cases, if: document.document.hasSuffix("-decision"))
+            drafts.append(keys.draft(document, host.sealer))
+            meant.append(ClientOracle.Meant(document))
         }
         for _ in 0...chance.next(below: 3) where host.submittedCount < documents {
             hand(papers[host.submittedCount])
@@ -40,6 +37,7 @@ extension SystemWorld {
         // answered.
         if host.submittedCount > 1, chance.next(below: 3) == 0 { hand(papers[chance.next(below: host.submittedCount)]) }
         if !isHealing {
+            reuseID(at: host)
             if chance.next(below: 100) < mix.sharedPerCent, let paper = paperOfAnother(host) { hand(paper) }
             // A clerk also tries the other node, with a document that the partner has just got or will get next.
             if let other = partners(of: host).first, chance.next(below: 2) == 0 {
@@ -49,6 +47,7 @@ extension SystemWorld {
             if chance.next(below: 100) < mix.correctionPerCent, let act = try amendment(at: host) {
                 drafts.append(act.draft)
                 meant.append(act.meant)
+                scheduleRetry(of: act.draft, act.meant.changes, from: host)
             }
             if chance.next(below: 8) == 0 {
                 acts += 1
@@ -78,15 +77,22 @@ extension SystemWorld {
         // Other seeds keep the bytes of their entries, on which their events depend.
         var act = amendment(
             shown.entries, sender: host.name, target: SimulatedKeys.identity(first.document), host.sealer,
-            names: hasPartners ? LastingNames(shown.entries) : LastingNames())
-        guard hasPartners, let state = host.role?.state else { return act }
-        for at in shown.entries.map(\.at)
-        where at.author == host.seat.author
-            || state.formers.contains(where: { $0.author == at.author && $0.local >= at.index })
-        {
-            act?.meant.seen[at] = try host.store?.digest(of: at)
-        }
+            names: hasPartners || isMixed ? LastingNames(shown.entries) : LastingNames())
+        if hasPartners || isMixed { act?.meant.seen = try digests(of: shown.entries, at: host) }
         return act
+    }
+
+    /// Returns the digest after each entry that is in a log of the node's territory.
+    func digests(of entries: [ReadEntry], at host: TerritoryHost) throws -> [LogAddress: Digest] {
+        let formers = host.role?.state.formers ?? []
+        var digests: [LogAddress: Digest] = [:]
+        for at in entries.map(\.at)
+        where at.author == host.seat.author
+            || formers.contains(where: { $0.author == at.author && $0.local >= at.index })
+        {
+            digests[at] = try host.store?.digest(of: at)
+        }
+        return digests
     }
 
     // MARK: - At the centre
@@ -149,19 +155,30 @@ extension SystemWorld {
                 changes.append(.set(birth, .day(Papers.birthOfMinor)))
             }
         }
-        return amendment(first, act, changes, of: view, sender: sender, target: target, sealer, names: names)
+        return amendment(act, changes, of: entries, sender: sender, target: target, sealer, names: names)
     }
 
+    /// - Parameter retried: number of the document that this one repeats.
     func amendment(
-        _ first: ReadEntry, _ act: DocumentAct, _ changes: [Change], of view: RecordView, sender: String,
-        target: RecordID, _ sealer: Sealer, names: LastingNames = LastingNames()
+        _ act: DocumentAct, _ changes: [Change], of entries: [ReadEntry], sender: String, target: RecordID,
+        _ sealer: Sealer, names: LastingNames = LastingNames(), retried: UInt64? = nil
     ) -> (draft: Draft, meant: ClientOracle.Meant)? {
-        guard let kind = Papers.kind(first.document), let writes = try? view.correction(changes) else { return nil }
+        guard let first = entries.first(where: \.opens), let kind = Papers.kind(first.document),
+            var writes = try? entries.merged?.correction(changes)
+        else { return nil }
+        if isMixed, comparesPartners {
+            // As `ShownRecord.listingSeen` does.
+            let seen = entries.filter { $0.opens || act == .cancel && $0.document.act == .correct }
+            let dots = seen.map { Dot(at: $0.at, place: Dot.placeOfSeen) }.sorted()
+            writes.append(Write(field: RecordField.cancelled, place: UInt16(writes.count), value: nil, replaces: dots))
+        }
         acts += 1
-        let content = Digest.of(Array("act \(acts)".utf8))
+        let number = retried ?? acts
+        let content = Digest.of(Array("act \(number)".utf8))
         let draft = keys.draft(
-            act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(acts)",
+            act: act, kind: kind, edition: first.document.edition, sender: sender, document: "act-\(number)",
             target: target, writes: names.added(to: writes), content: content, sealer)
-        return (draft, ClientOracle.Meant(act: act, writes: writes))
+        let record = oracle.meaning(of: first.document)?.record
+        return (draft, ClientOracle.Meant(act: act, writes: writes, record: record, changes: changes))
     }
 }

@@ -1,3 +1,4 @@
+import Law
 import Records
 import Roles
 import Simulation
@@ -15,6 +16,10 @@ struct ClientOracle {
         var writes: [Write]
         /// Entries of the record that a partner saw in its territory's logs, with the digest of the log after each.
         var seen: [LogAddress: Digest] = [:]
+        /// Key of the record in the model, if another card has the same id.
+        var record: RecordID?
+        /// Changes that the sender of a correction has stated.
+        var changes: [Change] = []
     }
 
     struct Acknowledgement {
@@ -45,7 +50,13 @@ struct ClientOracle {
     }
 
     /// Submitted documents, by identity. A document that two territories submit means the same at both.
-    private(set) var meant: [RecordID: Meant] = [:]
+    private var meant: [RecordID: Meant] = [:]
+    /// Different documents with one identity, by their unencrypted writes.
+    private var variants: [RecordID: [[Write]: Meant]] = [:]
+    /// Second copies of corrections, by their sealed blocks. Each node drafts its copy against its own values.
+    private var retries: [[SealedBlock]: Meant] = [:]
+    /// Identity of the retried correction, by record.
+    private(set) var retried: [RecordID: RecordID] = [:]
     /// Acknowledgements, by machine and document.
     private(set) var latest: [Int: [RecordID: Acknowledgement]] = [:]
     /// Earlier acknowledgements of documents that a machine acknowledged again, under another seat.
@@ -68,6 +79,35 @@ struct ClientOracle {
         waiting[nextTicket] = drafts
         return Ticket(nextTicket)
     }
+
+    /// Notes a document whose id another document can have, too. Returns the ticket for the answer.
+    mutating func submitsReusingID(_ draft: Draft, meaning meant: Meant) -> Ticket {
+        variants[draft.identity, default: [:]][draft.writes] = meant
+        return submits([draft], meaning: [])
+    }
+
+    /// Notes a correction that was submitted at another node before. Returns the ticket for the answer.
+    mutating func submitsAgain(_ draft: Draft, meaning meant: Meant) -> Ticket {
+        retries[draft.blocks] = meant
+        retried[draft.record] = draft.identity
+        return submits([draft], meaning: [])
+    }
+
+    /// - Parameter entry: first version of an entry, before any move.
+    func retry(in entry: Entry) -> Meant? {
+        guard case .document(let document) = entry.body else { return nil }
+        return retries[document.blocks]
+    }
+
+    func isReused(_ identity: RecordID) -> Bool { variants[identity] != nil }
+
+    func meaning(of document: DocumentEntry) -> Meant? {
+        let identity = SimulatedKeys.identity(document)
+        return variants[identity]?[document.writes] ?? meant[identity]
+    }
+
+    /// Returns the key of a document's record in the model.
+    func record(of document: DocumentEntry) -> RecordID { meaning(of: document)?.record ?? document.record }
 
     /// Checks I2: an acknowledged entry is in the log at the time of the answer, and a repeat gets the same number.
     mutating func answered(_ ticket: Ticket, _ outcomes: [SubmitOutcome], by host: TerritoryHost) throws {
@@ -96,6 +136,7 @@ struct ClientOracle {
             case .repeated(let at, let number): try repeated(draft, at, number, by: host)
             // A document cannot be compared with one whose text was destroyed.
             case .otherContent where host.isDestroyed(draft.record): break
+            case .otherContent where isReused(draft.identity): break
             case .otherContent: throw Violation("intake", "\(host.label) holds other content of \(draft.document)")
             case .refused(let code, let field):
                 throw Violation("intake", "\(host.label) refuses \(draft.document): \(code) \(field)")
@@ -135,7 +176,8 @@ struct ClientOracle {
         let aside = host.hasJustSetAside ? try host.store?.aside.next(limit: .max).first { $0.at == at } : nil
         guard let bytes = try host.store?.entry(at)?.bytes ?? aside?.bytes,
             let entry = ReadEntry(at, bytes: bytes)?.document,
-            SimulatedKeys.identity(entry) == draft.identity, entry.number == number
+            SimulatedKeys.identity(entry) == draft.identity, entry.number == number,
+            !isReused(draft.identity) || entry.writes == draft.writes
         else { throw Violation("I2", "\(host.label) answers \(draft.document) with \(number), which is not its own") }
         lastAnswers[host.number, default: [:]][draft.identity] = LastAnswer(
             at: at, number: number, bytes: bytes, answer: answers)
@@ -194,5 +236,13 @@ struct ClientOracle {
             case .recorded, .seated, .indefinite: break
             }
         }
+    }
+}
+
+extension ClientOracle.Meant {
+    /// Describes a document that opens a record.
+    init(_ document: CheckedDocument) {
+        let writes = document.values.enumerated().map { Write(field: $1.field, place: UInt16($0), value: $1.value) }
+        self.init(act: .register, writes: writes)
     }
 }
