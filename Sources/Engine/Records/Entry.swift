@@ -156,7 +156,7 @@ package struct SealedBlock: Hashable, Sendable {
     package var slot: UInt16
     /// The length of the plaintext before compression.
     package var rawLength: UInt32
-    /// The compressed plaintext, encrypted with AES-256-GCM: ciphertext and tag.
+    /// The compressed plaintext, encrypted by `Sealing`: ciphertext and tag.
     package var sealed: [UInt8]
 
     /// The slot of the numbers of cases, acts and registrations (`CardKind.writtenNumbers`). Written from level 4 on.

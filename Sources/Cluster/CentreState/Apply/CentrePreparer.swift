@@ -281,7 +281,7 @@ package struct CentrePreparer: Sendable {
         var document = first.entry.document
         let author = documents[0].at.author
         if names.areOwn(to: author) {
-            document = names.document(document, of: first.entry.sender, in: author)
+            document = names.document(document, of: first.entry.sender, in: author, at: documents[0].at)
             shown.values = names.values(shown.values, of: kind, in: author)
         }
         let written = shown.values
@@ -339,11 +339,7 @@ package struct CentrePreparer: Sendable {
         {
             return (Values(values), true, false, [])
         }
-        var state = RecordState()
-        for one in documents.resolvingNames {
-            state.apply(one.entry, at: one.at, stamp: one.stamp, suspect: one.isSuspect, opened: one.openedWrites)
-        }
-        let view = state.view { plan.accumulates($0) }
+        let view = law.nation.view(of: documents, as: plan.kind, isSuspect: \.isSuspect)
         let values = Values(view.shownValues)
         return (values, view.opening != nil, view.isCancelled, view.discrepancies.map(\.field))
     }

@@ -133,6 +133,10 @@ struct InPlaceDerivation: CentreDuty {
         apply.remember(record, stored)
         let (former, subjects) = try findSubjects(of: record, anchor)
         let hasOtherFacts = try FactRows(apply: apply).correct(record, stored, subjects: subjects)
+        if law.nation.detectsAllConflicts, stored.documents.count > 1 {
+            try FactRows(apply: apply)
+                .writeDiscrepancies(of: record, anchor: anchor, territory: stored.territory, previous: record)
+        }
         try apply.indexing.learnNew(record.keys, leadTo: UInt64(anchor))
         try apply.placing.noteNumbers(in: record)
         var own = try apply.accounts.events(

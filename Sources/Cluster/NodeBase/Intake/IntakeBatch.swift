@@ -116,6 +116,7 @@ package struct IntakeBatch {
         numberIfRepeated: (Int) throws(NodeError) -> String?
     ) throws(NodeError) -> [SubmissionOutcome] {
         var stored = submitted.makeIterator()
+        let unchecked: [Problem] = store.lacksRecords ? [.uncheckedRepeat] : []
         var outcomes: [SubmissionOutcome] = []
         outcomes.reserveCapacity(lines.count)
         for (place, line) in lines.enumerated() {
@@ -126,7 +127,7 @@ package struct IntakeBatch {
                 switch outcome {
                 case .registered(let at, let number):
                     let number = store.provisional(kind: kind, number: number, by: at.author)
-                    outcomes.append(.registered(number: number, warnings: warnings))
+                    outcomes.append(.registered(number: number, warnings: warnings + unchecked))
                 case .repeated(let at, let number):
                     outcomes.append(.repeated(number: store.provisional(kind: kind, number: number, by: at.author)))
                 case .otherContent:

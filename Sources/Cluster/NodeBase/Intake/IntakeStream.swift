@@ -34,6 +34,8 @@ package protocol DraftStore: Sendable {
     func provisional(kind: String, number: Serial, by author: AuthorNumber) -> String
     /// Counts cards that were refused to the program of a sender.
     func noteRefused(_ count: Int, of sender: String)
+    /// True while the node lacks records of its territory, and so cannot recognise every repeated document.
+    var lacksRecords: Bool { get }
 }
 
 extension DraftStore {

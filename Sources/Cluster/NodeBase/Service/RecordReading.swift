@@ -322,7 +322,7 @@ package struct ReadRecord {
 
 extension DocumentAct {
     /// Name of the act in answers.
-    var word: String {
+    package var word: String {
         switch self {
         case .register: "register"
         case .correct: "correct"

@@ -43,6 +43,25 @@ extension TerritoryService {
         return RecordListAnswer(records: lines.filter { isShowable($0.at) }.map(\.shown), next: next)
     }
 
+    func unsent(_ call: ServiceCall) async throws(NodeError) -> RecordListAnswer {
+        if !call.caller.reach.includesShard(of: node.seat.territory) { try call.caller.requireNation() }
+        let (after, limit) = (try call.after(), try call.limit())
+        let unsent = UnsentRows(node.store, await node.standing.state)
+        let rows = try NodeError.translated(unsent.documents(after: after, limit: limit + 1))
+        var lines: [RecordPage.Line] = []
+        for (at, bytes) in rows.prefix(limit) {
+            let entry = try NodeError.translated(Entry(stored: bytes, at: at))
+            guard case .document(let document) = entry.body else { continue }
+            var shown = RecordListAnswer.Line(
+                number: nil, provisional: provisional(kind: document.kind, number: document.number, by: at.author),
+                kind: document.kind, territory: node.seat.territory, state: .registered,
+                first: FirstDocument(document, opened: [], at: entry.stamp, catalogue))
+            (shown.act, shown.caseNumber) = (document.act.word, nil)
+            lines.append(RecordPage.Line(at: at, stamp: entry.stamp, shown: shown))
+        }
+        return try await list(lines, next: rows.count > limit ? String(rows[limit - 1].at.packed) : nil)
+    }
+
     /// Commits the audit log entry of a search that has found these records by encrypted data.
     func auditSearch(finding lines: [RecordListAnswer.Line], _ caller: Caller) async throws(NodeError) {
         let numbers = lines.map(\.provisional).joined(separator: " ")

@@ -46,6 +46,8 @@ extension TerritoryService {
         let step = try lastStep(of: record)
         let shown = try await ownJournal.shown([record] + [step].compactMap(\.self), as: "record.show", caller)
         var answer = shown[0].answer(rendering, after: step == nil ? nil : shown.last)
+        let unsent = UnsentRows(node.store, await node.standing.state)
+        answer.unsent = record.documents.filter { unsent.contains($0.at) }.map(record.provisional(of:))
         answer.references = try references(of: shown[0])
         answer.formerNumbers = try NodeError.translated(
             node.store.formerNumbers(of: record.documents.map(\.at)).filter { $0 != answer.number })
