@@ -39,7 +39,9 @@ import Testing
         #expect(try !source.load().kinds.flatMap(\.fields).contains(where: \.isSealedByDefault))
         let (renewed, kept) = source.renewed()
         let edition = try renewed.load()
-        #expect(edition.level == ReleasedLaw.presentLevel && kept == [])
+        #expect(source.renewed(to: 5).kept == [])
+        // Level 5 has added the field to this file, so later levels keep the file as a modification.
+        #expect(edition.level == ReleasedLaw.presentLevel && kept == ["clear_texts.json"])
         #expect(Self.placement("CR-1", "note", in: edition) == .clear)
         #expect(Self.placement("RQ-2", "why", in: edition) == .text)
         #expect(EditionProof(source: source, base: try .embedded()).defects() == [])
