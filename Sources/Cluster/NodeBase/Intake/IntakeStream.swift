@@ -196,7 +196,7 @@ package actor IntakeStream: Intake {
             found = try await store.shown(target, to: document)
         }
         let drafted = drafter.amend(document, target: target, shown: found)
-        try batch.add(drafted, correcting: document, changing: found?.record, at: store)
+        try batch.add(drafted, correcting: found == nil ? nil : document, changing: found?.record, at: store)
     }
 
     /// Returns true if a document that may not be stored yet can change this record, or is this document.
