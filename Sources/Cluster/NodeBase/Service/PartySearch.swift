@@ -64,19 +64,18 @@ extension ReadRecord {
     package var readings: [Values] {
         let merged = merged
         let shown = Values(merged.shownValues)
-        let fields = merged.fields.filter { !$0.isSet && $0.isDiscrepancy }
-        let authors = Set(fields.flatMap { $0.versions.map(\.dot.at.author) }).sorted()
-        let intended = authors.map { author in
-            fields.compactMap { field in
-                field.versions.first { $0.dot.at.author == author }.map {
-                    FieldValue(field: field.field, value: $0.value)
-                }
+        let choices = merged.fields.filter(\.isDiscrepancy).flatMap { field in
+            field.candidates.map { candidate in
+                (
+                    author: candidate.at.author,
+                    values: candidate.values.map { FieldValue(field: field.field, value: $0) }
+                )
             }
         }
-        let single = fields.flatMap { field in
-            field.distinctValues.dropFirst().map { [FieldValue(field: field.field, value: $0)] }
+        let intended = Set(choices.map(\.author)).sorted().map { author in
+            choices.filter { $0.author == author }.flatMap(\.values)
         }
-        return [shown] + (intended + single).map { shown.replacing(by: $0) }
+        return [shown] + (intended + choices.map(\.values)).map { shown.replacing(by: $0) }
     }
 
     /// Persons and organisations of all readings.
