@@ -185,7 +185,7 @@ private final class OfficerBench {
 }
 
 /// Program that computes one-time codes, as on an officer's phone.
-private enum Authenticator {
+enum Authenticator {
     /// - Parameter address: `otpauth:` address with the secret in Base32 (RFC 4648).
     static func code(_ address: String) -> String {
         let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567")

@@ -134,17 +134,20 @@ struct Browser: Sendable {
     private static let boundary = "border"
 
     private let port: Int
-    private let session: String
+    private var session = ""
     /// Cookie of the pages, and the secret that their forms send back.
     private var cookie = ""
     private var token = ""
 
-    init(port: Int, login: String, password: String) throws {
+    init(port: Int, login: String, password: String, code: String? = nil) throws {
         self.port = port
         let credentials = Array(#"{"login":"\#(login)","password":"\#(password)"}"#.utf8)
-        let answer = try Self.send(port, "POST", "/v1/sign-in", ["Content-Type: application/json"], credentials)
-        session = try #require(try answer.json["session"].text, "\(answer.head)")
-        let page = try submit("sign-in", [("login", login), ("password", password)])
+        // A one-time code is valid once, so its owner gets no second session for the API.
+        if code == nil {
+            let answer = try Self.send(port, "POST", "/v1/sign-in", ["Content-Type: application/json"], credentials)
+            session = try #require(try answer.json["session"].text, "\(answer.head)")
+        }
+        let page = try submit("sign-in", [("login", login), ("password", password), ("code", code ?? "")])
         let name = "set-cookie: "
         let field = page.head.split(separator: "\r\n").first { $0.lowercased().hasPrefix(name) }
         cookie = String(try #require(field, "\(page.head)").dropFirst(name.count).prefix { $0 != ";" })

@@ -55,18 +55,19 @@ extension ProcessTests {
 
         @Test func anOfflineOfficeFindsItsCardsAndCountsOnlyDocumentsAsWaiting() throws {
             let (cluster, port) = (try TestCluster(), try Ports.free())
-            let passwords = try ["registrar", "requester"].map { role in
+            let secrets = try ["registrar", "requester"].map { role in
                 let who = ["--name", "A \(role)", "--post", role, "--body", "Police", "--territory", "KZ-39"]
-                let added = try cluster.centre.json(["officer", "add", role, "--role", role] + who + Acts.grounds)
-                return try #require(added["password"].text)
+                return try cluster.centre.json(["officer", "add", role, "--role", role] + who + Acts.grounds)
             }
-            let office = try cluster.join("KZ-39", starting: false)
-            office.extra = ["--http", "127.0.0.1:\(port)"]
+            let passwords = secrets.map { $0["password"].text ?? "" }
+            let office = Seat(name: "kz-39-1", directory: cluster.folder.path("kz-39-1"))
+            _ = try office.done(["node", "join", "--token", try cluster.token("KZ-39"), "--http", "127.0.0.1:\(port)"])
             try office.start()
             let notice = try register("WN-1", at: office)
             try untilTrue("the card is confirmed") { try office.confirmed().count == 1 }
             let clerk = try Browser(port: port, login: "registrar", password: passwords[0])
-            let officer = try Browser(port: port, login: "requester", password: passwords[1])
+            let code = Authenticator.code(try #require(secrets[1]["one_time_secret"].text))
+            let officer = try Browser(port: port, login: "requester", password: passwords[1], code: code)
             #expect(try search(office, "--iin", iin) == [notice])
             cluster.centre.stop()
 
@@ -98,7 +99,8 @@ extension ProcessTests {
             #expect(try clerk.text(of: "backlog").contains("correction"))
             #expect(try office.json(["record", "unsent"])["records"].list.map { $0["act"].text } == ["correct"])
 
-            let end = try register("WN-2", at: office)
+            let end = try Desk(office).open(
+                "WN-2", ["region": "KZ-39", "settlement": 1_519_928, "sender_subject": "POL-KZ-39"])
             #expect(try search(office, "--iin", iin) == [notice, end])
             try cluster.centre.start()
             try untilTrue("all is sent") { try office.json(["territory", "show"])["waiting_documents"].integer == 0 }
