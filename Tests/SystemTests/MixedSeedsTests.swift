@@ -20,10 +20,10 @@ struct MixedSeedsTests {
 
     /// The chosen seeds reach everything. A change of the product shifts their events, and further seeds then follow.
     @Test func everyFeatureTakesEffectAndPartnersDialThroughRelays() {
-        let chosen: [UInt64] = [0]
+        let chosen: [UInt64] = [13, 113, 22, 123, 44]
         var missing = Set(SystemFeature.allCases)
         var relayed = 0
-        for number in chosen + (0..<100).filter({ !chosen.contains($0) }) {
+        for number in chosen + (0..<400).filter({ !chosen.contains($0) }) {
             let world = SystemWorld(seed: SystemWorld.mixed.lowerBound + number)
             guard relayed == 0 || !missing.isDisjoint(with: world.features) else { continue }
             #expect(world.run() == nil, "seed \(world.seed)")
