@@ -175,7 +175,10 @@ extension SystemWorld {
         // These machines were copied as a whole, and both sent their request before the centre answered one. Nobody can
         // tell them apart.
         for twin in twins { (twin.isExcused, host.isSuspect) = (true, true) }
-        host.isExcused = !twins.isEmpty
+        // A restored machine can import the receipt for a seat that it has used before. The centre then fences it.
+        let isUsed = host.isExcused && written.hasEntries(of: seat.author)
+        if isUsed { host.isSuspect = true }
+        host.isExcused = isUsed || !twins.isEmpty
         scheduleRestart(host)
         try copySeatedDirectory(host)
     }

@@ -16,6 +16,8 @@ struct WrittenLogs {
 
     mutating func wrote(_ line: Line) { lines[line.after] = line }
 
+    func hasEntries(of author: AuthorNumber) -> Bool { lines.values.contains { $0.appended.at.author == author } }
+
     subscript(digest: Digest) -> Line? { lines[digest] }
 
     /// Returns the entries after `last` up to the one with this digest, in order; nil if no node wrote this branch.
