@@ -79,6 +79,8 @@ final class CentreHost {
     private var backup: DiskImage?
     /// The highest level that its program supports.
     var newest: Level
+    /// True once the directory was restored from a copy. The node then refuses to start.
+    var isRestored = false
     /// Copies of this node's store on their way to followers. The log is not cut meanwhile.
     var copies: [ReplicaID: SentCopy] = [:]
     /// Copies of the store that this node offers to followers, and the files of the present copy.

@@ -10,6 +10,7 @@ extension SystemWorld {
     /// not vote again. This counts as a lost disk, and happens only if the other voters are a quorum without the node.
     func putBack(_ host: CentreHost) throws {
         guard canLose(host), try host.putBack() else { return }
+        host.isRestored = true
         reach(.rareEvents)
         say("centre-\(host.id) is put back")
         breakLines { $0.centre === host }

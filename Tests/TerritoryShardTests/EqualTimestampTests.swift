@@ -1,0 +1,32 @@
+import Law
+import Records
+import StoreBase
+import Testing
+import Wire
+
+/// Partners can register different cards with one id at the same timestamp.
+struct EqualTimestampTests {
+    private struct Document: OpenedDocument {
+        var at: LogAddress
+        var stamp = Stamp(bits: 1 << 40)
+        var entry: DocumentEntry
+        var opened: [OpenedBlock] = []
+
+        init(author: UInt32, _ act: DocumentAct, id: String, _ writes: [Write]) {
+            at = LogAddress(author: AuthorNumber(author), index: 1)
+            entry = DocumentEntry(
+                act: act, record: RecordID(high: 1, low: 1), kind: "CR-1", edition: Day(year: 2026, month: 4, day: 1),
+                number: Serial(year: 2026, serial: 1), sender: "police", document: id, writes: writes, blocks: [])
+        }
+    }
+
+    @Test(arguments: [0, 1])
+    func aCorrectionReachesTheCardThatItsAuthorSaw(chosen: Int) throws {
+        let cards = [2, 3].map { Document(author: $0, .register, id: "17", []) }
+        let write = Write(field: 1, place: 0, value: .text("new"), replaces: [Dot(at: cards[chosen].at, place: 0)])
+        let correction = Document(author: 4, .correct, id: "18", LastingNames([cards[chosen]]).added(to: [write]))
+        let numbers = [cards[0].at: Serial(year: 2026, serial: 1), cards[1].at: Serial(year: 2026, serial: 2)]
+        let records = (cards + [correction]).separated(numbers: numbers, in: try Catalogue.embedded()) { _ in true }
+        #expect(records.map(\.count) == (chosen == 0 ? [2, 1] : [1, 2]))
+    }
+}
