@@ -27,6 +27,13 @@ extension Array where Element: OpenedDocument {
         return contains { entries.contains($0.at) }
     }
 
+    /// Returns true if the writes refer to one of these documents both by its lasting name and by its address. Cards
+    /// with one id and one timestamp share their lasting name, so only the address distinguishes them.
+    package func areAddressed(by writes: [Write]) -> Bool {
+        let entries = Set(writes.flatMap(\.replaces).map(\.at))
+        return filter { entries.contains($0.at) }.areReferenced(by: writes)
+    }
+
     /// Splits the entries that a shard links under one id into records, each with an opening first. The shard links
     /// entries before it can decrypt them, so only a reader can compare their content.
     ///
@@ -57,7 +64,8 @@ extension Array where Element: OpenedDocument {
         for amendment in filter({ !$0.entry.act.opens }).sorted(by: { ($0.stamp, $0.at) < ($1.stamp, $1.at) }) {
             let named = records.indices.filter { records[$0][0].entry.record == amendment.entry.record }
             let place =
-                named.first { records[$0].areReferenced(by: amendment.allWrites) }
+                named.first { records[$0].areAddressed(by: amendment.allWrites) }
+                ?? named.first { records[$0].areReferenced(by: amendment.allWrites) }
                 ?? named.first { records[$0].contains { $0.entry.act.opens && $0.at.author == amendment.at.author } }
             records[place ?? named.first ?? 0].append(amendment)
         }

@@ -23,7 +23,8 @@ extension RecordAssignment {
             guard !seen.isEmpty, let known = try apply.known(named), !seen.contains(known.opening) else { return nil }
         }
         let writes = amendment.entry.writes + amendment.opened.flatMap(\.writes)
-        let found = try records(named: named).first { $0.record.documents.areReferenced(by: writes) }
+        let referenced = try records(named: named).filter { $0.record.documents.areReferenced(by: writes) }
+        let found = referenced.first { $0.record.documents.areAddressed(by: writes) } ?? referenced.first
         return try found?.place ?? (seen.isEmpty ? nil : apply.early.place(amendment, of: author))
     }
 
