@@ -64,10 +64,13 @@ struct ClerkPagesTests {
         .listFindings: .values([finding("V205", "warning", days: 9), finding("V202", "error", days: 2)]),
         .listReconciliation: .values([] as [FindingAnswer]),
         .showDesk: DeskAnswer(lines: [.init(.findings, count: 3, since: "2026-01-15")]).json,
-        .showTerritory: OwnTerritoryAnswer(
-            territory: "KZ-39", isConnected: false, since: "2026-03-02T13:40:00Z", waiting: 1204,
-            owed: [.init(sender: "POL-KZ-39", name: "Полиция", kind: "WN-1", period: "2026-02")]
-        ).json,
+        .showTerritory: {
+            var own = OwnTerritoryAnswer(
+                territory: "KZ-39", isConnected: false, since: "2026-03-02T13:40:00Z", waiting: 1500,
+                owed: [.init(sender: "POL-KZ-39", name: "Полиция", kind: "WN-1", period: "2026-02")])
+            own.waitingDocuments = 1204
+            return own.json
+        }(),
     ]
 
     private func content(_ page: any Page, _ visit: Visit) async throws -> String {

@@ -71,12 +71,18 @@ extension ProcessTests {
             first.stop()
             try second.start()
             try submit("CT-1", "v1", correcting: "v", change, at: second)
-            let other = try submit("WN-1", "17", ["measure": "LOCATE"], at: second)
+            let otherIIN = "850707100027"
+            let person = [
+                "iin": otherIIN, "identity_kind": "EST", "surname": "Оспанов", "name": "Ержан",
+                "birth_date": "1985-07-07", "sex": "M", "citizenship": "KZ",
+            ]
+            let otherMan: [String: Any] = ["measure": "LOCATE", "person": person]
+            let other = try submit("WN-1", "17", otherMan, at: second)
             let notice = try submit("WN-1", "18", at: second)
             try submit("WN-1", "c", correcting: "18", ["initiator": "Алатау"], at: second)
             try first.start()
             try untilTrue("the partner's cards") { try first.records().count == 5 }
-            #expect(try submit("WN-1", "17", ["measure": "LOCATE"], at: first) == other)
+            #expect(try submit("WN-1", "17", otherMan, at: first) == other)
             try correct(other, "initiator=Бостандық", at: first)
             _ = try first.done(["record", "cancel", notice, "--reason", "DUP"])
             try centre.start()
@@ -93,6 +99,14 @@ extension ProcessTests {
                 #expect(try conflicts(at: node).isEmpty && node.records().count == 5)
             }
             #expect(try show(one, at: centre)["findings"].list.contains { $0["code"].text == "D008" })
+            for iin in ["850707100017", otherIIN] {
+                let wanted = try centre.json(["person", "find", "--iin", iin] + Self.look)["wanted"]
+                let measure = wanted["searches"].list.first?["entry"]["search"]["measure"].text
+                #expect(measure == (iin == otherIIN ? "LOCATE" : "DETAIN"))
+            }
+            let numbers = try [one, other].compactMap { try show($0, at: centre)["number"].text }
+            let join = try centre.run(["record", "join"] + numbers + ["--basis", "test"])
+            #expect(join.status == 1 && join.errors.contains("cancel one record"), "\(join)")
         }
 
         private static func article(_ code: String) -> [String: Any] { ["articles": [["code": code, "part": "2"]]] }

@@ -22,6 +22,14 @@ extension ProcessTests {
                 let person = ["--iin", iin, "--surname", "Әбдірахманов", "--name", "Қайрат", "--birth", "1985-07-07"]
                 return try centre.done(["personal", "certify", "--language", "en"] + person + reasons).output
             }
+            _ = try centre.done(["outbox", "take", cluster.folder.path("earlier")])
+            try apart(cluster, office) { node in
+                try correct(notice, "description.hair=\(node === office ? "сары" : "ақ")", at: node)
+            }
+            let described = try firstLine("--iin", iin)
+            #expect(described.hasPrefix("WANTED: DETAIN · conflicting values"), "\(described)")
+            try resolve(notice, "description.hair", at: centre)
+
             try apart(cluster, office) { node in
                 try correct(notice, "measure=LOCATE", at: node)
                 if node === office { try correct(notice, "measure=DETAIN", at: node) }
@@ -33,6 +41,11 @@ extension ProcessTests {
             #expect(try certificate().contains("CONFLICTING VALUES"))
             let sheet = try centre.done(["personal", "disclose", "--iin", iin, "--language", "en"] + reasons)
             #expect(sheet.output.contains("CONFLICTING VALUES"))
+            let folder = cluster.folder.path("letters")
+            _ = try centre.done(["outbox", "take", folder])
+            let letters = try FileManager.default.contentsOfDirectory(atPath: folder)
+                .map { try String(contentsOfFile: folder + "/" + $0, encoding: .utf8) }
+            #expect(!letters.isEmpty && letters.allSatisfy { $0.contains("ПРОТИВОРЕЧИВЫЕ ЗНАЧЕНИЯ") })
 
             try resolve(notice, "measure", at: centre)
             try resolve(verdict, "sentence_months", at: centre)
@@ -51,6 +64,30 @@ extension ProcessTests {
             try untilTrue("the office finds both values") { try search(office, "--iin", losingIIN) == [notice] }
             try resolve(notice, "person.iin", at: centre)
             #expect(try firstLine("--iin", losingIIN).hasPrefix("Not wanted"))
+        }
+
+        @Test func aHiddenIINAndAnEncryptedListAreMarkedExceptOnTheSheetOfASuspect() throws {
+            let cluster = try TestCluster()
+            let (centre, office) = (cluster.centre, try cluster.join("KZ-39"))
+            func sheet() throws -> String {
+                try centre.done(["personal", "disclose", "--iin", losingIIN, "--language", "en"] + reasons).output
+            }
+            let suspect = try register("CR-2", at: office)
+            try apart(cluster, office) { node in
+                try correct(suspect, "person.iin=\(node === office ? winningIIN : losingIIN)", at: node)
+            }
+            #expect(try !sheet().contains("CONFLICTING"))
+
+            let verdict = try register("CT-1", at: office)
+            try correct(verdict, #"person.previous_names=[{"surname":"Ахметов"}]"#, at: office)
+            try apart(cluster, office) { node in
+                let (number, name) = node === office ? (winningIIN, "Оспанов") : (losingIIN, "Тлеуберген")
+                try correct(verdict, "person.iin=\(number)", at: node)
+                try correct(verdict, #"person.previous_names=[{"surname":"\#(name)"}]"#, at: node)
+            }
+            #expect(try sheet().contains("CONFLICTING VALUES"))
+            let marks = try centre.json(["person", "find", "--iin", winningIIN] + reasons)["conflicts"].list
+            #expect(marks.flatMap { $0["fields"].list }.contains { $0.text == "person.previous_names" })
         }
 
         @Test func anOfflineOfficeFindsItsCardsAndCountsOnlyDocumentsAsWaiting() throws {
@@ -102,6 +139,9 @@ extension ProcessTests {
             let end = try Desk(office).open(
                 "WN-2", ["region": "KZ-39", "settlement": 1_519_928, "sender_subject": "POL-KZ-39"])
             #expect(try search(office, "--iin", iin) == [notice, end])
+            let (accident, plan) = (try register("RA-1", at: office), try register("PL-1", at: office))
+            #expect(try search(office, "--plate", "777 abc 10") == [accident])
+            #expect(try search(office, "--bin", "940740000109") == [plan])
             try cluster.centre.start()
             try untilTrue("all is sent") { try office.json(["territory", "show"])["waiting_documents"].integer == 0 }
         }

@@ -36,6 +36,7 @@ package final class CentreStore: Sendable {
     let columns = PresentColumns()
     let pendingNotes = PendingFactNotes()
     let searchPairs = SearchPairMemory()
+    package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
     /// Last record whose names this process has folded again by the current rules.
     let refolded = Mutex<Int64?>(nil)
@@ -360,6 +361,7 @@ package final class CentreStore: Sendable {
     private func transact(
         _ entries: [Application], _ more: () throws(StorageError) -> Application?
     ) throws(StorageError) -> (CentreApplied, CentreIndexing, CentreLaw?) {
+        defer { conflictIndex.endTransaction() }
         do {
             var last: UInt64?
             let (applied, indexing, names, table, law, sums) = try file.turn(synced: false, mark: last) { connection in

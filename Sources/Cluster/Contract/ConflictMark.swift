@@ -7,9 +7,9 @@ package struct ConflictMark: PlainAnswer, DescribedValue {
     /// Confirmed number of the record.
     package var record: String
     package var kind: String
-    /// Dotted paths. A conflict about a cancellation has none.
+    /// Dotted paths. A conflict about a cancellation has the path `kind`.
     package var fields: [String]
-    /// True if the resolution can decide whether the person is wanted.
+    /// True if the resolution can decide whether the person is wanted, or what an officer must do.
     package var affectsWanted: Bool
 
     package init(record: String, kind: String, fields: [String], affectsWanted: Bool) {

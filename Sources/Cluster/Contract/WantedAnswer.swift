@@ -64,7 +64,7 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
         case askFirst = "ask_first"
         /// The search can be about somebody else.
         case perhaps
-        /// No open search is shown, but the answer has gaps.
+        /// No open search is shown, but the answer has gaps, or a conflict can hide a search.
         case unknown
         case noOpenSearch = "no_open_search"
 
@@ -243,7 +243,10 @@ extension SubjectAnswer.Account {
     /// True for an open entry of any account of wanted or missing persons.
     package var isOpenSearch: Bool { state == "WANTED" }
 
-    fileprivate var isDoubted: Bool { !remarks.isEmpty || search?.isConflict == true }
+    fileprivate var isDoubted: Bool {
+        let isDescriptive = !conflicts.isEmpty && !conflicts.contains(where: \.affectsWanted)
+        return remarks.contains { $0 != ConflictMark.code || !isDescriptive } || search?.isConflict == true
+    }
 }
 
 extension AccountAnswer {

@@ -60,7 +60,7 @@ package struct WantedWords {
             switch found.state {
             case .perhaps: [person, tie, disputed] + doubts + [measure] + matter
             case .askFirst: doubts + [disputed, measure] + matter + [person, tie]
-            default: [disputed] + matter + [person, tie]
+            default: doubts + [disputed] + matter + [person, tie]
             }
         return Line(head: head(found), parts: parts.compactMap(\.self))
     }

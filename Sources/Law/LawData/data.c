@@ -467,10 +467,14 @@ static const unsigned char o_5_cr_1[] = {
 static const unsigned char o_5_envelope[] = {
 #embed "Released/5/envelope.json"
 };
+static const unsigned char o_5_rules[] = {
+#embed "Released/5/rules.json"
+};
 
 static const struct esep_law_file released[] = {
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},
     {"5", "envelope.json", o_5_envelope, sizeof o_5_envelope},
+    {"5", "rules.json", o_5_rules, sizeof o_5_rules},
     {"4", "account_types.json", o_4_account_types, sizeof o_4_account_types},
     {"4", "blocks.json", o_4_blocks, sizeof o_4_blocks},
     {"4", "clear_texts.json", o_account_types, 0},

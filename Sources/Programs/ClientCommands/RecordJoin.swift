@@ -10,7 +10,8 @@ struct RecordJoin: Command {
         discussion: """
             Two offices can register cards with the same sender and document id, and different content. The centre \
             keeps them as two records, and both offices get the finding D008. If both cards describe the same event, \
-            join them: both numbers then lead to one record, and both offices see it.
+            join them: both numbers then lead to one record, and both offices see it. Two cards of one territory \
+            cannot be joined: cancel one, and correct the other.
 
               esep finding list --code D008 --data centre
               esep record join 2026/00000123 2026/00000456 \\

@@ -36,8 +36,7 @@ struct RecordJoining: CentreDuty {
         // A shard separates such records by their numbers, and would not learn of the join.
         guard found.allSatisfy({ apply.placing.separateOpener(of: $0.anchor, named: common) == nil }) else {
             return .refused(
-                code: "other-id",
-                reason: "one territory has two cards with this id. Cancel one record, and correct the other")
+                code: "one-territory", reason: "one territory has two cards with this id")
         }
         guard kept.closure == nil, joined.closure == nil else {
             return .refused(code: "destroyed", reason: "personal data of one of the records are destroyed")
@@ -135,6 +134,7 @@ struct RecordJoining: CentreDuty {
         // The index goes on leading to the former record. A rebuilt index must do the same.
         try PersonalWork(apply: apply).keepTerms(terms, of: anchor)
         store.recent.withLock { $0.drop(anchor) }
+        store.conflictIndex.noteChange(of: anchor)
         apply.judging.came[anchor] = nil
         apply.likeness.gone.insert(anchor)
     }

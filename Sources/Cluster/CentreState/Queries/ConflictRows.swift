@@ -10,12 +10,6 @@ package struct ConflictRows {
         package var field: FieldNumber
     }
 
-    /// State of a record. Each further document gives another version.
-    package struct Version: Hashable, Sendable {
-        package var anchor: Int64
-        var amendments: Int64
-    }
-
     private let store: CentreStore
 
     package init(_ store: CentreStore) { self.store = store }
@@ -41,14 +35,9 @@ package struct ConflictRows {
         }
     }
 
-    package func versions(limit: Int) throws(StorageError) -> [Version] {
+    package func anchors(limit: Int) throws(StorageError) -> [Int64] {
         try store.file.read { connection in
-            try connection.rows(
-                """
-                SELECT record, (SELECT count(*) FROM amendment WHERE amendment.record = discrepancy.record)
-                FROM discrepancy GROUP BY record LIMIT ?
-                """, Int64(limit)
-            ) { Version(anchor: $0.integer(0), amendments: $0.integer(1)) }
+            try connection.rows("SELECT DISTINCT record FROM discrepancy LIMIT ?", Int64(limit)) { $0.integer(0) }
         }
     }
 }

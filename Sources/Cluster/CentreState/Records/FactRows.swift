@@ -65,6 +65,9 @@ struct FactRows: CentreDuty {
     func writeDiscrepancies(
         of record: DescribedRecord, anchor: Int64, territory: String, previous: DescribedRecord?
     ) throws {
+        if !record.discrepancies.isEmpty || previous?.discrepancies.isEmpty == false {
+            store.conflictIndex.noteChange(of: anchor)
+        }
         // After a raise, the stored rows can follow other merge rules than `previous` does.
         if let previous, !previous.discrepancies.isEmpty || law.nation.detectsAllConflicts {
             let delete = try statements[.deleteDiscrepancies]

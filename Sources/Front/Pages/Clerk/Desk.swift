@@ -112,7 +112,7 @@ struct DeskPanels {
         let line = visit(own.isConnected ? Self.connected : Self.cut) + since
         // The centre knows only the number of log entries, which include audited reads.
         guard let count = own.waitingDocuments else {
-            return sum(Cluster.waiting, words.count(own.waiting), by: "\(line)")
+            return sum(Self.waitingEntries, "–", by: "\(line)<br>\(visit(Self.countedLocally))")
         }
         let list: HTML = "<br><a href=\"\(visit.link(BacklogPage().path))\">\(visit(LocalWords.unsent))</a>"
         return sum(Self.waitingEntries, words.count(count), by: "\(line)\(list, if: count > 0)")
@@ -156,6 +156,10 @@ extension DeskPanels {
     private static let allRecords = Labels(en: "All records", kk: "Барлық жазбалар", ru: "Все записи")
     private static let waitingEntries = Labels(
         en: "Waiting to be sent", kk: "Жіберуді күтіп тұр", ru: "Ожидает отправки")
+    private static let countedLocally = Labels(
+        en: "Sign in at your office's node to see its unsent documents.",
+        kk: "Жіберілмеген құжаттарды көру үшін өз мекемеңіздің торабына кіріңіз.",
+        ru: "Чтобы увидеть неотправленные документы, войдите на узел своего органа.")
     private static let connected = Labels(
         en: "connected to the centre", kk: "орталықпен байланыс бар", ru: "связь с центром есть")
     private static let cut = Labels(

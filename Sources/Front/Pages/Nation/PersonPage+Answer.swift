@@ -30,7 +30,8 @@ extension PersonPage {
         let cut: HTML = found.isCut ? "<p class=\"remark warn\">\(others)</p>" : ""
         if found.subjects.isEmpty {
             let nobody: HTML = "<div class=\"panel\"><h2>\(visit(Self.nobody))</h2></div>"
-            return "\(cut)\(nobody, if: WantedAnswer(found).gaps.isEmpty)\(freshness)"
+            let isComplete = WantedAnswer(found).gaps.isEmpty && found.conflicts.isEmpty
+            return "\(cut)\(nobody, if: isComplete)\(freshness)"
         }
         if found.subjects.count == 1 { return "\(cut)\(SubjectView(found.subjects[0], kept, form).html)\(freshness)" }
         return "\(cut)\(list(found, kept, visit))\(freshness)"

@@ -113,7 +113,8 @@ extension PersonOperations {
         let entry = try acts.access(act.action, act.subjects, at: 0, terms: "", caller)
         switch try await acts.commit([.access(entry)])[0] {
         case .recorded: return
-        case .refused(_, let reason):
+        case .refused(let code, let reason):
+            if case .join = act, let refusal = NodeError.joinRefusals[code] { throw refusal }
             throw NodeError(.conflict, "Refused: \(reason).", remedy: "See `esep person find`.")
         default:
             throw .unknownAct
@@ -192,4 +193,22 @@ extension Caller {
         caller.basis = basis
         return caller
     }
+}
+
+extension NodeError {
+    /// Errors by the refusal codes of `RecordJoining`.
+    fileprivate static let joinRefusals: [String: NodeError] = [
+        "no-record": NodeError(
+            .conflict, "These are not the numbers of two records. Nothing was changed.",
+            remedy: "Use the two numbers of a finding D008."),
+        "other-id": NodeError(
+            .conflict, "The records differ in sender, document id or card kind. Nothing was changed.",
+            remedy: "Use the two numbers of a finding D008."),
+        "cancelled": NodeError(
+            .conflict, "One of the records is cancelled, and would cancel the other. Nothing was changed."),
+        "one-territory": NodeError(
+            .conflict, "Records cannot be joined if one territory has two cards with their id. Nothing was changed.",
+            remedy: "If both describe one event, cancel one record and correct the other."),
+        "destroyed": NodeError(.conflict, "Personal data of one of the records are destroyed. Nothing was changed."),
+    ]
 }

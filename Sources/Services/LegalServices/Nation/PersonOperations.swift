@@ -19,13 +19,10 @@ package struct PersonOperations {
     let acts: CentreActs
     let overview: TerritoryOverview
     let check: AccountsCheck
-    let terms: ConflictTerms
 
     package init(
-        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck,
-        terms: ConflictTerms
+        store: CentreStore, law: LawInForce, acts: CentreActs, overview: TerritoryOverview, check: AccountsCheck
     ) {
-        self.terms = terms
         self.store = store
         self.law = law
         self.acts = acts
@@ -305,9 +302,7 @@ package struct PersonOperations {
             .joined(separator: "; ")
     }
 
-    var valueConflicts: ValueConflicts {
-        ValueConflicts(queries: RecordQueries(store: store, law: law, acts: acts), terms: terms)
-    }
+    var valueConflicts: ValueConflicts { RecordQueries(store: store, law: law, acts: acts).valueConflicts }
 
     private var searchCards: SearchCards { SearchCards(queries: RecordQueries(store: store, law: law, acts: acts)) }
 

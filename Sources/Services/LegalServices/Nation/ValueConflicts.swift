@@ -6,34 +6,32 @@ import NodeBase
 import Records
 import Storage
 import StoreBase
-import Synchronization
 import TerritoryShard
-
-/// Hashes of the search terms of records with conflicts, so that a query decrypts only its candidates.
-package final class ConflictTerms: Sendable {
-    fileprivate let hashes = Mutex<[ConflictRows.Version: [Int]]>([:])
-
-    package init() {}
-}
 
 /// Finds the unresolved conflicts on which a result rests. Queries, registers and documents all get their marks here.
 struct ValueConflicts {
     let queries: RecordQueries
-    let terms: ConflictTerms
 
-    /// Maximum number of records that a query compares. With more conflicts, its result is marked as incomplete.
-    private static let limit = 50_000
+    /// Fields and groups that decide neither who is wanted nor what an officer must do. A conflict about hair colour
+    /// must not delay an arrest. Any other field can, including the fields of later editions.
+    private static let descriptive = [
+        "description", "priority", "attachments", "person.residence", "person.education", "person.occupation",
+    ]
 
-    func marks(anchors: [Int64] = [], entries: [AccountEntry] = []) throws(NodeError) -> [ConflictMark] {
+    func marks(
+        anchors: [Int64] = [], numbers: [Serial] = [], entries: [AccountEntry] = []
+    ) throws(NodeError) -> [ConflictMark] {
         let rows = try NodeError.translated(
-            ConflictRows(queries.store).rows(anchors: anchors, numbers: entries.flatMap(\.basis)))
+            ConflictRows(queries.store).rows(anchors: anchors, numbers: numbers + entries.flatMap(\.basis)))
         return Dictionary(grouping: rows, by: \.number).map { number, rows in
             let kind = rows[0].kind
             let paths = rows.compactMap { row in
                 queries.law.catalogue.find(on: SystemClock.today) { $0.kind(kind)?.field(row.field)?.path }
             }
+            let descriptive = paths.count { path in Self.descriptive.contains { (path + ".").hasPrefix($0 + ".") } }
             return ConflictMark(
-                record: ConfirmedNumber(number).text, kind: kind, fields: paths, affectsWanted: affectsWanted(kind))
+                record: ConfirmedNumber(number).text, kind: kind, fields: paths,
+                affectsWanted: affectsWanted(kind) && descriptive < rows.count)
         }.sorted { $0.record < $1.record }
     }
 
@@ -53,33 +51,41 @@ struct ValueConflicts {
         registers(of: kind).contains { $0.states.contains { $0.code == "WANTED" } }
     }
 
-    /// Returns the records with conflicts that match a query by any value. The index has only the displayed values.
+    /// Returns the records with conflicts that match a query by any value.
     func anchors(matching query: SubjectQuery) throws(NodeError) -> (anchors: [Int64], isPartial: Bool) {
-        let versions = try NodeError.translated(ConflictRows(queries.store).versions(limit: Self.limit))
-        let known = terms.hashes.withLock { $0 }
-        if versions.isEmpty, known.isEmpty { return ([], false) }
         let search = PartySearch(query.party, year: query.year)
-        let sought = Set(search.terms.map(\.hashValue))
-        var present = [ConflictRows.Version: [Int]](minimumCapacity: versions.count)
+        let candidates = try queries.store.conflictIndex.candidates(with: search.terms, list: list, read: content)
         var found: [Int64] = []
-        for version in versions {
-            if let hashes = known[version], sought.isDisjoint(with: hashes) {
-                present[version] = hashes
-                continue
-            }
-            let stored = try NodeError.translated(queries.store.records.record(at: version.anchor))
-            guard let record = stored.flatMap(queries.read) else { continue }
-            let parties = record.unrestricted.possibleParties
-            if !record.documents.contains(where: \.isUnread) {
-                present[version] = Set(parties.flatMap(PartySearch.terms)).map(\.hashValue)
-            }
+        for anchor in candidates.anchors {
+            guard let record = try record(at: anchor) else { continue }
             // A restriction hides everything except a wanted notice.
-            let visible = affectsWanted(record.kind.code) ? parties : record.possibleParties
-            if visible.contains(where: search.matches) { found.append(version.anchor) }
+            let visible = affectsWanted(record.kind.code) ? record.unrestricted : record
+            if visible.possibleParties.contains(where: search.matches) { found.append(anchor) }
         }
-        terms.hashes.withLock { [present] in $0 = present }
-        return (found, versions.count == Self.limit)
+        return (found, candidates.isPartial)
     }
+
+    private func list(limit: Int) throws(NodeError) -> [Int64] {
+        try NodeError.translated(ConflictRows(queries.store).anchors(limit: limit))
+    }
+
+    private func content(at anchor: Int64) throws(NodeError) -> ConflictIndex.Content? {
+        guard let record = try record(at: anchor) else { return nil }
+        return ConflictIndex.Content(
+            terms: Set(record.unrestricted.possibleParties.flatMap(PartySearch.terms)),
+            isComplete: !record.documents.contains(where: \.isUnread))
+    }
+
+    /// Returns nil if the record has no conflict.
+    private func record(at anchor: Int64) throws(NodeError) -> ReadRecord? {
+        let rows = try NodeError.translated(ConflictRows(queries.store).rows(anchors: [anchor], numbers: []))
+        guard !rows.isEmpty else { return nil }
+        return try NodeError.translated(queries.store.records.record(at: anchor)).flatMap(queries.read)
+    }
+}
+
+extension RecordQueries {
+    var valueConflicts: ValueConflicts { ValueConflicts(queries: self) }
 }
 
 extension [ConflictMark] {

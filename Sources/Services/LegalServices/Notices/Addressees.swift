@@ -1,5 +1,6 @@
 import Accounts
 import CentreState
+import Contract
 import Law
 import NodeBase
 
@@ -11,6 +12,8 @@ struct Addressees: Sendable {
     private(set) var withheld: [String] = []
     /// Subjects of the persons in `told`, for the journal.
     private(set) var subjects: [SubjectNumber] = []
+    /// Conflicts in the cards that are not secret, by addressee.
+    private(set) var conflicts: [String: [ConflictMark]] = [:]
 
     init() {}
 
@@ -30,6 +33,8 @@ struct Addressees: Sendable {
             if mayLearn, let name = Self.name(own.person.identities) {
                 told.append(name)
                 subjects += members
+                conflicts[name, default: []] += try queries.valueConflicts.marks(
+                    anchors: own.person.records.map(\.anchor))
             } else if let name = Self.name(person.identities) {
                 withheld.append(name)
             }

@@ -31,6 +31,7 @@ extension Outbox {
             guard let field = record.kind.field(path: overseers.path), let user = record.values.text(field.number)
             else { continue }
             let official = try questions.addressee(of: user, overseers)
+            draft.conflicts[official] = try queries.valueConflicts.marks(numbers: [card.number])
             write(text, titled: record.kind.labels, to: [official], in: &draft) { _ in
                 ["number": number, "last": card.last.words]
             }

@@ -25,6 +25,8 @@ extension Outbox {
         var papers: [OutboxAnswer.Paper] = []
         /// Code of the state that a letter of a proceeding reports; empty for other messages.
         var state = ""
+        /// Conflicts on which the paper for an addressee rests.
+        var conflicts: [String: [ConflictMark]] = [:]
     }
 
     /// Code list with the texts of notices.
@@ -43,7 +45,7 @@ extension Outbox {
             try matter.state == .destroyed ? destroyed.addressees(of: matter.number) : Addressees(of: lines, queries)
         guard !draft.subjects.isEmpty || !persons.all.isEmpty else { return nil }
         // The journal would lead from the matter to the subjects that stand in the destroyed records.
-        if matter.state == .destroyed { draft.subjects = [] }
+        if matter.state == .destroyed { draft.subjects = [] } else { draft.conflicts = persons.conflicts }
         draft.isSecret = !isReleased && persons.told.isEmpty
         guard let text = notices.code(draft.kind.uppercased())?.labels else { return draft }
         let addressees = isReleased || draft.isSecret ? persons.all : persons.told
@@ -59,7 +61,7 @@ extension Outbox {
         let persons = try Addressees(correction.subjects, queries) { _, own throws(NodeError) in
             try queries.mayLearn(own, of: correction.anchor)
         }
-        draft.subjects = persons.subjects
+        (draft.subjects, draft.conflicts) = (persons.subjects, persons.conflicts)
         write(text, to: persons.told, in: &draft) { _ in ["number": ConfirmedNumber(correction.number).text] }
         return draft.papers.isEmpty ? nil : draft
     }
@@ -81,7 +83,7 @@ extension Outbox {
         let addressees = isForAll ? persons.all : persons.told
         var draft = Draft(
             kind: row.action, day: Day(milliseconds: row.stamp.milliseconds),
-            subjects: isForAll ? seen : persons.subjects)
+            subjects: isForAll ? seen : persons.subjects, conflicts: persons.conflicts)
         write(text, to: addressees, in: &draft) {
             [
                 "body": body.isEmpty ? OfficialPaper.anyOffice[$0] : body,
@@ -122,7 +124,7 @@ extension Outbox {
         _ text: Labels, titled title: Labels = Outbox.notice, to addressees: [String], in draft: inout Draft,
         values: (Language) -> [String: String]
     ) {
-        let (day, law) = (draft.day, queries.law.current)
+        let (day, law, conflicts) = (draft.day, queries.law.current, draft.conflicts)
         draft.papers = addressees.map { addressee in
             let papers = Draft.languages.map { language in
                 let named = values(language)
@@ -130,7 +132,8 @@ extension Outbox {
                 let name = PaperNames(law).sender(addressee, in: law.catalogue.edition(on: day), language)
                 let head = OfficialPaper.head(
                     number: named["act"] ?? named["number"] ?? "", day: day, from: "", to: name, in: language)
-                return OfficialPaper(title: title[language], lines: head + [content]).text(in: language)
+                let notice = conflicts[addressee]?.notice(in: language) ?? []
+                return OfficialPaper(title: title[language], lines: head + notice + [content]).text(in: language)
             }
             return OutboxAnswer.Paper(to: addressee, text: papers.joined(separator: "\n"))
         }
@@ -161,9 +164,11 @@ extension Outbox {
         )
         let letter = PaperNames(queries.law.current).worded(coded)
         let officer = queries.law.current.officers.officer(of: record)
-        let texts = Draft.languages.compactMap {
-            letter.paper(
-                in: $0, on: state.last.accepted, from: officer?.body ?? "", signedBy: officer?.nameWithPost ?? "")
+        let conflicts = try queries.valueConflicts.marks(numbers: [opening, record].compactMap(\.confirmed))
+        let texts = Draft.languages.compactMap { language in
+            let paper = letter.paper(
+                in: language, on: state.last.accepted, from: officer?.body ?? "", signedBy: officer?.nameWithPost ?? "")
+            return paper.map { (conflicts.notice(in: language) + [$0]).joined(separator: "\n\n") }
         }
         guard !texts.isEmpty else { return nil }
         var draft = Draft(kind: proceeding.code, day: state.last.accepted, until: state.until, subjects: [])

@@ -45,6 +45,7 @@ package struct Disclosure {
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)
         sheet.number = String(position)
+        if sheet.notices.isEmpty { sheet.notices = try conflicts(naming: iin).notice(in: language) }
         sheet.notices += try UnreadNotice.lines(persons.store, in: language)
         if let official = law.current.officers.officer(named: caller.officer) {
             (sheet.office, sheet.official) = (official.body, official.nameWithPost)
@@ -57,6 +58,20 @@ package struct Disclosure {
             AccessEntry.disclosure, subject?.members ?? [], at: position, terms: Self.terms + iin, caller)
         try acts.requireLead(in: term)
         return DisclosureAnswer(text: text, digest: digest, perhaps: try others(besides: subject))
+    }
+
+    /// Returns the conflicts of records with this IIN among their candidates. A mark for a secret card would warn a
+    /// suspect, so a card counts only if the persons whom it shows may see it.
+    private func conflicts(naming iin: String) throws(NodeError) -> [ConflictMark] {
+        var anchors: [Int64] = []
+        for anchor in try queries.valueConflicts.anchors(matching: .iin(iin)).anchors {
+            let subjects = try NodeError.translated(queries.store.records.subjects(of: anchor))
+            let named = try Addressees(subjects, queries) { _, own throws(NodeError) in
+                try queries.mayLearn(own, of: anchor)
+            }
+            if !named.told.isEmpty, named.withheld.isEmpty { anchors.append(anchor) }
+        }
+        return try queries.valueConflicts.marks(anchors: anchors)
     }
 
     /// Returns the subjects that are perhaps the same person. An officer can decide about them before the sheet leaves.

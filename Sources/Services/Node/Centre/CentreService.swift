@@ -48,7 +48,6 @@ final class CentreService: SignalledNode {
     let states = StateWatch()
     private let listening = Milestone()
     let accountsCheck = AccountsCheck()
-    let conflictTerms = ConflictTerms()
     let addresses: GroupAddresses
     let desk: BundleStore
     let signIns: SignIns
@@ -407,8 +406,7 @@ extension CentreService {
     }
 
     var persons: PersonOperations {
-        PersonOperations(
-            store: store, law: law, acts: acts, overview: overview, check: accountsCheck, terms: conflictTerms)
+        PersonOperations(store: store, law: law, acts: acts, overview: overview, check: accountsCheck)
     }
 
     var reports: ReportOperations {
