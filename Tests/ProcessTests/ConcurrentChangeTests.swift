@@ -83,6 +83,8 @@ extension ProcessTests {
             try first.start()
             try untilTrue("the partner's cards") { try first.records().count == 5 }
             #expect(try submit("WN-1", "17", otherMan, at: first) == other)
+            let found = try first.json(["record", "search", "--iin", otherIIN] + Self.look)["records"].list
+            #expect(found.map { $0["provisional"].text } == [other])
             try correct(other, "initiator=Бостандық", at: first)
             _ = try first.done(["record", "cancel", notice, "--reason", "DUP"])
             try centre.start()

@@ -32,7 +32,9 @@ private struct PersonFindText {
             Table.wrapped(DisplayText.printable(line.text), width: Table.screenWidth ?? .max)
         }
         var parts = [searches.joined(separator: "\n")] + answer.subjects.flatMap(paragraphs)
-        if answer.subjects.isEmpty, wanted.gaps.isEmpty { parts.append("No person or organisation was found.") }
+        if answer.subjects.isEmpty, wanted.gaps.isEmpty, answer.conflicts.isEmpty {
+            parts.append("No person or organisation was found.")
+        }
         if answer.leftOut > 0 {
             parts.append(line(FactWords.leftOut(answer.leftOut, in: language)))
         } else if answer.isCut {

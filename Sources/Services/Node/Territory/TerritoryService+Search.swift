@@ -28,31 +28,35 @@ extension TerritoryService {
         var last = after
         for opening in Set(openings).sorted(by: >) where after == 0 || opening.packed < after {
             await Task.yield()
-            guard let record = try read(opening: opening), isShowable(opening) else {
-                list.isPartial = true
-                continue
+            let linked = try records(linkedTo: opening)
+            let records = linked.filter { isShowable($0.documents[0].at) }
+            if records.count < max(1, linked.count) { list.isPartial = true }
+            var lines: [RecordListAnswer.Line] = []
+            for record in records {
+                if record.documents.contains(where: \.isUnread) { list.isPartial = true }
+                let party = record.possibleParties.first(where: search.party.matches)
+                let documents = record.listed(catalogue)
+                var line = line(of: record)
+                guard party != nil || search.matchesNumber(of: record, documents), day.admits(documents),
+                    line.kind == call.kind ?? line.kind, line.territory == call.query["territory"] ?? line.territory
+                else { continue }
+                line.party = party?.summary
+                lines.append(line)
+                guard party != nil else { continue }
+                let later = try followUps(of: record, among: linked).filter { isShowable($0.documents[0].at) }
+                if later.count > Limits.listLines { list.isPartial = true }
+                for card in later.suffix(Limits.listLines) {
+                    lines.append(self.line(of: card))
+                    lines[lines.count - 1].refersTo = line.provisional
+                }
             }
-            if record.documents.contains(where: \.isUnread) { list.isPartial = true }
-            let (party, documents) = (
-                record.possibleParties.first(where: search.party.matches), record.listed(catalogue)
-            )
-            guard party != nil || search.matchesNumber(of: record, documents), day.admits(documents) else { continue }
-            var line = line(of: record)
-            guard line.kind == call.kind ?? line.kind, line.territory == call.query["territory"] ?? line.territory
-            else { continue }
-            guard list.records.count < limit else {
+            // Records with one id share a position of the cursor, so they stay on one page.
+            guard lines.isEmpty || list.records.count < limit else {
                 list.next = String(last)
                 break
             }
-            (line.party, last) = (party?.summary, opening.packed)
-            list.records.append(line)
-            guard party != nil else { continue }
-            let later = try followUps(of: record).filter { isShowable($0.documents[0].at) }
-            if later.count > Limits.listLines { list.isPartial = true }
-            for card in later.suffix(Limits.listLines) {
-                list.records.append(self.line(of: card))
-                list.records[list.records.count - 1].refersTo = line.provisional
-            }
+            list.records += lines
+            last = opening.packed
         }
         try await auditSearch(finding: list.records, call.caller)
         let values = try clearValues(of: list.records.map(\.provisional), for: call.caller)
@@ -61,7 +65,12 @@ extension TerritoryService {
     }
 
     /// Returns the cards that refer to a record and name no person, such as the end of a wanted notice.
-    private func followUps(of record: ReadRecord) throws(NodeError) -> [ReadRecord] {
+    ///
+    /// - Parameter linked: all records with this record's id. The id means the card that the same node registered.
+    private func followUps(of record: ReadRecord, among linked: [ReadRecord]) throws(NodeError) -> [ReadRecord] {
+        let first = record.documents[0]
+        let otherAuthors = linked.map { $0.documents[0].at.author }.filter { $0 != first.at.author }
+        let id = "\(first.entry.sender)/\(first.entry.document)"
         let names =
             record.documents.flatMap { ["\($0.entry.sender)/\($0.entry.document)", record.provisional(of: $0)] }
             + (record.confirmed.map { [ConfirmedNumber($0).text] } ?? [])
@@ -72,6 +81,7 @@ extension TerritoryService {
                 for name in names {
                     for card in try records(kind: kind.code, path: field.path, text: name)
                     where card.values.text(field.number) == name && card.unrestricted.possibleParties.isEmpty {
+                        if name == id, otherAuthors.contains(card.documents[0].at.author) { continue }
                         found[card.documents[0].at] = card
                     }
                 }
