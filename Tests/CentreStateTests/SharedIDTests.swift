@@ -53,6 +53,11 @@ struct SharedIDTests {
         }.sorted()
     }
 
+    private func downlink(_ territory: TestTerritory) throws -> [DownlinkItem] {
+        try fixture.store.downlink(of: territory.territory, from: 1, maximumBytes: 1 << 20)
+            .map { try DownlinkItem(decoding: $0) }
+    }
+
     /// Returns the entries of other territories that a territory received.
     private func entries(_ territory: TestTerritory) throws -> [LogAddress] {
         try fixture.store.downlink(of: territory.territory, from: 1, maximumBytes: 1 << 20).compactMap { bytes in
@@ -197,6 +202,30 @@ struct SharedIDTests {
         #expect(Set(try numbers.map { try record($0).anchor }).count == records)
     }
 
+    // MARK: Moved entries
+
+    @Test(arguments: [DocumentAct.register, .correct])
+    func anEntryThatIsMovedTwiceKeepsItsNumberBesideAnotherWithItsTimestamp(act: DocumentAct) throws {
+        let partner = try fixture.seat("KZ-75")
+        if act == .correct { try search(almaty, "Абенова") }
+        let stamp = almaty.stamp
+        let lost = Origin(at: LogAddress(author: AuthorNumber(90), index: 7), digest: Digest.of([7]).bytes)
+        for (node, origin) in [(almaty, nil), (partner, lost), (almaty, lost)] {
+            (node.stamp, node.origin) = (stamp, origin)
+            if act == .register {
+                try search(node, origin == nil ? "Абенова" : "Бекова")
+            } else {
+                node.amend(act, "WN-1", record: ("MVD", "1"), origin == nil ? "c1" : "c2", [])
+                try fixture.send(node)
+            }
+        }
+        let numbers = try downlink(almaty).flatMap { item -> [UInt32] in
+            if case .receipts(let receipts) = item { receipts.confirmed.filter { $0 > 0 } } else { [] }
+        }
+        #expect(numbers == (act == .register ? [1, 2, 2] : [1, 2, 3, 3]))
+        try expectEqualRowsElsewhere()
+    }
+
     // MARK: References
 
     @Test(arguments: [false, true]) func aReferenceMeansTheRecordThatItsTerritoryHolds(isLate: Bool) throws {
@@ -261,6 +290,26 @@ struct SharedIDTests {
             .control(.territory(TerritoryAct(verb: .handed, territory: "KZ-71", successor: "KZ-75", act: act))))
         #expect(try entries(almaty) == [])
         #expect(try fixture.store.holders(of: first.anchor).territories == [])
+    }
+
+    @Test(arguments: [false, true]) func aSuccessorReceivesBothRecordsOfPartners(isPartnerFirst: Bool) throws {
+        let partner = try fixture.seat("KZ-75")
+        let cards = [(almaty, "Абенова"), (partner, "Бекова")]
+        let records = try (isPartnerFirst ? cards.reversed() : cards).map { try record(try search($0.0, $0.1)) }
+        for verb in [TerritoryAct.Verb.retired, .handed] {
+            try fixture.own(
+                .control(.territory(TerritoryAct(verb: verb, territory: "KZ-75", successor: "KZ-79", act: act))))
+        }
+        for one in records { #expect(try fixture.store.holders(of: one.anchor).territories == ["KZ-79"]) }
+        #expect(try entries(shymkent) == [almaty.last, partner.last])
+        let items = try downlink(shymkent)
+        let numbers = items.firstIndex { if case .held(let one) = $0 { one.opening == partner.last } else { false } }
+        let card = items.firstIndex { if case .entry(let one) = $0 { one.at == partner.last } else { false } }
+        #expect(numbers ?? .max < card ?? 0, "without its numbers, the node would merge the second card into the first")
+        try end(shymkent)
+        #expect(try wanted() == ["Бекова"], "the id means the record that was received first")
+        try expectAccountsToHold()
+        try expectEqualRowsElsewhere()
     }
 
     @Test func aNewHolderMeansTheRecordThatItReceived() throws {

@@ -29,4 +29,13 @@ struct EqualTimestampTests {
         let records = (cards + [correction]).separated(numbers: numbers, in: try Catalogue.embedded()) { _ in true }
         #expect(records.map(\.count) == (chosen == 0 ? [2, 1] : [1, 2]))
     }
+
+    @Test func aCopyOfAReceivedCardJoinsThatCardEvenFromAnEarlierAddress() throws {
+        let cards = zip([2, 3, 4], ["first", "second", "second"]).map {
+            Document(author: $0, .register, id: "17", [Write(field: 999, place: 0, value: .text($1))])
+        }
+        let numbers = [cards[0].at: Serial(year: 2026, serial: 1), cards[2].at: Serial(year: 2026, serial: 2)]
+        let records = cards.separated(numbers: numbers, in: try Catalogue.embedded()) { _ in false }
+        #expect(records.map { $0.map(\.at.author.number) } == [[2], [4, 3]])
+    }
 }

@@ -45,15 +45,18 @@ extension Array where Element: OpenedDocument {
         numbers: [LogAddress: Serial], in catalogue: Catalogue, isOwn: (AuthorNumber) -> Bool
     ) -> [[Element]] {
         var records: [[Element]] = []
-        for opening in self where opening.entry.act.opens {
+        // The centre sends a foreign opening without a number only as part of a record that is held here.
+        func isPart(_ opening: Element) -> Bool { !isOwn(opening.at.author) && numbers[opening.at] == nil }
+        let openings = filter(\.entry.act.opens)
+        let later = openings.dropFirst()
+        for opening in Array(openings.prefix(1)) + later.filter({ !isPart($0) }) + later.filter(isPart) {
             let same = records.firstIndex { record in
                 let first = record[0]
                 if let digest = first.contentDigest, digest == opening.contentDigest { return true }
                 if let one = numbers[first.at], let other = numbers[opening.at] { return one == other }
                 return first.isSameCard(as: opening.entry, opening.opened, in: catalogue)
             }
-            // The centre sends a foreign opening without a number only as part of a record that is held here.
-            let isJoined = !records.isEmpty && !isOwn(opening.at.author) && numbers[opening.at] == nil
+            let isJoined = !records.isEmpty && isPart(opening)
             if let place = same ?? (isJoined ? 0 : nil) {
                 records[place].append(opening)
             } else {

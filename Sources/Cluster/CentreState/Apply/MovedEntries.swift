@@ -2,6 +2,7 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import Vault
 import Wire
 
@@ -40,19 +41,28 @@ struct MovedEntries: CentreDuty {
         return digest
     }
 
+    /// Returns the address at which a repeated entry was applied. Its timestamp is not enough to find it, because a
+    /// partner can have written another entry at the same moment.
+    private func appliedAddress(of entry: PreparedEntry) throws -> LogAddress? {
+        guard let origin = entry.origin else { return nil }
+        let first = try connection.row(
+            "SELECT at FROM origin WHERE author = ? AND idx = ? AND digest = ?", Int64(origin.at.author.number),
+            Int64(origin.at.index), origin.digest
+        ) { LogAddress(packed: $0.integer(0)) }
+        return try first == entry.at || isArchived(origin, stamp: entry.stamp) ? origin.at : first
+    }
+
     /// Makes the new provisional number of a repeated entry lead to its record. Nothing else of the entry is applied.
     /// Returns the confirmed number of the entry, or nil if it has none.
     func repeated(_ entry: PreparedEntry, author: CentreAuthor) throws -> DocumentReceipt? {
-        guard case .document(let document) = entry.body,
-            let known = try apply.placing.known(document.entry, stamp: entry.stamp, of: author)
-        else {
-            return nil
-        }
+        guard case .document(let document) = entry.body else { return nil }
+        let applied = try law.nation.detectsAllConflicts ? appliedAddress(of: entry) : nil
+        guard let known = try apply.placing.known(document.entry, at: applied, of: author) else { return nil }
         let anchor = known.opening.packed
         try RecordRows(statements: statements)
             .insertProvisional(document.entry, author: author.number, anchor: anchor)
         let record = try CentreReading(store: store, connection: connection).record(anchor)
-        guard let confirmed = record?.number(ofEntryWith: entry.stamp) else { return nil }
+        guard let confirmed = record?.number(ofEntryWith: entry.stamp, at: applied) else { return nil }
         try apply.numbers.keepFormer(of: entry, document.entry, in: author.territory, confirmed: confirmed, anchor)
         return DocumentReceipt(confirmed: confirmed, findings: [])
     }

@@ -34,14 +34,18 @@ extension CentreReading {
         amendment.bind(anchor, at.packed)
         defer { amendment.reset() }
         if try amendment.next() { return Serial(packed: amendment.integer(0)) }
-        return try record(anchor)?.number(ofEntryWith: entry.stamp)
+        // Packed receipts depend on this result, so it must not change. Receipts that differ from it stay unpacked.
+        return try record(anchor)?.number(ofEntryWith: entry.stamp, at: nil)
     }
 }
 
 extension CentreReading.Record {
     /// Returns the number that a moved entry got at its first address. A moved entry keeps its stamp, and a correction
     /// has a number of its own.
-    func number(ofEntryWith stamp: Stamp) -> Serial {
-        documents.first { $0.stamp == stamp }?.confirmed ?? number
+    ///
+    /// - Parameter applied: address that selects among entries with equal stamps.
+    func number(ofEntryWith stamp: Stamp, at applied: LogAddress?) -> Serial {
+        let candidates = documents.filter { $0.stamp == stamp }
+        return (candidates.first { $0.at == applied } ?? candidates.first)?.confirmed ?? number
     }
 }

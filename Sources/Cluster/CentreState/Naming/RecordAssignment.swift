@@ -95,9 +95,11 @@ struct RecordAssignment: CentreDuty {
     }
 
     /// Returns the record of an entry that was applied before.
-    func known(_ document: DocumentEntry, stamp: Stamp, of author: CentreAuthor) throws -> KnownDocument? {
-        if separatesAll, names.shared.contains(document.record) {
-            let found = try records(named: document.record).first { $0.record.documents.map(\.stamp).contains(stamp) }
+    ///
+    /// - Parameter applied: address at which the entry was applied, if it is known.
+    func known(_ document: DocumentEntry, at applied: LogAddress?, of author: CentreAuthor) throws -> KnownDocument? {
+        if let applied, names.shared.contains(document.record) {
+            let found = try records(named: document.record).first { $0.record.documents.map(\.at).contains(applied) }
             if let found { return found.place.known }
         }
         if !document.act.opens, let alone = try apply.known(idAlone(of: document, by: author)) { return alone }
@@ -156,17 +158,30 @@ struct RecordAssignment: CentreDuty {
     // MARK: Holders
 
     /// Returns true if a territory can receive a record. A territory that has another record under the same id cannot,
-    /// because its node would take the two for one.
-    func canReceive(_ anchor: Int64, in territory: String) throws -> Bool {
-        guard let common = try sharedID(of: anchor),
-            let meant = try apply.known(names.id(common, in: territory))?.opening.packed, meant != anchor
+    /// because its references would be ambiguous.
+    ///
+    /// - Parameter predecessor: closed office that hands the record over. If it had both records, its successor
+    ///   receives both.
+    func canReceive(_ anchor: Int64, in territory: String, from predecessor: String? = nil) throws -> Bool {
+        guard let common = try sharedID(of: anchor), let other = try namesake(of: anchor, in: territory)
         else { return true }
         if separateOpener(of: anchor, named: common) != nil, try isHeld(anchor, by: territory) { return true }
-        return try !isHeld(meant, by: territory)
+        guard separatesAll, let predecessor else { return false }
+        return try isHeld(other, by: predecessor)
     }
 
-    /// Makes the id of a record mean this record for a territory that has received it.
+    /// Returns the anchor of another record that a territory holds and means by the id of this record.
+    func namesake(of anchor: Int64, in territory: String) throws -> Int64? {
+        guard let common = try sharedID(of: anchor),
+            let meant = try apply.known(names.id(common, in: territory))?.opening.packed, meant != anchor
+        else { return nil }
+        return try isHeld(meant, by: territory) ? meant : nil
+    }
+
+    /// Makes the id of a record mean this record for a territory that has received it. A second record with the id
+    /// must not redirect the territory's references.
     func received(_ anchor: Int64, in territory: String) throws {
+        if separatesAll, try namesake(of: anchor, in: territory) != nil { return }
         guard let common = try sharedID(of: anchor),
             let opener = separateOpener(of: anchor, named: common)
                 ?? apply.authors[LogAddress(packed: anchor).author]?.territory,

@@ -2,6 +2,7 @@ import Consensus
 package import Records
 import Roles
 package import Storage
+import StoreBase
 import Wire
 
 /// Sends records to the territories that hold them, and changes who holds a record. A holder receives all entries of
@@ -82,12 +83,19 @@ struct RecordSharing: CentreDuty {
         try insert.run(anchor, dot.packed)
     }
 
-    /// Sends the entries of a record to a new holder, openings first, and then the numbers of the record.
+    /// Sends the entries of a record to a new holder, openings first, and the numbers of the record.
     private func sendHistory(of anchor: Int64, _ entries: [RecordEntry], to territory: String) throws {
+        // Until the numbers arrive, a node would show the entries as part of its other record with this id.
+        let hasNamesake = try law.nation.detectsAllConflicts && apply.placing.namesake(of: anchor, in: territory) != nil
+        if hasNamesake { try sendNumbers(of: anchor, entries, to: territory) }
         for entry in entries.sorted(by: { ($0.opens ? 0 : 1, $0.stamp, $0.at) < ($1.opens ? 0 : 1, $1.stamp, $1.at) })
         where apply.authors[entry.at.author]?.territory != territory {
             try apply.downlinks.send(entry: entry.at, to: territory)
         }
+        if !hasNamesake { try sendNumbers(of: anchor, entries, to: territory) }
+    }
+
+    private func sendNumbers(of anchor: Int64, _ entries: [RecordEntry], to territory: String) throws {
         let select = try connection.statement("SELECT year, serial FROM record WHERE at = ?")
         select.bind(anchor)
         defer { select.reset() }
@@ -118,7 +126,8 @@ struct RecordSharing: CentreDuty {
             let entries = try entries(of: anchor)
             guard let change = try holders(anchor, entries).handover(from: act.territory, to: heir) else { continue }
             for dot in change.releases { try release(dot, of: anchor) }
-            guard let holder = change.newHolder, try apply.placing.canReceive(anchor, in: holder) else { continue }
+            guard let holder = change.newHolder, try apply.placing.canReceive(anchor, in: holder, from: act.territory)
+            else { continue }
             try add(holder, to: anchor, dot: at)
             try sendHistory(of: anchor, entries, to: holder)
             // Cards that arrived after the body was closed went to no holder of this record.
