@@ -177,7 +177,11 @@ extension SystemWorld {
         for twin in twins { (twin.isExcused, host.isSuspect) = (true, true) }
         // A restored machine can import the receipt for a seat that it has used before. The centre then fences it.
         let isUsed = host.isExcused && written.hasEntries(of: seat.author)
-        if isUsed { host.isSuspect = true }
+        // An operator can replace the seat while its receipt is still on the way.
+        let isReplaced = territories.contains { other in
+            other.site == host.site && other.identity.formers.contains { $0.author == answer.author }
+        }
+        if isUsed || isReplaced { host.isSuspect = true }
         host.isExcused = isUsed || !twins.isEmpty
         scheduleRestart(host)
         try copySeatedDirectory(host)
