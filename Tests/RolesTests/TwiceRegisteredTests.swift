@@ -139,10 +139,11 @@ import Wire
         let own = try #require(mine.last)
         let moved = MovedEntry(
             row: 1, origin: Origin(at: own.at, digest: Self.digest(mine).bytes), entry: own.entry, identity: identity,
-            content: known.content, tokens: [], keepsNumber: false)
+            content: known.content, tokens: [Token(high: 7, low: 7)], keepsNumber: false)
         let rows = TerritoryRows(documents: [identity: stands])
         let turn = role.step([.moved(first: 1, [moved])], rows: rows, at: moment)
         #expect(turn.appended.count == 1 && turn.appended[0].indexed?.document == stands)
+        #expect(turn.appended[0].indexed?.tokens == moved.tokens, "a different card with this id must be searchable")
         let draft = TerritoryBench.draft("twice")
         let again = role.step([.submit(Ticket(1), [draft])], rows: rows, at: moment)
         guard case .answer(_, let outcomes)? = again.effectsAfterCommit.first else {

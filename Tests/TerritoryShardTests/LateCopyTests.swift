@@ -81,6 +81,31 @@ struct LateCopyTests {
         try store.close()
     }
 
+    @Test(arguments: [false, true])
+    func aRebuiltIndexKeepsTheFirstOwnCopyOfAnotherTerritorysCard(isPartnerFirst: Bool) throws {
+        let scratch = try Scratch()
+        var store = try StoreBench(scratch).store
+        let foreign = entry("a", at: LogAddress(author: AuthorNumber(20), index: 4))
+        var (own, copy) = (entry("a", at: LogAddress(author: store.seat.author, index: 1)), opening)
+        var first = try #require((isPartnerFirst ? copy : own).indexed)
+        first.document.opening = foreign.at
+        (own.indexed, copy.indexed) = (first, first)
+        try commit([.entry(foreign, nonceSalt: 0, keys: []), .former(copy, seat: 2)], copy: [copy], to: store)
+        var (turn, state) = (TerritoryTurn(), store.recovered)
+        var chain = LogChain.genesis(cluster: Fixture.seat.cluster, author: store.seat.author.number)
+        chain.extend(own.bytes)
+        (state.last, state.digest, state.downlink) = (1, chain.digest, 1)
+        (turn.appended, turn.state) = ([own], state)
+        try store.commit(turn)
+        try store.close()
+        store = try StoreBench(scratch).store
+        let index = try TerritoryIndexing.open(path: scratch.file("index.sqlite"), owner: Fixture.owner, for: store)
+        try indexing(store, index, MirrorOpening()).complete()
+        #expect(try index.known([id("a")])[id("a")]?.at == first.document.at)
+        try index.close()
+        try store.close()
+    }
+
     @Test func aDocumentThatWasCopiedBeforeItsKeyIsIndexedAtTheNextStart() throws {
         let scratch = try Scratch()
         for hasKey in [false, true] {

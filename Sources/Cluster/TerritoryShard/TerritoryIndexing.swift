@@ -252,10 +252,15 @@ package struct TerritoryIndexing: Sendable {
         _ entries: [ReadEntry], after known: inout [RecordID: KnownDocument]
     ) throws(StorageError) -> [AppendedEntry] {
         let sealings = try store.sealings(of: entries.map(\.at))
-        return zip(entries, sealings).map { one, sealing in
+        return try zip(entries, sealings).map { (one, sealing) throws(StorageError) in
             var indexed: AppendedEntry.Indexed?
             if case .document(let document) = one.entry.body, let id = one.identity {
                 let identity = document.indexKey(beside: known[id])
+                if let later = known[identity]?.at, later != one.at, isOwn(one.at),
+                    try store.file.read({ try LaterCopies(connection: $0).contains(later, after: one.at) })
+                {
+                    known[identity] = nil
+                }
                 let found = self.indexed(
                     document, of: identity, at: one.at, salt: sealing.salt ?? 0, opening: sealing.opening,
                     known: known[identity])

@@ -122,6 +122,9 @@ struct TerritoryWriter {
     private mutating func insert(_ appended: AppendedEntry) throws {
         try insertEntry.run(appended.at.packed, appended.bytes)
         guard case .document(let entry) = appended.entry.body else { return }
+        if entry.act.opens, let first = appended.indexed?.document, first.at != appended.at, first.at != first.opening {
+            try LaterCopies(connection: connection).insert(appended.at, after: first.at)
+        }
         let act = Int64(entry.act.rawValue)
         if memory.hasReopened, let opening = try reopened(entry.record) {
             return try link(appended.at.packed, act, to: opening)

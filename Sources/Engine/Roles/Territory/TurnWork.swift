@@ -55,7 +55,7 @@ extension AppendedEntry.Indexed {
     ) {
         let opens = document.act.opens
         if opens, isRepeat, let before {
-            self.init(identity: identity, document: before, tokens: [])
+            self.init(identity: identity, document: before, tokens: tokens)
             return
         }
         guard let opening = opens && before == nil ? at : before?.opening else { return nil }
