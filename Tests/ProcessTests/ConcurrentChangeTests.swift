@@ -72,9 +72,10 @@ extension ProcessTests {
             try second.start()
             try submit("CT-1", "v1", correcting: "v", change, at: second)
             let otherIIN = "850707100027"
-            let person = [
+            let person: [String: Any] = [
                 "iin": otherIIN, "identity_kind": "EST", "surname": "Оспанов", "name": "Ержан",
                 "birth_date": "1985-07-07", "sex": "M", "citizenship": "KZ",
+                "birth_place": ["country": "KZ", "text": "Алматы"],
             ]
             let otherMan: [String: Any] = ["measure": "LOCATE", "person": person]
             let other = try submit("WN-1", "17", otherMan, at: second)

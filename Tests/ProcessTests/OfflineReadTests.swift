@@ -14,7 +14,7 @@ extension ProcessTests {
         @Test func resultsThatRestOnConflictingValuesSaySoUntilTheConflictIsResolved() throws {
             let cluster = try TestCluster()
             let (centre, office) = (cluster.centre, try cluster.join("KZ-39"))
-            let (notice, verdict) = (try register("WN-1", at: office), try register("CT-1", at: office))
+            let notice = try register("WN-1", at: office)
             func firstLine(_ query: String...) throws -> String {
                 String(try centre.done(["person", "find"] + query + reasons).output.prefix { $0 != "\n" })
             }
@@ -28,8 +28,13 @@ extension ProcessTests {
             }
             let described = try firstLine("--iin", iin)
             #expect(described.hasPrefix("WANTED: DETAIN · conflicting values"), "\(described)")
-            try resolve(notice, "description.hair", at: centre)
+            try apart(cluster, office) {
+                try correct(notice, "initiator=\($0 === office ? "Алатау" : "Медеу")", at: $0)
+            }
+            #expect(try firstLine("--iin", iin).hasPrefix("WANTED, BUT ASK FIRST · conflicting values"))
+            for field in ["description.hair", "initiator"] { try resolve(notice, field, at: centre) }
 
+            let verdict = try register("CT-1", at: office)
             try apart(cluster, office) { node in
                 try correct(notice, "measure=LOCATE", at: node)
                 if node === office { try correct(notice, "measure=DETAIN", at: node) }
@@ -79,11 +84,14 @@ extension ProcessTests {
             #expect(try !sheet().contains("CONFLICTING"))
 
             let verdict = try register("CT-1", at: office)
-            try correct(verdict, #"person.previous_names=[{"surname":"Ахметов"}]"#, at: office)
+            func previous(_ name: String) -> String {
+                #"person.previous_names=[{"surname":"\#(name)","to":"2019-05-20","document":"1142"}]"#
+            }
+            try correct(verdict, previous("Ахметов"), at: office)
             try apart(cluster, office) { node in
                 let (number, name) = node === office ? (winningIIN, "Оспанов") : (losingIIN, "Тлеуберген")
                 try correct(verdict, "person.iin=\(number)", at: node)
-                try correct(verdict, #"person.previous_names=[{"surname":"\#(name)"}]"#, at: node)
+                try correct(verdict, previous(name), at: node)
             }
             #expect(try sheet().contains("CONFLICTING VALUES"))
             let marks = try centre.json(["person", "find", "--iin", winningIIN] + reasons)["conflicts"].list
