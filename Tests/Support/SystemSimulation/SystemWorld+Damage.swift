@@ -56,7 +56,9 @@ extension SystemWorld {
             return false
         }
         return group.voters.count > 2 && group.isVoter(host.id)
-            && !centres.contains { ($0.isRetired || $0.isDamaged || $0.isRestored && !$0.isUp) && group.isMember($0.id) }
+            && !centres.contains {
+                ($0.isRetired || $0.isDamaged || $0.isRestored && !$0.isUp) && group.isMember($0.id)
+            }
     }
 
     /// Starts a node. Returns false if the node refuses its damaged log.
