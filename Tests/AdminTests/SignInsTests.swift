@@ -135,6 +135,52 @@ struct SignInsTests {
         }
     }
 
+    // MARK: Replicated sessions
+
+    private func replicate(_ source: SignIns, to target: SignIns, as asker: Asker = .centre("c1")) async throws {
+        let updates = source.state.withLock { $0.sessions.updates(after: 0, at: office.moment.steadyMilliseconds) }
+        let message = try #require(OfficerQuestion(OfficerQuestion.sessions(updates.updates).bytes))
+        _ = await target.answer(message, from: asker)
+    }
+
+    private func session(at desk: SignIns) async throws -> String {
+        office.add("aigul")
+        return try await desk.signIn(SignInRequest(login: "aigul", password: "aigul"), from: "10.0.0.1").session
+    }
+
+    @Test func aReplicatedSessionIsValidUntilASignOutAtAnyMember() async throws {
+        let (first, second) = (office.desk(), office.desk())
+        let session = try await session(at: first)
+        try await replicate(first, to: second)
+        #expect(try await second.officer(bearing: session).login == "aigul")
+        await second.signOut(session)
+        try await replicate(first, to: second)
+        try await replicate(second, to: first)
+        for desk in [first, second] {
+            await #expect(throws: NodeError.self) { try await desk.officer(bearing: session) }
+        }
+    }
+
+    @Test func replicationDoesNotExtendASession() async throws {
+        let (first, second) = (office.desk(), office.desk())
+        let session = try await session(at: first)
+        office.wait(seconds: 1_799)
+        try await replicate(first, to: second)
+        office.wait(seconds: 1)
+        await #expect(throws: NodeError.self) { try await second.officer(bearing: session) }
+    }
+
+    @Test func sessionsFromATerritoryOrFromBeforeARekeyAreNotValid() async throws {
+        let (first, second, rekeyed) = (office.desk(), office.desk(), office.desk())
+        rekeyed.state.withLock { $0.sessions.salt = [1] }
+        let session = try await session(at: first)
+        try await replicate(first, to: second, as: .territory("KZ-75"))
+        try await replicate(first, to: rekeyed)
+        for desk in [second, rekeyed] {
+            await #expect(throws: NodeError.self) { try await desk.officer(bearing: session) }
+        }
+    }
+
     // MARK: Signing in
 
     @Test func aRegistrarSignsInWithThePasswordAlone() async throws {

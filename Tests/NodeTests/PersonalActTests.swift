@@ -36,7 +36,7 @@ struct PersonalActTests {
         #expect(blocked.persons == 1 && blocked.kinds == ["WN-1: 1"] && blocked.accounts == ["3 WANTED: 1"])
         let shown = JSONValue.object(try data.answers.concerned(by: Self.request("destroy", matter: 1)))
         #expect(shown["person_count"] == .integer(1) && shown["records"] == JSONValue.texts(blocked.records))
-        #expect(shown["accounts"] == JSONValue.texts(blocked.accounts), "the second officer sees what goes")
+        #expect(shown["accounts"] == JSONValue.texts(blocked.accounts ?? []), "the second officer sees what goes")
         try await centre.until("one territory hides the data") {
             try office.holders(1) == ["KZ-39 done", "KZ-75 offline"]
         }
@@ -167,7 +167,7 @@ struct PersonalActTests {
         }
         let call = ServiceCall(.showPersonal, names: ["matter": String(blocked.matter)], caller: caller)
         let status = try PersonalMatterAnswer(json: await office.service.ask(call))
-        #expect(status.kinds == (isShown ? ["WN-1: 1"] : []) && status.accounts == (isShown ? ["3 WANTED: 1"] : []))
+        #expect(status.kinds == (isShown ? ["WN-1: 1"] : nil) && status.accounts == (isShown ? ["3 WANTED: 1"] : nil))
         let search = JournalFilter(iin: Self.iin, limit: 100)
         func isCardNamed(to caller: Caller) async throws -> Bool {
             try await office.service.journal(search, caller: caller).contains { $0.records == [card] }

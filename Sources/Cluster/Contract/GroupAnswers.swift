@@ -189,6 +189,8 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     package var verdicts: [Verdict]
     /// The level in force in the group.
     @OptionalMember package var level: UInt64?
+    /// Sentences that name the members that are disconnected or have failed.
+    @OptionalMember package var failures: [String] = []
     /// Sentences about work that the operators should do soon.
     @OptionalMember package var warnings: [String] = []
     /// Sentence with the number of territories whose cards do not arrive; absent if all arrive.
@@ -198,7 +200,7 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
 
     private enum CodingKeys: String, CodingKey {
         case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
-        case lenientSettings
+        case failures, lenientSettings
     }
 
     package init(

@@ -270,12 +270,12 @@ package struct PersonalMatterAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var recordsLeftOut: UInt64 = 0
     /// Number of records that `records` lacks, because their data are destroyed.
     @OptionalMember package var destroyedRecords: UInt64 = 0
-    /// Number of persons and organisations whose data the matter restricts.
-    @OptionalMember package var persons: UInt64 = 0
+    /// Number of persons and organisations whose data the matter restricts. Lists omit this and the next two members.
+    @OptionalMember package var persons: UInt64? = nil
     /// Card kinds with the number of their records, such as `CR-2: 1`.
-    @OptionalMember package var kinds: [String] = []
+    @OptionalMember package var kinds: [String]? = nil
     /// Open account entries of these persons by type and state, such as `3 WANTED: 1`.
-    @OptionalMember package var accounts: [String] = []
+    @OptionalMember package var accounts: [String]? = nil
     /// Matter whose person these cards are about. They arrived after its act, and are blocked until a decision. Absent
     /// if one of the two matters is destroyed.
     @OptionalMember package var follows: UInt64? = nil

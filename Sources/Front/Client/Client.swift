@@ -58,18 +58,23 @@ package struct ClientCertificate: Sendable {
     }
 }
 
-/// Client of one node's HTTP API. It throws a problem of the API as `ProblemAnswer`.
+/// Client of the HTTP API. It throws a problem of the API as `ProblemAnswer`.
 package struct Client: Sendable {
     private let http: HTTPClient
-    private let base: String
+    private var base: String
     /// The address as the user wrote it.
-    private let name: String
+    private var name: String
     /// Directory of a node on this machine.
     private let directory: String?
     /// Restart mark of such a node, which can listen again soon.
     private let restart: Restart?
     /// Session or token of the caller, which every request carries; nil for a caller who has not signed in.
     private let bearer: String?
+
+    /// Nodes to choose from; nil if the user has named only one.
+    private var failover: Failover?
+    /// Header `Esep-Cluster` of the nodes; nil if they were not probed or do not send it.
+    package private(set) var cluster: String?
 
     /// Maximum seconds until an answer. National reports take longest.
     private var answerSeconds: Int64 = 120
@@ -91,15 +96,8 @@ package struct Client: Sendable {
         configuration.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = connections
         // Without a node, a socket on this machine refuses at once. `Restart` waits for a node that restarts.
         if case .directory = place { configuration.connectionPool.retryConnectionEstablishment = false }
-        if case .network(_, let authority, let certificate) = place, authority != nil || certificate != nil {
-            var tls = TLSConfiguration.makeClientConfiguration()
-            if let authority {
-                tls.minimumTLSVersion = .tlsv13
-                let found = try? NIOSSLCertificate.fromPEMFile(authority).map(Self.withoutLimits)
-                tls.trustRoots = found.map { NIOSSLTrustRoots.certificates($0) } ?? .file(authority)
-            }
-            if let certificate { try certificate.add(to: &tls) }
-            configuration.tlsConfiguration = tls
+        if case .network(_, let authority, let certificate) = place {
+            configuration.tlsConfiguration = try tls(authority: authority, certificate: certificate)
         }
         let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
         let directory: String? = if case .directory(let directory) = place { directory } else { nil }
@@ -114,6 +112,79 @@ package struct Client: Sendable {
             try? await http.shutdown()
             throw error
         }
+    }
+
+    /// Probes the addresses, and runs `body` with a client that fails over among them.
+    ///
+    /// - Parameter cluster: the only cluster that may receive requests; nil if the addresses only have to agree.
+    package static func connected<Value>(
+        toAnyOf addresses: [String], cluster: String?, authority: String?, certificate: ClientCertificate?,
+        bearer: String?, _ body: (Client) async throws -> Value
+    ) async throws -> Value {
+        var configuration = HTTPClient.Configuration(
+            tlsConfiguration: try tls(authority: authority, certificate: certificate),
+            redirectConfiguration: .disallow, timeout: .init(connect: .seconds(probeSeconds - 2)))
+        configuration.connectionPool.retryConnectionEstablishment = addresses.count == 1
+        let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
+        // Waiting for the shutdown would wait for the connection attempts to dead machines.
+        defer { Task { try? await http.shutdown() } }
+        let unbound = Client(http: http, base: "", name: "", directory: nil, restart: nil, bearer: bearer)
+        let selection = try await NodeSelection.probing(addresses, expected: cluster) { await unbound.at($0).probe() }
+        for failure in selection.skipped where reported.withLock({ $0.insert(failure.sentence).inserted }) {
+            Console.complain("\(failure.sentence) Using \(selection.addresses[0]).")
+        }
+        var client = unbound.at(selection.addresses[0])
+        client.cluster = selection.cluster
+        if addresses.count > 1 {
+            client.failover = Failover(selection.addresses, areReplicas: selection.cluster?.contains("/") == false)
+        }
+        return try await body(client)
+    }
+
+    private static let probeSeconds: Int64 = 7
+    /// Messages about skipped addresses that were printed. A command can connect many times.
+    private static let reported = Mutex<Set<String>>([])
+
+    /// Returns a client of only this address.
+    private func at(_ address: String) -> Client {
+        var client = self
+        (client.base, client.name, client.failover) = (address, address, nil)
+        return client
+    }
+
+    private func probe() async -> Probe {
+        do {
+            return try await reaching {
+                let request = HTTPClientRequest(url: base + "/readyz")
+                let response = try await http.execute(request, timeout: .seconds(Self.probeSeconds))
+                let cluster = response.headers.first(name: Contract.Operation.clusterField)
+                // A proxy responds in this way for a node that is down.
+                if cluster == nil, [.badGateway, .gatewayTimeout].contains(response.status) {
+                    return .failed(unreachable("its proxy gets no response").failure)
+                }
+                return .responded(cluster: cluster, isReady: response.status == .ok)
+            }
+        } catch {
+            return .failed((error as? ConnectionFailure ?? unreachable("\(error)")).failure)
+        }
+    }
+
+    private static func tls(authority: String?, certificate: ClientCertificate?) throws -> TLSConfiguration {
+        var tls = TLSConfiguration.makeClientConfiguration()
+        if let authority {
+            tls.minimumTLSVersion = .tlsv13
+            if let found = try? NIOSSLCertificate.fromPEMFile(authority), !found.isEmpty {
+                tls.trustRoots = .certificates(found.map(withoutLimits))
+            } else if FileManager.default.fileExists(atPath: authority + "/.") {
+                tls.trustRoots = .file(authority)
+            } else {
+                throw Failure(
+                    "No CA certificate can be read from \(authority). Nothing was sent.",
+                    remedy: "Give --authority with the PEM file of the CA that signed the node's certificate.")
+            }
+        }
+        try certificate?.add(to: &tls)
+        return tls
     }
 
     /// Returns an authority without its limits for names.
@@ -166,20 +237,18 @@ package struct Client: Sendable {
         if let empty = operation.row.namesInPath.first(where: { names[$0, default: ""].isEmpty }) {
             throw Failure("The \(empty) is empty. Nothing was done.", remedy: "Give the \(empty).", exit: 64)
         }
-        return try await response(
-            operation.path(names) + Self.queryText(query), operation.row.method.rawValue, body: body
-        ).body
+        return try await response(operation.path(names) + Self.queryText(query), operation, body: body).body
     }
 
     /// Returns the node's metrics in the text format of Prometheus.
-    package func metrics() async throws -> [UInt8] { try await response("/metrics", "GET", body: nil).body }
+    package func metrics() async throws -> [UInt8] { try await response("/metrics", .showNode, body: nil).body }
 
     /// Requests one page of a list.
     package func page(
         _ operation: Contract.Operation, _ request: (any ContractValue)? = nil, query: [(String, String?)]
     ) async throws -> ListPage {
         let (body, fields) = try await response(
-            operation.path() + Self.queryText(query), operation.row.method.rawValue, body: request?.bytes)
+            operation.path() + Self.queryText(query), operation, body: request?.bytes)
         return try ListPage(
             JSONReader.read(body), cursor: fields.first(name: ListPage.nextField),
             total: fields.first(name: ListPage.totalField).flatMap { UInt64($0) }, of: operation,
@@ -187,6 +256,29 @@ package struct Client: Sendable {
     }
 
     private func response(
+        _ target: String, _ operation: Contract.Operation, body: [UInt8]?
+    ) async throws -> (body: [UInt8], fields: HTTPHeaders) {
+        let (row, rule) = (operation.row, RetryRule(operation))
+        guard let failover else {
+            return try await explaining(isRead: rule == .read) {
+                try await send(target, row.method.rawValue, body: body)
+            }
+        }
+        guard row.scope != .operatorHere || !row.traits.contains(.needsNoLeader) else {
+            throw Failure(
+                "This command concerns one node, but there are several addresses. Nothing was done.",
+                remedy: "Name the node with one --address URL.", exit: 64)
+        }
+        return try await failover.send(rule, hasCredential: bearer != nil) {
+            try await at($0).send(target, row.method.rawValue, body: body)
+        }
+    }
+
+    private func explaining<Value>(isRead: Bool, _ request: () async throws -> Value) async throws -> Value {
+        do { return try await request() } catch let lost as ConnectionFailure { throw lost.explained(isRead: isRead) }
+    }
+
+    private func send(
         _ target: String, _ method: String, body: [UInt8]?
     ) async throws -> (body: [UInt8], fields: HTTPHeaders) {
         var request = HTTPClientRequest(url: base + target)
@@ -201,6 +293,9 @@ package struct Client: Sendable {
             let response = try await http.execute(prepared, timeout: .seconds(answerSeconds))
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
             if let cause = response.headers.first(name: Contract.Operation.incompleteField) { Self.warn(of: cause) }
+            if [.badGateway, .gatewayTimeout].contains(response.status), (try? ProblemAnswer(bytes: answer)) == nil {
+                throw broken
+            }
             try Self.check(response.status, answer)
             return (answer, response.headers)
         }
@@ -222,8 +317,10 @@ package struct Client: Sendable {
         kind: String?, control: String? = nil, isOnlyChecked: Bool = false, language: String? = nil,
         _ documents: some AsyncSequence<ByteBuffer, any Error> & Sendable
     ) async throws -> some AsyncSequence<ByteBuffer, any Error> & Sendable {
+        // The stream can be read only once, so an upload stays at one node.
+        let node = failover.map { at($0.current) } ?? self
         var request = HTTPClientRequest(
-            url: base + Contract.Operation.submitDocuments.path()
+            url: node.base + Contract.Operation.submitDocuments.path()
                 + Self.queryText([
                     ("kind", kind), ("control", control), ("check", isOnlyChecked ? "only" : nil),
                     ("language", language),
@@ -232,9 +329,15 @@ package struct Client: Sendable {
         request.headers = headers
         request.headers.add(name: "content-type", value: "application/x-ndjson")
         request.body = .stream(documents, length: .unknown)
-        let prepared = request
-        return try await reaching {
-            let response = try await http.execute(prepared, deadline: .distantFuture)
+        return try await explaining(isRead: isOnlyChecked) {
+            try await node.startUpload(request, isOnlyChecked: isOnlyChecked)
+        }
+    }
+
+    private func startUpload(_ request: HTTPClientRequest, isOnlyChecked: Bool) async throws -> HTTPClientResponse.Body
+    {
+        try await reaching {
+            let response = try await http.execute(request, deadline: .distantFuture)
             guard response.status == .ok else {
                 try Self.check(response.status, Array(buffer: try await response.body.collect(upTo: Self.answerBytes)))
                 return response.body
@@ -273,32 +376,43 @@ package struct Client: Sendable {
             guard let restart else { return try await ask() }
             let patience = min(Restart.patience, .seconds(answerSeconds))
             return try await restart.outlasting(within: patience, Self.isUnsent, isBusy: Self.isBusy, ask)
-        } catch let error as HTTPClientError where error == .connectTimeout {
+        } catch let error as HTTPClientError where error == .connectTimeout || error == .tlsHandshakeTimeout {
             throw unreachable("it does not answer")
         } catch let error as HTTPClientError where error == .deadlineExceeded || error == .readTimeout {
-            throw Failure("The node at \(name) took too long.", remedy: "Try again, and check the node's log.")
-        } catch let error as IOError where error.errnoCode == EACCES || error.errnoCode == EPERM {
+            throw lost("The node at \(name) took too long.")
+        } catch let error as IOError where directory != nil && [EACCES, EPERM].contains(error.errnoCode) {
             throw Failure(
                 "This account may not open the folder of the node at \(name).",
                 remedy: "Ask the node's operator for its network address, and give it as --address.")
         } catch let error as IOError {
             if let end { throw end }
+            let isOnSocket = directory != nil && ![ECONNRESET, EPIPE].contains(error.errnoCode)
+            guard isOnSocket || Self.isUnsent(error) else { throw broken }
             throw unreachable(error.errnoCode == ENOENT ? "it is not running" : "no program listens there")
         } catch let error as HTTPClientError {
-            throw unreachable(error.shortDescription)
+            throw lost("The node at \(name) cannot be reached: \(error.shortDescription).")
+        } catch ChannelError.connectTimeout {
+            throw unreachable("it does not answer")
+        } catch is ChannelError, is HTTPParserError, NIOSSLError.uncleanShutdown {
+            throw broken
         } catch let error as NIOConnectionError {
             // A name can lead to several addresses; these errors concern all of them.
             throw unreachable(
                 error.connectionErrors.isEmpty ? "no machine of this name is known" : "no program listens there")
-        } catch is NIOSSLError, is NIOSSLExtraError {
-            throw Failure(
+        } catch NIOSSLError.handshakeFailed, is NIOSSLExtraError {
+            let failure = Failure(
                 "The node at \(name) cannot be reached: its certificate is not accepted.",
-                remedy: "Give --authority FILE of the authority that signed it, and the address in the certificate.")
-        } catch is BoringSSLError {
+                remedy: "Nothing was sent. Give --authority FILE of the CA that signed the certificate, and an address "
+                    + "that the certificate names.")
+            throw ConnectionFailure(failure, isUnsent: true)
+        } catch let error as BoringSSLError where "\(error)".contains(/CERTIFICATE|UNKNOWN_CA|DECRYPT_ERROR/) {
             // In TLS 1.3 a server refuses the client's certificate after the handshake.
-            throw Failure(
+            let failure = Failure(
                 "The node at \(name) did not answer: it requires a valid client certificate.",
                 remedy: "Give --client-cert and --client-key.")
+            throw ConnectionFailure(failure, isUnsent: true)
+        } catch is NIOSSLError, is BoringSSLError {
+            throw broken
         } catch is NIOTooManyBytesError {
             throw Failure(
                 "The answer of the node has more than \(Self.answerBytes >> 20) MiB.",
@@ -323,9 +437,18 @@ package struct Client: Sendable {
         return Failure(why, remedy: EndMark.remedy.text)
     }
 
-    private func unreachable(_ why: String) -> Failure {
-        Failure(
-            "The node at \(name) cannot be reached: \(why).",
-            remedy: "Start it with esep node start --data DIR, or give another --data or --address.")
+    private var broken: ConnectionFailure { lost("The connection to the node at \(name) broke before its response.") }
+
+    private func lost(_ sentence: String) -> ConnectionFailure {
+        ConnectionFailure(Failure(sentence, remedy: "Try again, and check the node's log."), isUnsent: false)
+    }
+
+    private func unreachable(_ why: String) -> ConnectionFailure {
+        let remedy =
+            directory == nil
+            ? "Check the address and that the node runs. To fail over, list all voters: --address URL,URL,URL."
+            : "Start it with esep node start --data DIR, or give another --data or --address."
+        return ConnectionFailure(
+            Failure("The node at \(name) cannot be reached: \(why).", remedy: remedy), isUnsent: true)
     }
 }

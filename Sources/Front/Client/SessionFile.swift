@@ -1,17 +1,30 @@
-import Contract
+package import Contract
 import Foundation
 import Terminal
 
 /// File with the sessions in which a user of this machine has signed in, one for each node. Only this user can read it.
 package struct SessionFile: Sendable {
-    /// Session at one node.
+    /// Session at one node, or at a list of addresses.
     package struct Entry: PlainAnswer {
-        /// Absolute directory or address of the node.
+        /// Absolute directory of the node, or its addresses with commas.
         package var node: String
         package var login: String
         /// Role of the officer, so that commands omit requests that the node would refuse.
         package var role: String
         package var session: String
+        /// Header `Esep-Cluster` at the sign-in; nil for a directory, or a node of an earlier release.
+        @OptionalMember package var cluster: String?
+        /// Absolute paths of the TLS options of the sign-in.
+        @OptionalMember package var authority: String?
+        @OptionalMember package var clientCert: String?
+        @OptionalMember package var clientKey: String?
+        /// True if commands without an address may use this entry. Any later sign-in clears it.
+        @OptionalMember package var isDefault: Bool = false
+
+        /// The directory, or the addresses in lower case.
+        package var places: Set<String> {
+            node.hasPrefix("/") ? [node] : Set(node.lowercased().split(separator: ",").map(String.init))
+        }
 
         package init(node: String, login: String, role: String, session: String) {
             self.node = node
@@ -44,27 +57,31 @@ package struct SessionFile: Sendable {
     }
 
     /// Returns the session at a node; nil if the user has not signed in there.
-    package func entry(for node: String) throws -> Entry? {
+    package func entry(for node: String) throws -> Entry? { try all().first { $0.node == node } }
+
+    /// Returns all sessions, the latest last.
+    package func all() throws -> [Entry] {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
-        guard descriptor >= 0 else { return nil }
+        guard descriptor >= 0 else { return [] }
         defer { close(descriptor) }
         // With sudo, the home directory can be another user's. Those sessions are not for this account.
-        guard try owner(of: descriptor) == geteuid() else { return nil }
+        guard try owner(of: descriptor) == geteuid() else { return [] }
         flock(descriptor, LOCK_SH)
-        return entries(descriptor).first { $0.node == node }
+        return entries(descriptor)
     }
 
-    /// Stores a session. It replaces the earlier one at the same node.
+    /// Stores a session. It replaces earlier ones at any of its nodes.
     package func keep(_ entry: Entry) throws {
         try change { entries in
-            entries.removeAll { $0.node == entry.node }
+            entries.removeAll { !$0.places.isDisjoint(with: entry.places) }
+            for index in entries.indices { entries[index].isDefault = false }
             entries.append(entry)
         }
     }
 
     /// Removes a session that has ended. A newer session at the same node stays.
     package func forget(_ entry: Entry) throws {
-        try change { $0.removeAll { $0 == entry } }
+        try change { $0.removeAll { $0.node == entry.node && $0.session == entry.session } }
     }
 
     private func change(_ change: (inout [Entry]) -> Void) throws {

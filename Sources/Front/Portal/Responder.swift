@@ -68,7 +68,12 @@ struct Responder: Sendable {
                 guard method == "GET" else {
                     return Response(.problem(.otherMethod(method, ["GET"])), allowed: ["GET"])
                 }
-                return Response(try await answer(point, request, context))
+                var response = Response(try await answer(point, request, context))
+                if point == .ready, let field = HTTPField.Name(Contract.Operation.clusterField) {
+                    let suffix = if case .territory(let code) = node.identity.role { "/\(code)" } else { "" }
+                    response.headers[field] = node.identity.cluster + suffix
+                }
+                return response
             }
             guard let address = RequestTarget(target) else { throw .invalid("The path has an invalid escape.") }
             let found = OperationMatch.find(method: method, segments: address.segments)

@@ -145,6 +145,7 @@ struct ClusterCheckCommand: Command {
         if json {
             Console.say(check.json)
         } else {
+            for failure in check.failures { Console.say(failure) }
             var table = Table(.text("restart now?"), .text("node"), .number("highest level"), .text("why"))
             for verdict in check.verdicts {
                 table.add(

@@ -9,13 +9,18 @@ package struct Connection: ParsableArguments {
     @Option(name: .long, help: ArgumentHelp("The node's directory, which contains its socket.", valueName: "dir"))
     package var data: String?
 
-    @Option(name: .long, help: ArgumentHelp("The node's network address: https://host:port.", valueName: "url"))
-    var address: String?
+    @Option(
+        name: .customLong("address"),
+        help: ArgumentHelp(
+            "The node's address, https://host:port, or several with commas for failover. "
+                + "Default: ESEP_ADDRESS, or else the addresses of your sign-in.", valueName: "url"))
+    var addressLists: [String] = []
 
     @Option(
         name: .long,
         help: ArgumentHelp(
-            "PEM file of the certificate authority (CA) that signed the node's certificate.", valueName: "file"))
+            "PEM file of the certificate authority (CA) that signed the node's certificate. "
+                + "Default: ESEP_AUTHORITY, or the CA of your sign-in.", valueName: "file"))
     var authority: String?
 
     @Option(
@@ -33,12 +38,29 @@ package struct Connection: ParsableArguments {
             valueName: "file"))
     var tokenFile: String?
 
+    /// True if named addresses are not checked against an earlier sign-in.
+    var startsNewSession = false
+    /// The one address of the list that is contacted; nil for any.
+    var onlyAddress: String?
+
+    /// The remembered cluster at the first use, so that a sign-in in another terminal cannot redirect this command.
+    var remembered = RememberedRemote()
+
     package init() {}
 
+    /// Addresses from any source, with commas; nil with `--data`, or if no source has any.
+    var address: String? {
+        guard data == nil else { return nil }
+        guard addressLists.isEmpty else { return addressLists.joined(separator: ",") }
+        return Self.variable(Remote.addressVariable) ?? (try? remote())?.addresses.joined(separator: ",")
+    }
+
     package mutating func validate() throws {
-        guard data == nil || address == nil else { throw ValidationError("Give --data or --address, not both.") }
-        if let address, !address.hasPrefix("http://"), !address.hasPrefix("https://") {
-            throw ValidationError("--address is a URL: https://host:port")
+        guard data == nil || addressLists.isEmpty else { throw ValidationError("Give --data or --address, not both.") }
+        do throws(Failure) {
+            _ = try Remote.addresses(in: addressLists, source: "--address")
+        } catch {
+            throw ValidationError(error.sentence)
         }
         guard (clientCert == nil) == (clientKey == nil) else {
             throw ValidationError("Give --client-cert and --client-key together.")
@@ -47,24 +69,30 @@ package struct Connection: ParsableArguments {
 
     /// These options as text, for a suggested command that the user can copy.
     var words: String {
-        text([
-            ("data", data), ("address", address), ("authority", authority), ("client-cert", clientCert),
-            ("client-key", clientKey), ("token-file", tokenFile),
+        let remote = data == nil ? try? remote() : nil
+        return text([
+            ("data", data), ("address", address), ("authority", remote?.authority ?? authority),
+            ("client-cert", remote?.certificate?.chain ?? clientCert),
+            ("client-key", remote?.certificate?.key ?? clientKey), ("token-file", tokenFile),
         ])
     }
 
     /// Options as text for a command of another user, who has another working directory and other credentials.
     var wordsForOthers: String {
-        text([("data", data.map(absolute)), ("address", address), ("authority", authority.map(absolute))])
+        let authority = (data == nil ? try? remote() : nil)?.authority ?? authority
+        return text([("data", data.map(absolute)), ("address", address), ("authority", authority.map(absolute))])
     }
 
     private func text(_ options: [(name: String, value: String?)]) -> String {
         options.compactMap { name, value in value.map { "--\(name) \($0.shellWord)" } }.joined(separator: " ")
     }
 
-    /// Name of the node in the file of sessions; nil if no node is named.
-    var node: String? {
-        data.map(absolute) ?? address.map { $0.lowercased().trimmingCharacters(in: ["/"]) }
+    /// Returns the user's session at the selected node; nil if there is none, or if no node is selected.
+    func session() throws -> SessionFile.Entry? {
+        if let data { return try Credential.sessions.entry(for: absolute(data)) }
+        guard let address else { return nil }
+        let addresses = try Remote.addresses(in: [address], source: Remote.addressVariable)
+        return Remote.session(at: addresses, among: try Credential.sessions.all())
     }
 
     /// Connects to the node with the caller's credential, runs `body`, and closes the connection.
@@ -85,13 +113,17 @@ package struct Connection: ParsableArguments {
             return try await Client.connected(
                 to: .directory(absolute(data)), name: data, bearer: credential?.value, body)
         }
-        guard let address else {
-            throw Failure("No node is named.", remedy: "Give --data DIR or --address URL.", exit: 64)
+        let remote = try remote()
+        let addresses = onlyAddress.map { [$0] } ?? remote.addresses
+        if credential != nil { try addresses.forEach(requirePrivacy) }
+        let cluster = if case .session(let entry) = credential { entry.cluster } else { remote.session?.cluster }
+        guard addresses.count > 1 || cluster != nil || startsNewSession else {
+            return try await Client.connected(
+                to: .network(addresses[0], authority: remote.authority, certificate: remote.certificate),
+                name: addresses[0], bearer: credential?.value, body)
         }
-        if credential != nil { try requirePrivacy(of: address) }
-        let certificate = clientCert.flatMap { chain in clientKey.map { ClientCertificate(chain: chain, key: $0) } }
         return try await Client.connected(
-            to: .network(address, authority: authority, certificate: certificate), name: address,
+            toAnyOf: addresses, cluster: cluster, authority: remote.authority, certificate: remote.certificate,
             bearer: credential?.value, body)
     }
 

@@ -342,8 +342,8 @@ enum PersonalText {
         for backup in answer.oldKeyBackups {
             head.add("backup of keys", "\(backup.node), \(backup.madeAt ?? "time unknown"): it opens the data")
         }
-        if answer.persons > 0 { head.add("persons", String(answer.persons)) }
-        for (name, lines) in [("kinds", answer.kinds), ("accounts", answer.accounts)] where !lines.isEmpty {
+        if let persons = answer.persons, persons > 0 { head.add("persons", String(persons)) }
+        for (name, lines) in [("kinds", answer.kinds ?? []), ("accounts", answer.accounts ?? [])] where !lines.isEmpty {
             head.add(name, lines.joined(separator: ", "))
         }
         if !answer.later.isEmpty {
@@ -355,7 +355,7 @@ enum PersonalText {
             After a destruction these account entries count on without a name. If one is unlawful, cancel its record \
             first: `esep record cancel`.
             """
-        let facts = head.text + (isBlock && !answer.accounts.isEmpty ? stays : "")
+        let facts = head.text + (isBlock && answer.accounts?.isEmpty == false ? stays : "")
         guard !answer.holders.isEmpty else { return facts }
         let (done, open) = isBlock ? ("hidden", "still shown") : ("deleted", "not deleted yet")
         var holders = Table(.text("holder"), .text(isBlock ? "data" : "keys"))

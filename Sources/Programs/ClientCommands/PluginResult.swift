@@ -27,6 +27,9 @@ package struct PluginResult: Hashable {
     /// Result of a check that got no answer. A refused caller learns nothing about the node.
     package init(_ subject: String, error: any Error) {
         switch error {
+        case let problem as ProblemAnswer where problem.code == "no-leader":
+            // The remedy names the voters that are down.
+            self.init(subject, .critical, "\(problem.detail.text) \(problem.remedy.text)")
         case let problem as ProblemAnswer:
             self.init(subject, [401, 403].contains(problem.status) ? .unknown : .critical, problem.detail.text)
         case let failure as Failure: self.init(subject, failure.exit == 64 ? .unknown : .critical, failure.sentence)
@@ -79,7 +82,8 @@ extension PluginResult {
                 concerns.isEmpty ? .ok : .warning
             }
         let first = reason.isEmpty ? "\(node.name) is \(node.state)" : reason
-        let notes = concerns + faults.filter { !$0.isConcern }.map(\.text)
+        let disconnected = faults.map(\.text)
+        let notes = disconnected + concerns.filter { !disconnected.contains($0) }
         let text = ([first.hasSuffix(".") ? first : first + "."] + notes).joined(separator: " ")
         self.init(
             "NODE", state, text,
@@ -98,8 +102,10 @@ extension PluginResult {
                 check.spare == 0 || !check.warnings.isEmpty ? .warning : .ok
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
+        let failures = check.failures.map { $0.hasSuffix(".") ? $0 : $0 + "." }
+        let summary: [String] = [text, check.arrivals].compactMap(\.self)
         self.init(
-            "CENTRE", state, ([text, check.arrivals].compactMap(\.self) + check.warnings).joined(separator: " "),
+            "CENTRE", state, (failures + summary + check.warnings).joined(separator: " "),
             figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.spare)"])
     }
 }

@@ -7,7 +7,7 @@ package struct SupportReport {
     /// The report so far.
     package private(set) var text: String
 
-    package init(madeAt moment: String) {
+    package init(madeAt moment: String, isRemote: Bool = false) {
         text = """
             Support report of Esep \(Release.version), made at \(moment).
 
@@ -19,7 +19,7 @@ package struct SupportReport {
             The sign \(Masking.mark) stands for words that were removed because they could be such data.
 
             """
-        add("System", Self.system)
+        add("System", isRemote ? "Fetched over the network, so without system, settings and file sizes." : Self.system)
     }
 
     private static var system: String {

@@ -30,6 +30,9 @@ package struct Operation: Sendable {
     /// Header field of a list of account entries, with the number of acts that keep entries off such lists.
     package static let blocksField = "Esep-Blocks"
 
+    /// Header field of `/readyz` with the cluster's id. A territory's node appends a slash and the territory.
+    package static let clusterField = "Esep-Cluster"
+
     // Values for the examples of requests.
     static let exampleAct = ActFields(number: "17-o", date: "2026-03-31", basis: "Order 25, item 4")
     static let exampleBasis = "case 75-1"

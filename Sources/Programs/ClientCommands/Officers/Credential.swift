@@ -48,7 +48,7 @@ extension Connection {
         if let token = Credential.environment[Credential.variable], !token.isEmpty {
             return try .read(token, source: Credential.variable)
         }
-        return try node.flatMap { try Credential.sessions.entry(for: $0) }.map { .session($0) }
+        return try session().map { .session($0) }
     }
 
     /// Returns false if the caller's role has no right to the operation. The role of a client certificate is not

@@ -13,6 +13,10 @@ package struct SignInCommand: Command {
             for 12 hours at most. The session also expires after 30 minutes without a command.
 
               esep sign-in a.serikova --data kz-75
+              esep sign-in d.akhmetov --address https://c1,https://c2 --authority ca.pem
+
+            With --address, the addresses and the CA are remembered. Later commands need neither, unless you also sign \
+            in elsewhere.
 
             With --password -, the password is the first line of standard input, and the code is the second.
 
@@ -26,14 +30,29 @@ package struct SignInCommand: Command {
     package init() {}
 
     package func execute() async throws {
-        if let address = connection.address { try connection.requirePrivacy(of: address) }
+        var target = connection
+        target.startsNewSession = true
+        let remote = target.data == nil ? try target.remote() : nil
+        try remote?.addresses.forEach(target.requirePrivacy)
+        let node = remote?.addresses.joined(separator: ",") ?? absolute(target.data ?? "")
+        if remote?.isRemembered == true { Console.complain("Signing in at \(node).") }
         let (password, code) = try own.given()
         let request = SignInRequest(login: login, password: password, code: code)
         // An earlier session is not sent: if it has ended, the node would refuse the request.
-        let answer: SessionAnswer = try await connection.withClient(bearing: nil) { try await $0.ask(.signIn, request) }
-        try Credential.sessions.keep(
-            .init(node: connection.node ?? "", login: answer.login, role: answer.role, session: answer.session))
+        let (answer, cluster): (SessionAnswer, String?) = try await target.withClient(bearing: nil) {
+            (try await $0.ask(.signIn, request), $0.cluster)
+        }
+        var entry = SessionFile.Entry(node: node, login: answer.login, role: answer.role, session: answer.session)
+        (entry.cluster, entry.isDefault) = (cluster, cluster != nil)
+        entry.authority = remote?.authority.map(absolute)
+        if let own = remote?.certificate {
+            (entry.clientCert, entry.clientKey) = (absolute(own.chain), absolute(own.key))
+        }
+        try Credential.sessions.keep(entry)
         Console.say(Self.text(answer))
+        if entry.isDefault, try Credential.sessions.all().count == 1 {
+            Console.say("The addresses and the CA are remembered until you sign out.")
+        }
         guard try connection.mayUse(.decideApproval), let number = try? await waitingRequests(), number > 0 else {
             return
         }
@@ -119,16 +138,28 @@ package struct SignOutCommand: Command {
     package init() {}
 
     package func execute() async throws {
-        let file = Credential.sessions
-        guard let entry = try connection.node.flatMap({ try file.entry(for: $0) }) else {
-            return Console.say("You are not signed in at this node.")
-        }
+        // With several sessions, this asks the user to name one.
+        if connection.data == nil, try !Credential.sessions.all().isEmpty { _ = try connection.remote() }
+        guard let entry = try connection.session() else { return Console.say("You are not signed in at this node.") }
+        var target = connection
+        if target.data == nil { target.authority = try target.remote().authority }
+        let nodes = try target.eachNode()
         // Forgotten first: if the node cannot be reached, this machine still has no session.
-        try file.forget(entry)
-        do {
-            _ = try await connection.withClient(bearing: .session(entry)) { try await $0.bytes(.signOut) }
-        } catch let problem as ProblemAnswer where problem.code == ProblemAnswer.notSignedIn {
-            // The session had ended before.
+        try Credential.sessions.forget(entry)
+        var failures: [Failure] = []
+        // A member that is cut off from the others would not learn of the sign-out.
+        for (_, node) in nodes {
+            do {
+                _ = try await node.withClient(bearing: .session(entry)) { try await $0.bytes(.signOut) }
+            } catch let problem as ProblemAnswer where problem.code == ProblemAnswer.notSignedIn {
+                // The session had ended before.
+            } catch let failure as Failure {
+                failures.append(failure)
+            }
+        }
+        for failure in failures { Console.complain(failure.sentence) }
+        guard failures.count < nodes.count else {
+            throw Failure("The session is deleted on this machine, but stays valid at the node until it expires.")
         }
         Console.say("\(entry.login) is signed out.")
     }

@@ -42,6 +42,8 @@ package enum OfficerQuestion: Sendable {
     case code(UsedCode)
     /// A node tells how many wrong one-time codes it knows. The centre answers a territory in the same way.
     case wrongCodes([CodePauses.WrongCodes])
+    /// A member of the centre replicates sessions to another, from level 6.
+    case sessions([SessionUpdate])
 
     /// First bytes of each question. A forwarded request begins with `{`.
     private static let mark = Array("officer\n".utf8)
@@ -66,6 +68,7 @@ package enum OfficerQuestion: Sendable {
                     "login": .string(code.login), "credential": .string(Hex.encode(code.credential)),
                     "step": .count(code.step),
                 ])
+            case .sessions(let updates): .members(["sessions": .array(updates.map(\.json))])
             case .wrongCodes(let codes): .members(["wrong_codes": .array(codes.map(\.json))])
             }
         return Self.mark + value.bytes()
@@ -91,6 +94,8 @@ package enum OfficerQuestion: Sendable {
             let credential = (try? fields.text("credential")).flatMap(Hex.decode)
         {
             self = .code(UsedCode(login: login, credential: credential, step: step))
+        } else if case .array(let updates)? = fields.value("sessions") {
+            self = .sessions(updates.compactMap { SessionUpdate(json: $0) })
         } else if case .array(let codes)? = fields.value("wrong_codes") {
             self = .wrongCodes(codes.compactMap { CodePauses.WrongCodes(json: $0) })
         } else {

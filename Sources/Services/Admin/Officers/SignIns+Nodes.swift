@@ -45,6 +45,7 @@ extension SignIns {
                 },
                 catchUp: { await LeaderCommit.awaitApplied(at: acts.node, peers) }, logger: logger,
                 moment: { clock.moment }))
+        state.withLock { $0.sessions.salt = authority.certificate }
     }
 
     /// Desk of a territory's node.

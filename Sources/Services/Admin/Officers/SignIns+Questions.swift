@@ -26,6 +26,9 @@ extension SignIns {
             return OfficerQuestion.done
         case (.wrongCodes(let codes), .territory(let territory)):
             return OfficerQuestion.wrongCodes(take(codes, of: territory)).bytes
+        case (.sessions(let updates), .centre):
+            state.withLock { $0.sessions.merge(updates, at: parts.moment().steadyMilliseconds) }
+            return OfficerQuestion.done
         default: return []
         }
     }

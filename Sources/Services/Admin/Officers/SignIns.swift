@@ -230,6 +230,10 @@ package final class SignIns: OfficerService {
     func officer(bearing value: String) async throws(NodeError) -> KnownOfficer {
         let now = parts.moment()
         if let session = state.withLock({ $0.sessions.use(value, at: now.steadyMilliseconds) }) {
+            // A replicated session can arrive before the officer's account does. A lagging member must not close it.
+            func isAhead() -> Bool { register.officer(session.login).map { $0.revision < session.revision } ?? true }
+            if isAhead() { await parts.catchUp() }
+            if isAhead() { throw .sessionEnded }
             guard let officer = register.officer(session.login), officer.revision == session.revision,
                 var known = identified(officer)
             else {

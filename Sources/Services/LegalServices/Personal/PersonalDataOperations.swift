@@ -117,7 +117,8 @@ package struct PersonalDataOperations {
             try NodeError.translated(scope.store.personalData.numbers(of: parts)).map { ConfirmedNumber($0).text })
         return matters.map { matter in
             var matter = matter
-            (matter.kinds, matter.accounts) = ([], [])
+            let hidden: [String]? = matter.state == "destroyed" && matter.kinds != nil ? [] : nil
+            (matter.kinds, matter.accounts) = (hidden, hidden)
             if !blocked.isDisjoint(with: matter.records) {
                 (matter.recordsLeftOut, matter.records) = (UInt64(matter.records.count), [])
             }

@@ -190,6 +190,7 @@ final class CentreService: SignalledNode {
         let copying = ReportCopying(files: files, overview: overview, peers: peers, logger: logger)
         group.addTask { await officers.tendOfficers() }
         group.addTask { await officers.spreadWrongCodes() }
+        group.addTask { await officers.replicateSessions() }
         group.addTask { await signing.tendHeads(isAuthorityReplaced: self.own.identity.replacements > 0) }
         group.addTask { await copying.tendReports() }
     }

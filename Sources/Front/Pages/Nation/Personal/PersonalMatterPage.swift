@@ -73,8 +73,8 @@ struct PersonalMatterPage: Page {
             ),
             (PersonalWords.destroyedRecords, "\(matter.destroyedRecords > 0 ? String(matter.destroyedRecords) : "")"),
             (PersonalWords.awaitedNodes, "\(matter.awaitedNodes.joined(separator: ", "))"),
-            (PersonalWords.kinds, "\(ApprovalWords.kinds(matter.kinds, visit))"),
-            (PersonalWords.accounts, "\(ApprovalWords.entries(matter.accounts, visit))"),
+            (PersonalWords.kinds, "\(ApprovalWords.kinds(matter.kinds ?? [], visit))"),
+            (PersonalWords.accounts, "\(ApprovalWords.entries(matter.accounts ?? [], visit))"),
             (PersonalWords.later, "\(later)"),
         ]
         let rows: [HTML] = lines.filter { !$0.1.isEmpty }.map { "<dt>\(visit($0.0))</dt><dd>\($0.1)</dd>" }
