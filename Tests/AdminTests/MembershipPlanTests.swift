@@ -54,6 +54,44 @@ struct MembershipPlanTests {
         #expect(plan.warning.isEmpty)
     }
 
+    @Test func aRepeatedReplacementNeedsNoStep() throws {
+        let done = Self.group(voters: [1, 2, 4], learners: [])
+        #expect(try Self.plan(.replace, ["centre-3", "centre-4"], done).steps.isEmpty)
+        #expect(throws: NodeError.self) { try Self.plan(.replace, ["centre-5", "centre-4"], done) }
+    }
+
+    /// Prepares a replacement of centre-3 by the joined node centre-5, and returns the resulting learners.
+    private static func prepare(
+        _ group: Knowledge, running: Set<ReplicaID>
+    ) async throws -> (delay: NodeError?, learners: [ReplicaID]) {
+        var group = group
+        let voters = NewVoters(pause: .zero) { request throws(NodeError) in
+            let plan = try MembershipPlan(request, group, running: running)
+            if !request.isDryRun {
+                #expect(plan.steps == [.addLearner(5)])
+                group.membership = Membership(voters: [1, 2, 3], learners: [4, 5])
+                group.live.insert(5)
+            }
+            return MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
+        }
+        let delay = try await voters.prepare(
+            MemberChangeRequest(verb: .replace, nodes: ["centre-3", "centre-5"], isDryRun: false, force: ""))
+        return (delay, group.membership.learners)
+    }
+
+    @Test func aJoinedNodeIsAddedAndAwaitedBeforeItVotes() async throws {
+        let quick = try await Self.prepare(Self.group(caughtUp: [5]), running: [5])
+        #expect(quick.delay == nil && quick.learners == [4, 5])
+        let slow = try await Self.prepare(Self.group(), running: [5])
+        #expect(slow.delay?.code == .conflict && slow.learners == [4, 5])
+    }
+
+    @Test func aChangeThatCannotSucceedAddsNoLearner() async throws {
+        let stopped = try await Self.prepare(Self.group(), running: [])
+        #expect(stopped.delay?.sentence.contains("centre-5 is not connected") == true && stopped.learners == [4])
+        #expect(try await Self.prepare(Self.group(live: [1]), running: [5]).learners == [4])
+    }
+
     @Test func aChangeThatCouldStopTheGroupHasAWarning() throws {
         let twoLive = Self.group(live: [1, 2])
         #expect(try Self.plan(.remove, ["centre-2"], twoLive).warning.contains("the group would stop"))

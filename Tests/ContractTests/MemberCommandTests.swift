@@ -51,6 +51,19 @@ import esep
         #expect(node.requests.map { $0.contains(#""dry_run":true"#) } == [true, false, true, false])
     }
 
+    @Test func aPromotionAndAnApprovalAreRepeatedWhileAnAddedNodeCatchesUp() async throws {
+        let problem = ProblemAnswer(code: "conflict", status: 409, title: "", detail: "Catching up.", field: "nodes")
+        let slow = CannedNode.Answer(status: 409, body: problem.json)
+        let empty = CannedNode.Answer(status: 200, body: .array([]))
+        let (plan, done) = (Self.change(isDone: false), Self.change(isDone: true))
+        let node = try CannedNode(directory: folder.url.path, [plan, slow, empty, plan, done, empty, slow, done])
+        defer { node.close() }
+        try await run("promote", "centre-2")
+        #expect(node.requests.count == 5)
+        try await ApproveRequest.parse(["7", "--data", folder.url.path]).execute()
+        #expect(node.requests.count == 8)
+    }
+
     @Test func aPromotionDoesNotWaitForWhatTimeCannotMend() async throws {
         let node = try CannedNode(
             directory: folder.url.path,

@@ -59,7 +59,9 @@ struct RequestPagesTests {
         let named = ["first", "second", "subject", "about", "persons"].compactMap { request[$0]?.line }.joined(
             separator: " ")
         let subjects = named.split { !$0.isNumber }.map(String.init)
+        let group = GroupAnswer(voters: ["centre-1"], learners: [], quorum: 1, tolerated: 0, live: 1)
         let known: [Contract.Operation: JSONValue] = [
+            .changeMembers: MemberChangeAnswer(before: group, after: group, isDone: false, warning: "").json,
             .listApprovals: .values([approval]), .showRecord: Self.caseFile.json, .showProceeding: Self.due.json,
             .listConflicts: .values(zip(subjects, subjects.dropFirst()).map(PairPagesTests.pair)),
             .planPersonal: PersonalPlanAnswer(records: []).json, .listOfficers: .array([]),
@@ -93,6 +95,31 @@ struct RequestPagesTests {
             #expect(dump == nil, "\(operation.id): \(text)")
             #expect(second.firstMatch(of: /<(dt|th scope="col")>[a-z_]+</) == nil, "\(operation.id): \(text)")
         }
+    }
+
+    @Test(arguments: Language.allCases)
+    func theDescriptionForCommandsHasEveryWordOfThePage(language: Language) async throws {
+        let catalogue = try Catalogue.embedded()
+        for (operation, role) in Self.kinds {
+            let approval = ApprovalAnswer(operation, try Self.request(of: operation), role: role)
+            let visit = Visit(
+                language: language, path: "",
+                visitor: Visitor(login: "agrees", name: "", role: role, territory: nil, place: nil), formToken: "",
+                node: session(approval).node, catalogue: catalogue, now: 1_790_000_000_000)
+            let described = await approval.described(for: visit)
+            let text = described.description.flatMap { [$0.text] + $0.rows.joined() }.joined(separator: " ")
+            let page = try await RequestView(approval: approval, visit: visit).html().text
+            let words = page.replacing(/<button.*?<.button>|<[^>]*>|&[#\w]+;/, with: " ").split { $0.isWhitespace }
+            #expect(!words.isEmpty && words.filter { !text.contains($0) } == [], "\(operation.id): \(text)")
+        }
+    }
+
+    @Test func aDescriptionKeepsTheTextOfUsersOnItsLineAndInItsCell() {
+        let typed = "\u{301}</td>\n&lt; \"a\""
+        let html: HTML =
+            "<dl><dt>Name</dt><dd>\(typed)</dd></dl><table><tr><td></td><td>\(typed)<br>b</td></tr></table>"
+        let shown = "\u{301}</td> &lt; \"a\""
+        #expect(TextBlocks(html).blocks == [.init(text: "Name: " + shown), .init(rows: [["", shown + "\nb"]])])
     }
 
     /// An example lacks optional members, so the schemas are read, too.

@@ -101,6 +101,7 @@
       delay: 3
       changed_when: false
 
+    # `add` is for spare learners, and for releases 4 and 5, whose `promote` adds no node.
     # Release 4 refuses a list with a node that has its role already.
     - name: Add the nodes and give them a vote
       vars:

@@ -78,6 +78,23 @@ package struct ApprovalAnswer: PlainAnswer, DescribedValue {
     package var decidedBy: String
     /// The request itself. Null if this node does not hold it, or holds it no longer.
     package var request: JSONValue
+    /// Content of the request's web page. Only a response to `describe` has it.
+    @OptionalMember package var description: [Block] = []
+    /// Reason why a waiting request cannot be described now.
+    @OptionalMember package var descriptionProblem: String? = nil
+
+    /// Paragraph or table of a description.
+    package struct Block: PlainAnswer {
+        /// Empty for a table.
+        package var text: String
+        /// Cells of a table, headings first. A cell can have several lines.
+        package var rows: [[String]]
+
+        package init(text: String = "", rows: [[String]] = []) {
+            self.text = text
+            self.rows = rows
+        }
+    }
 
     package init(
         number: UInt64, operation: String, role: String, officer: String, until: String, state: String,

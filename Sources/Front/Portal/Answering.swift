@@ -35,6 +35,9 @@ package struct Answering: Sendable {
         let question = admitted.question
         let row = question.row
         do throws(ProblemAnswer) {
+            if question.call.operation == .listApprovals, let number = question.call.query["describe"] {
+                return try await describeRequest(number, for: question)
+            }
             if row.takesBasisInQuery { try await requireBasis(question.call) }
             if [.showStatus, .showDesk].contains(question.call.operation), !isForwarded, await node.asksLeader() {
                 // The leader knows the state of all nodes. Without a leader, this node answers from its own knowledge.

@@ -50,6 +50,10 @@ extension Operation {
         "listApprovals",
         .get(
             "/v1/approvals", .operatorCentre, "List the requests that await two-person approval.",
+            query: [
+                .optional("describe", "Number of one request to return with its description. Reads are audited."),
+                .optional("language", "Language of the description: en, kk or ru. Default: en."),
+            ],
             answer: .list(ApprovalAnswer.self)))
     package static let decideApproval = Operation(
         "decideApproval",

@@ -39,11 +39,13 @@ package struct Replacement {
     package var commands: String {
         let directory = folder.map { "\($0)/\(name)".shellWord } ?? "DIRECTORY"
         let running = "--data DIRECTORY-OF-A-NODE-THAT-RUNS"
-        return [
+        let changes = isVoter ? ["replace \(former) \(name)"] : ["add \(name)", "remove \(former)"]
+        let setup = [
             "cluster token --role centre \(running)",
             "node join --token TOKEN --name \(name) --listen \(address) --data \(directory)",
-            "node start --data \(directory)", "centre member add \(name) \(running)",
-            "centre member \(isVoter ? "replace \(former) \(name)" : "remove \(former)") \(running)",
-        ].map { "    esep " + $0 }.joined(separator: "\n")
+            "node start --data \(directory)",
+        ]
+        let all = setup + changes.map { "centre member \($0) \(running)" }
+        return all.map { "    esep " + $0 }.joined(separator: "\n")
     }
 }

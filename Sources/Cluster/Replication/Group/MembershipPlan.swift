@@ -101,7 +101,11 @@ package struct MembershipPlan {
         }
     }
 
-    package init(_ change: MemberChangeRequest, _ known: Knowledge) throws(NodeError) {
+    /// A new voter may be a node that has only joined. The caller must add such a node before it proposes the steps.
+    ///
+    /// - Parameter running: nodes that are connected to the leader, including those that are not members.
+    package init(_ change: MemberChangeRequest, _ known: Knowledge, running: Set<ReplicaID> = []) throws(NodeError) {
+        var known = known
         var replicas: [ReplicaID] = []
         for node in change.nodes { replicas.append(try known.replica(node)) }
         guard !replicas.isEmpty, change.verb != .replace || replicas.count == 2 else {
@@ -115,6 +119,7 @@ package struct MembershipPlan {
         case .promote: steps = replicas.filter { !membership.voters.contains($0) }.map { .promote($0) }
         case .demote: steps = replicas.map { .demote($0) }
         case .remove: steps = replicas.map { .remove($0) }
+        case .replace where membership.isRetired(replicas[0]) && membership.voters.contains(replicas[1]): steps = []
         case .replace: steps = [.remove(replicas[0]), .promote(replicas[1])]
         // `MemberOperations.change` handles these verbs without a plan.
         case .goOn, .rekey: steps = []
@@ -123,9 +128,14 @@ package struct MembershipPlan {
             throw NodeError(
                 .busy, "Another change of the group is in progress.", remedy: "Try again when it has ended.")
         }
+        var joined: Set<ReplicaID> = []
+        for case .promote(let replica) in steps where !membership.isMember(replica) { joined.insert(replica) }
+        known.live.formUnion(joined.intersection(running))
         let changed: Membership
         do throws(MembershipFault) {
-            changed = steps.isEmpty ? membership : try membership.changed(by: steps)
+            let additions = joined.sorted().map(MembershipStep.addLearner)
+            let grown = additions.isEmpty ? membership : try membership.changed(by: additions)
+            changed = steps.isEmpty ? grown : try grown.changed(by: steps)
         } catch {
             throw NodeError(fault: error, known)
         }
@@ -134,7 +144,7 @@ package struct MembershipPlan {
                 .refused, "\(known.name(replica)) is not connected now.",
                 remedy: "Start that node, and check its address in `esep centre member list`.", field: "nodes")
         }
-        for case .promote(let replica) in steps where !known.isCaughtUp(replica) {
+        for case .promote(let replica) in steps where !joined.contains(replica) && !known.isCaughtUp(replica) {
             throw NodeError(
                 .refused, "\(known.name(replica)) has not caught up. As a voter it would slow the group down.",
                 remedy: "Wait until `esep centre member list` shows that it is hardly behind, then try again.",

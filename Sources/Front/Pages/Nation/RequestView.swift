@@ -35,6 +35,10 @@ struct RequestView {
             var change: BodyChangeRequest = try read()
             change.isDryRun = true
             return panel() + CloseTerritory.outcome(try await visit.node.ask(.changeBody, body: change), visit)
+        case .changeMembers?:
+            var change: MemberChangeRequest = try read()
+            change.isDryRun = true
+            return panel(QuorumTable(plan: try await visit.node.ask(.changeMembers, body: change)).html(visit))
         case .changeOfficer?:
             let officers: [OfficerAnswer] = try await visit.node.list(.listOfficers)
             let named = officers.filter { request["login"] == .string($0.login) }

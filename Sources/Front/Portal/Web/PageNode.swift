@@ -11,6 +11,8 @@ struct PageNode: Asking {
     let officer: KnownOfficer?
     /// Language for reasons of refused documents.
     let language: Language
+    /// Name of the OS user, if the caller uses the node's socket without a sign-in.
+    var systemAccount: String?
     let answers = Answers()
 
     /// Summary of the answers that one page has got.
@@ -41,10 +43,11 @@ struct PageNode: Asking {
         if query["language"] == nil, operation.row.query.contains(where: { $0.name == "language" }) {
             query["language"] = language.rawValue
         }
-        var caller = Caller(officer: "")
+        var caller = Caller(officer: systemAccount ?? "")
         caller.isTyping = query.removeValue(forKey: ImportedRow.mark) == nil
         let call = ServiceCall(operation, names: names, query: query, body: body?.bytes() ?? [], caller: caller)
-        let reply = await answering.answer(Question(call, officer: try await present()))
+        let reply = await answering.answer(
+            Question(call, isOperator: systemAccount != nil, officer: try await present()))
         if reply.isIncomplete { answers.areIncomplete.store(true, ordering: .relaxed) }
         let json: JSONValue
         let problem: ProblemAnswer?

@@ -167,15 +167,13 @@ struct PageServer: Sendable {
             language: address.language, path: address.path, names: names, query: address.query, form: form,
             visitor: visitor, formToken: session.cookie.secret.token, node: asked, catalogue: node.catalogue,
             now: Self.now)
-        visit.senderName = { [node = node] in node.name(ofSender: $0) }
-        visit.officerName = { [node = node] in node.name(ofOfficer: $0) }
-        visit.demandsBasis = !node.answersLooksWithoutBasis
+        answering.addNamesAndSettings(to: &visit)
         visit.session = session.cookie.secret.name
         (visit.unsent, visit.imports, visit.answers) = (unsent, imports, answers)
         return visit
     }
 
-    private static var now: UInt64 { UInt64(max(0, Date().timeIntervalSince1970) * 1000) }
+    static var now: UInt64 { UInt64(max(0, Date().timeIntervalSince1970) * 1000) }
 
     // MARK: Frames
 

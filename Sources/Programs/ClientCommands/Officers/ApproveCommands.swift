@@ -26,7 +26,8 @@ struct ApproveRequest: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "request", abstract: "Approve and execute a request. `esep approve 7` does the same.",
         discussion: """
-            Prints what the original command would have printed. Review the request first, with `esep approve list`. \
+            Review the request first, with `esep approve list 7`. This command repeats the description on standard \
+            error, and prints what the original command would have printed. \
             For a change to a user account, the command asks for your password and an unused TOTP code.
 
               esep approve request 7 --data centre
@@ -39,6 +40,8 @@ struct ApproveRequest: NodeCommand {
     @Option(
         help: ArgumentHelp("Write keys and passwords to this folder, readable only by your OS user.", valueName: "dir"))
     var out: String?
+    @Option(help: "Maximum time to wait until the new voters of a membership change have caught up: 30s, 10m, 1h.")
+    var wait = Span(seconds: 600)
     @OptionGroup var own: OwnPassword
     @OptionGroup var target: NodeOptions
 
@@ -49,13 +52,9 @@ struct ApproveRequest: NodeCommand {
         let operation = approval?.known
         // A consent cannot be repeated, so the folder comes first.
         let folder = try out.map { try SecretFolder($0, mustBeEmpty: operation == .changeOfficers) }
+        if approval?.state == "waiting", !json { await connection.printDescription(ofRequest: UInt64(number)) }
         let answer = try await own.proving { password, code in
-            let consent = ApprovalRequest(verb: "approve", password: password, code: code)
-            // Before a destruction, the centre searches its whole journal.
-            return try await connection.withClient {
-                try await $0.waiting(atMost: 3_600).bytes(
-                    .decideApproval, of: ["approval": String(number)], body: consent.bytes)
-            }
+            try await send(ApprovalRequest(verb: "approve", password: password, code: code))
         }
         let value = try JSONReader.read(answer)
         let text = ApprovedText.text(value, of: approval?.operation ?? "", approval?.request ?? .null)
@@ -68,6 +67,25 @@ struct ApproveRequest: NodeCommand {
         guard folder == nil else { return }
         Console.say(text)
         if operation == .changeOfficer, let secrets = try? OfficerSecretsAnswer(json: value) { QRCode.show(secrets) }
+    }
+
+    /// Sends the approval, and repeats it while the centre waits for new voters.
+    private func send(_ consent: ApprovalRequest) async throws -> [UInt8] {
+        let end = ContinuousClock.now + .seconds(wait.seconds)
+        var reported: Sentence?
+        while true {
+            do {
+                // Before a destruction, the centre searches its whole journal.
+                return try await connection.withClient {
+                    try await $0.waiting(atMost: 3_600).bytes(
+                        .decideApproval, of: ["approval": String(number)], body: consent.bytes)
+                }
+            } catch let problem as ProblemAnswer where problem.awaitsNewVoters && ContinuousClock.now < end {
+                if reported != problem.detail { Console.complain("\(problem.detail) Waiting up to \(wait.text).") }
+                reported = problem.detail
+                try await Task.sleep(for: .milliseconds(500))
+            }
+        }
     }
 }
 
@@ -90,12 +108,27 @@ struct ApproveWithdraw: NodeCommand {
 struct ApproveList: NodeCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "List the requests that await approval, with their content.",
-        discussion: "esep approve list --data centre")
+        discussion: """
+            Describes each waiting request as the web UI does: for example both persons, or the quorum before and \
+            after. Reading persons and cards is audited. With --json, only a request that you name is described.
 
+              esep approve list --data centre
+              esep approve list 7 --data centre
+            """)
+
+    @Argument(help: "Show only the request with this number.") var number: UInt32?
+    @OptionGroup var words: WordsOption
     @OptionGroup var target: NodeOptions
 
     func execute() async throws {
-        let approvals: [ApprovalAnswer] = try await connection.withClient { try await $0.list(.listApprovals) }
+        let approvals: [ApprovalAnswer] = try await connection.withClient { client in
+            if let number { return [try await client.describedRequest(UInt64(number), query: words.query)] }
+            var all: [ApprovalAnswer] = try await client.list(.listApprovals)
+            for (index, one) in all.enumerated() where !json && one.state == "waiting" && one.request != .null {
+                all[index] = try await client.describedRequest(one.number, query: words.query)
+            }
+            return all
+        }
         if json { Console.say(.values(approvals)) } else { Console.say(Self.text(approvals)) }
     }
 
@@ -123,8 +156,11 @@ struct ApproveList: NodeCommand {
             guard isList || member.name == "changes", case .array(let elements) = member.value else {
                 return ["  \(member.name): \(DisplayText.printable(FieldText.text(member.value)))"]
             }
+            // The description has a table of these elements.
             return ["  \(member.name): \(elements.count)"]
-                + elements.map { "    " + DisplayText.printable(FieldText.text($0)) }
+                + (approval.description.isEmpty ? elements : []).map {
+                    "    " + DisplayText.printable(FieldText.text($0))
+                }
         }
         var note: [String] = []
         if isList || approval.known == .issueCertificate {
@@ -137,6 +173,7 @@ struct ApproveList: NodeCommand {
         if approval.request["act"] != nil {
             note.append("  Every node shows `act` and `basis` for ever. Withdraw the request if they name a person.")
         }
-        return (["Request \(approval.number), \(approval.operation):"] + lines + note).joined(separator: "\n")
+        let sent = (["  As submitted:"] + lines.map { "  " + $0 } + note).joined(separator: "\n")
+        return RequestText.text(approval) + "\n\n" + sent
     }
 }

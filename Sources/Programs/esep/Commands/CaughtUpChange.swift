@@ -3,7 +3,7 @@ import ClientCommands
 import Contract
 import Terminal
 
-/// Change of the centre's group that turns learners into voters. It waits until they have the whole log.
+/// Change of the centre's group that creates voters. It waits until they run and have the whole log.
 struct CaughtUpChange {
     let client: Client
     let request: MemberChangeRequest
@@ -18,8 +18,18 @@ struct CaughtUpChange {
         var said: Sentence?
         var bar = ProgressBar(total: nil, unit: "entries")
         defer { bar.finish() }
-        while let refusal = try await refusal() {
-            guard ContinuousClock.now < end else { throw refusal }
+        while true {
+            var refusal: ProblemAnswer
+            switch try await attempt() {
+            case .success(let answer): return answer
+            case .failure(let delay): refusal = delay
+            }
+            guard ContinuousClock.now < end else {
+                if !refusal.awaitsNewVoters {
+                    refusal.remedy += " The voters are unchanged. Repeat the request to finish the change."
+                }
+                throw refusal
+            }
             if said != refusal.detail { Console.complain("\(refusal.detail) Waiting up to \(limit.text).") }
             said = refusal.detail
             let behind = try await behind()
@@ -31,7 +41,16 @@ struct CaughtUpChange {
             bar.update(done: received, count: received)
             try await Task.sleep(for: Self.pause)
         }
-        return try await client.ask(.changeMembers, request)
+    }
+
+    /// Makes the change, or returns the reason why it must wait.
+    private func attempt() async throws -> Result<MemberChangeAnswer, ProblemAnswer> {
+        if let refusal = try await refusal() { return .failure(refusal) }
+        do {
+            return .success(try await client.ask(.changeMembers, request))
+        } catch let problem as ProblemAnswer where problem.awaitsNewVoters {
+            return .failure(problem)
+        }
     }
 
     /// Returns the refusal of a dry run while a new voter is away or lacks entries; nil once the change is possible.

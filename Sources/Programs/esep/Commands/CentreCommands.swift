@@ -21,7 +21,6 @@ struct MemberCommands: AsyncParsableCommand {
                 --data centre-2
               esep node start --data centre-2 &
               … the same for centre-3 …
-              esep centre member add centre-2 centre-3 --data centre-1
               esep centre member promote centre-2 centre-3 --data centre-1
             Give nodes by name or number. --data can name any centre node: the request goes to the leader.
             """,
@@ -68,7 +67,7 @@ struct ChangeOptions: ParsableArguments {
     }
 }
 
-/// Option of the commands that turn learners into voters.
+/// Option of the commands that create voters.
 struct CatchUpOptions: ParsableArguments {
     @Option(help: "Maximum time to wait until the new voters have caught up: 30s, 10m, 1h.")
     var wait = Span(seconds: 600)
@@ -85,7 +84,7 @@ struct MemberAdd: Command {
 struct MemberPromote: Command {
     static let configuration = CommandConfiguration(
         commandName: "promote",
-        abstract: "Promote learners to voters in one change. Waits until they have caught up.")
+        abstract: "Make joined nodes or learners voters in one change. Waits until they have caught up.")
     @Argument(help: "Names or numbers.") var nodes: [String]
     @OptionGroup var catchUp: CatchUpOptions
     @OptionGroup var options: ChangeOptions
@@ -111,9 +110,9 @@ struct MemberRemove: Command {
 struct MemberReplace: Command {
     static let configuration = CommandConfiguration(
         commandName: "replace",
-        abstract: "Replace a voter with a learner in one change. Waits until the learner has caught up.")
+        abstract: "Replace a voter with a joined node or a learner in one change. Waits until it has caught up.")
     @Argument(help: "The voter that leaves.") var old: String
-    @Argument(help: "The learner that replaces it.") var new: String
+    @Argument(help: "The joined node or learner that replaces it.") var new: String
     @OptionGroup var catchUp: CatchUpOptions
     @OptionGroup var options: ChangeOptions
     func execute() async throws { try await options.change(.replace, [old, new], wait: catchUp.wait) }

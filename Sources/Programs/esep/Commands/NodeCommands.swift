@@ -120,14 +120,14 @@ struct NodeJoin: Command {
               esep node join --token "$token" --listen 10.0.75.2:7511 \\
                 --partner 10.0.75.1:7511 --data /var/lib/esep/kz-75-2
 
-            A centre node needs a name and an address. After the join, add it at a member of the centre. It then \
-            receives the group's keys.
+            A centre node needs a name and an address. After the join, promote it at a member of the centre. It \
+            then receives the group's keys.
 
               token=$(esep cluster token --role centre --data centre-1)
               esep node join --token "$token" --name centre-2 --listen 10.0.0.2:7510 \\
                 --data /var/lib/esep/centre-2
               esep node start --data /var/lib/esep/centre-2 &
-              esep centre member add centre-2 --data /var/lib/esep/centre-1
+              esep centre member promote centre-2 --data /var/lib/esep/centre-1
             """)
 
     @Option(help: "A token from `esep cluster token`; - reads it from standard input.") var token: String
@@ -179,7 +179,8 @@ struct NodeJoin: Command {
         guard !json else { return }
         Console.say("Start it with: esep node start --data \(data)")
         if identity.role == .centre {
-            Console.say("Then add it at a member of the centre: esep centre member add \(identity.name) --data DIR")
+            Console.say("Then, at a member of the centre: esep centre member promote \(identity.name) --data DIR")
+            Console.say("For a learner without a vote: esep centre member add \(identity.name) --data DIR")
         }
     }
 }

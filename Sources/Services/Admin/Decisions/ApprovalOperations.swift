@@ -56,6 +56,7 @@ package struct ApprovalOperations {
         if call.operation == .issueToken {
             guard try officers.tokens.opensPresentData(try call.request()) else { return }
         }
+        if call.operation == .changeMembers, await isFinishedReplacement(call) { return }
         let request = StoredRequest(call)
         if let same = try waiting(like: request.bytes, of: call.caller) {
             try await requirePassword(for: call)
@@ -66,6 +67,19 @@ package struct ApprovalOperations {
         let id = try await secrets.keep(request: request.bytes)
         let approval = try await ask(call, role, request: id)
         throw try needsSecondOfficer(approval, call)
+    }
+
+    /// True if the call repeats a replacement that is complete. Such a call changes nothing, so it needs no approval.
+    private func isFinishedReplacement(_ call: ServiceCall) async -> Bool {
+        guard (try? MemberChangeRequest(bytes: call.body))?.verb == .replace,
+            let plan = try? await changeMembers(call.asDryRun)
+        else { return false }
+        return plan.before == plan.after
+    }
+
+    private func changeMembers(_ call: ServiceCall) async throws(NodeError) -> MemberChangeAnswer {
+        guard case .value(let answer as MemberChangeAnswer) = try await carryOut(call) else { throw .movedOn }
+        return answer
     }
 
     private func requirePassword(for call: ServiceCall) async throws(NodeError) {
@@ -163,6 +177,7 @@ package struct ApprovalOperations {
             _ = try officers.planned(OfficerChanges(call), by: [call.caller, caller])
             try await officers.requirePassword(of: caller, agreeingBy: consent)
         }
+        if request.operation == .changeMembers { try await prepareVoters(call, approval, caller) }
         // Committed first, so that two officers who agree at the same moment do not carry out the request twice.
         do throws(NodeError) {
             try await decide(.given(number: approval.number), approval, caller)
@@ -179,6 +194,25 @@ package struct ApprovalOperations {
             error.remedy = error.remedy.isEmpty ? note : "\(error.remedy) \(note)"
             throw error
         }
+    }
+
+    /// Waits for new voters before the approval is committed, so that an interruption does not use the approval up.
+    private func prepareVoters(_ call: ServiceCall, _ approval: Approval, _ approver: Caller) async throws(NodeError) {
+        let request: MemberChangeRequest = try call.request()
+        guard [.promote, .replace].contains(request.verb) else { return }
+        let voters = NewVoters { step throws(NodeError) in
+            var call = call
+            call.body = step.bytes
+            return try await changeMembers(call)
+        }
+        if let delay = try await voters.prepare(request) {
+            throw NodeError(
+                .conflict, delay.sentence,
+                remedy: "Request \(approval.number) still awaits approval. Approve it again when the nodes are ready.",
+                field: "nodes")
+        }
+        // During the wait, the request can be withdrawn, and either officer can be disabled.
+        try rules.checkApprover(approver, of: rules.waiting(String(approval.number)))
     }
 
     private func withdraw(_ approval: Approval, _ caller: Caller) async throws(NodeError) -> ApprovalAnswer {

@@ -53,6 +53,8 @@ package struct MemberOperations {
         }
         handlers[.changeMembers] = { call throws(NodeError) in
             let request: MemberChangeRequest = try call.request()
+            let voters = NewVoters { step throws(NodeError) in try await change(step, caller: call.caller) }
+            if let delay = try await voters.prepare(request) { throw delay }
             return .value(try await change(request, caller: call.caller))
         }
         handlers[.transferLead] = { call throws(NodeError) in
@@ -160,7 +162,8 @@ package struct MemberOperations {
         let known = try knowledge()
         if change.verb == .goOn { return try await goOn(change, known, caller) }
         if change.verb == .rekey { return try await replaceAuthority(change, known, caller) }
-        let plan = try MembershipPlan(change, known)
+        let running = known.names.keys.filter { peers.lastState(of: $0) != nil }
+        let plan = try MembershipPlan(change, known, running: Set(running))
         var outcome = MemberChangeAnswer(before: plan.before, after: plan.after, isDone: false, warning: plan.warning)
         if change.isDryRun { return outcome }
         guard !plan.steps.isEmpty else {
