@@ -173,7 +173,7 @@ struct ApproveList: NodeCommand {
         if approval.request["act"] != nil {
             note.append("  Every node shows `act` and `basis` for ever. Withdraw the request if they name a person.")
         }
-        let sent = (["  As submitted:"] + lines.map { "  " + $0 } + note).joined(separator: "\n")
+        let sent = (["As submitted:"] + lines + note).joined(separator: "\n")
         return RequestText.text(approval) + "\n\n" + sent
     }
 }
