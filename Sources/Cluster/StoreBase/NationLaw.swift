@@ -260,17 +260,36 @@ package struct NationLaw: Sendable {
     }
 }
 
-/// Editions that the centre has lost (design, "Centre behind").
+/// Decisions that the centre has lost (design, "Centre behind").
 extension NationLaw {
-    /// Keeps the editions among lost decisions in force, until an enacted edition can read their cards.
+    /// Keeps lost limits of access in force, and lost editions until an enacted edition can read their cards.
     package mutating func keep(lost decisions: [Decision]) {
         var replacements: [AuthorityChange] = []
-        for decision in decisions where decision.editionText != nil || decision.authorityChange != nil {
-            guard isSigned(decision, orBy: replacements) else { continue }
-            if let change = decision.authorityChange { replacements.append(change) } else { lost.append(decision) }
+        var signed: [Decision] = []
+        for decision in decisions where isSigned(decision, orBy: replacements) {
+            if let change = decision.authorityChange { replacements.append(change) } else { signed.append(decision) }
         }
+        if level >= .sixth, !signed.isEmpty { keepAccess(signed) }
+        lost += signed.filter { $0.editionText != nil }
         guard !lost.isEmpty else { return }
         addLost { _ in true }
+        generation += 1
+    }
+
+    /// Keeps officers, strict settings and revocations as they were before the loss. By bundle, the centre's repetition
+    /// can take weeks.
+    private mutating func keepAccess(_ decisions: [Decision]) {
+        officers.keep(lost: decisions)
+        var settings: [Setting: Decision] = [:]
+        for decision in decisions {
+            if case .setting(let setting, _) = decision.matter { settings[setting] = decision }
+            if case .senderRevoked = decision.matter { senders.apply(decision) }
+        }
+        for (setting, decision) in settings where decision.matter.isStrictSetting {
+            senders.apply(decision)
+            officers.apply(decision)
+            if setting == .answersLooksWithoutBasis { answersLooksWithoutBasis = false }
+        }
         generation += 1
     }
 

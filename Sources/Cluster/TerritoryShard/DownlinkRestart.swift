@@ -8,7 +8,7 @@ extension TerritoryStore {
         try file.turn { connection in
             try connection.execute("UPDATE state SET downlink = 0")
             // Notices have no address, so the shard could not recognise repeated ones.
-            try connection.execute("DELETE FROM notices")
+            try connection.execute("DELETE FROM notices WHERE id > 0")
         }
     }
 

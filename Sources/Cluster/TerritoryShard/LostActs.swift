@@ -4,8 +4,8 @@ import StoreBase
 import Uplink
 import Wire
 
-/// Decisions that the centre has lost and must get back (`Decision.Matter.comesBack`). The node reports them until the
-/// centre has decided them again. Lost editions stay in force here, because stored cards need them.
+/// Decisions that the centre has lost and must get back. The node reports them until the centre has decided them again.
+/// Meanwhile, lost editions and limits of access stay in force here (`NationLaw.keep(lost:)`).
 ///
 /// They are rows of `decisions` under author 0, because an older program must still be able to read the shard.
 enum LostActs {
@@ -21,6 +21,16 @@ enum LostActs {
         var decision: Decision
 
         var isPersonal: Bool { if case .personal = decision.matter { true } else { false } }
+
+        /// An earlier decision with the same act can have switched the same rule.
+        func repeats(_ lost: Row) -> Bool {
+            decision.repeats(lost.decision) && (stamp >= lost.stamp || !decision.matter.isStrictSetting)
+        }
+
+        func overrides(_ lost: Row) -> Bool {
+            stamp > lost.stamp
+                && (decision.matter.overrides(lost.decision.matter) || decision.replacesCredential(of: lost.decision))
+        }
     }
 
     /// Values of the column `refused`.
@@ -37,7 +47,7 @@ enum LostActs {
         // Acts about personal data name their matters by numbers that hold for one loss only.
         let earlier = try rows(in: 0..<end, connection).filter { !$0.isPersonal }
         let received = try rows(in: end..<Int64.max, connection)
-        let open = earlier.filter { row in !received.contains { $0.decision.repeats(row.decision) } }
+        let open = earlier.filter { row in !received.contains { $0.repeats(row) } }
         try replace(by: received.filter { $0.index > last.index }, after: open, .lost, connection)
     }
 
@@ -89,10 +99,9 @@ enum LostActs {
         let areActsBack = unknown.compactMap(PersonalPaper.init).allSatisfy(papers.contains)
         let open = unknown.filter { row in
             if row.isPersonal { return !areActsBack }
-            if received.contains(where: { $0.decision.repeats(row.decision) }) { return false }
+            if received.contains(where: { $0.repeats(row) }) { return false }
             let isOverridden = received.contains { other in
-                other.stamp > row.stamp && other.decision.matter.overrides(row.decision.matter)
-                    && !lost.contains { $0.decision.repeats(other.decision) }
+                other.overrides(row) && !lost.contains { other.decision.repeats($0.decision) }
             }
             return !isOverridden || isNeeded(row.decision)
         }
@@ -141,7 +150,7 @@ enum LostActs {
         return messages
     }
 
-    /// Returns the decisions at these addresses that come back after a loss.
+    /// Returns the decisions at these addresses.
     private static func rows(in addresses: Range<Int64>, _ connection: Connection) throws -> [Row] {
         try connection.rows(
             "SELECT at, bytes FROM decisions WHERE at >= ? AND at < ? ORDER BY at", addresses.lowerBound,
@@ -149,7 +158,7 @@ enum LostActs {
         ) { select in
             let bytes = select.bytes(1)
             let entry = try EntryCodec.decode(bytes)
-            guard case .control(.decision(let decision)) = entry.body, decision.matter.comesBack else { return nil }
+            guard case .control(.decision(let decision)) = entry.body else { return nil }
             let index = LogAddress(packed: select.integer(0)).index
             return Row(index: index, bytes: bytes, stamp: entry.stamp, decision: decision)
         }

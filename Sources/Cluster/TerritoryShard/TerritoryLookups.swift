@@ -249,7 +249,9 @@ extension TerritoryStore {
     /// Returns notices from the centre, the newest first.
     package func notices(limit: Int) throws(StorageError) -> [(code: String, text: String)] {
         try file.read { connection in
-            return try connection.rows("SELECT code, text FROM notices ORDER BY id DESC LIMIT ?", Int64(limit)) {
+            return try connection.rows(
+                "SELECT code, text FROM notices WHERE id > 0 ORDER BY id DESC LIMIT ?", Int64(limit)
+            ) {
                 ($0.text(0), $0.text(1))
             }
         }

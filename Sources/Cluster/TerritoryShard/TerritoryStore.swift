@@ -177,6 +177,7 @@ enum TerritoryRecovery {
         state.mustRebuildIndex = select.integer(12) != 0
         state.formers = try TerritorySeating.formers(connection)
         state.aside = try TerritorySeating.aside(connection)
+        state.checkpoint = try CheckpointRow.load(connection)
         state.hasLostDecisions = try LostActs.areReported(hasDownlink: !state.awaitsDownlink, connection)
         try check(state, connection, seat: seat)
         return state

@@ -92,6 +92,7 @@ struct TerritoryWriter {
             try FormerNumbers(connection: connection, seat: seat).insert(returned: appended.entry)
         case .setAside(let common, let last):
             try setAside(after: common, last: last, cluster: seat.cluster, territory: seat.territory)
+        case .checkpoint(let bytes): try CheckpointRow.save(bytes, connection)
         case .notice(let code, let text):
             let insert = try connection.statement("INSERT INTO notices(code, text) VALUES(?, ?)")
             try insert.run(code, text)

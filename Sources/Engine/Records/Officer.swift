@@ -195,6 +195,17 @@ package struct OfficerRegister: Hashable, Sendable {
         change.officer.revision != (officers[change.officer.login]?.revision ?? 0) + 1
     }
 
+    /// Keeps lost changes in force at a territory. Revisions do not count them, so the centre's next change applies.
+    package mutating func keep(lost decisions: [Decision]) {
+        for decision in decisions {
+            guard let lost = decision.officer else { continue }
+            let revision = officers[lost.login]?.revision ?? 0
+            guard lost.revision > revision else { continue }
+            apply(decision)
+            officers[lost.login]?.revision = revision
+        }
+    }
+
     package mutating func apply(_ decision: Decision) {
         switch decision.matter {
         case .officer(let change):

@@ -72,9 +72,9 @@ extension PersonalRegister.Matter {
 }
 
 extension Decision.Matter {
-    /// True if territories bring the decision back to a centre that has lost it. Stored cards would be unreadable,
-    /// counted in another month, or shown although they are blocked. A new authority has signed the decisions after it.
-    package var comesBack: Bool {
+    /// True if stored cards would be unreadable without the decision, counted in another month, or shown although they
+    /// are blocked. A new authority has signed the decisions after it. Below level 6, only these return after a loss.
+    package var isNeededByCards: Bool {
         switch self {
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
             .authorityReplaced:
@@ -94,7 +94,9 @@ extension Decision.Matter {
             code == other.code && other.certificate.map { id.isEmpty || $0.id == id } ?? false
         case (.senderOwes(let own), .senderOwes(let other)): own.code == other.code
         case (.earlierRegister(let own, _), .earlierRegister(let other, _)): own == other
-        default: false
+        case (.officer(let own), .officer(let other)): own.officer.login == other.officer.login && own.verb == .disabled
+        case (.authorityReplaced, .certificateRenewed): true
+        default: subject != nil && subject == lost.subject
         }
     }
 }
@@ -106,6 +108,10 @@ extension Decision {
         if case .authorityReplaced(let change) = matter { change } else { nil }
     }
 
-    /// Returns true if the decisions differ at most in their signatures, as a lost one and its repetition do.
-    package func repeats(_ other: Decision) -> Bool { act == other.act && matter == other.matter }
+    /// Returns true if this decision is a lost one, or its repetition. A repetition has another signature. It can also
+    /// leave an officer disabled, and a report without its position in the lost log.
+    package func repeats(_ lost: Decision) -> Bool {
+        guard act == lost.act else { return false }
+        return matter == lost.matter || matter == lost.matter.withoutLostParts
+    }
 }

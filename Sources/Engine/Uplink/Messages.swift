@@ -51,11 +51,14 @@ package struct Hello: Hashable, Sendable {
     /// Last stored downlink position. `UplinkLimits.noDownlink` if the node cannot store downlink items yet.
     package var downlink: UInt64
     package var wallMilliseconds: UInt64
+    /// Checkpoint that came with the last stored downlink items; empty if there was none.
+    package var checkpoint: [UInt8]
 
     package init(
         cluster: [UInt8], version: UInt32, author: UInt32, last: UInt64, digest: Digest, pass: [UInt8],
-        downlink: UInt64, wallMilliseconds: UInt64
+        downlink: UInt64, wallMilliseconds: UInt64, checkpoint: [UInt8] = []
     ) {
+        self.checkpoint = checkpoint
         self.cluster = cluster
         self.version = version
         self.author = author
@@ -170,8 +173,12 @@ package struct Frontier: Hashable, Sendable {
 package struct Downlink: Hashable, Sendable {
     package var first: UInt64
     package var items: [[UInt8]]
+    /// The centre's authenticated statement of a state that has these items. It is opaque to territories, and empty
+    /// below level 6.
+    package var checkpoint: [UInt8]
 
-    package init(first: UInt64, items: [[UInt8]]) {
+    package init(first: UInt64, items: [[UInt8]], checkpoint: [UInt8] = []) {
+        self.checkpoint = checkpoint
         self.first = first
         self.items = items
     }

@@ -262,6 +262,8 @@ package struct BundleReceipt: Hashable, Sendable {
     package var items: [[UInt8]]
     /// Credentials of all officers of the territory, in place of those that it has. Nil: it keeps them.
     package var credentials: KeyringCopy?
+    /// As `Downlink.checkpoint`. Only programs of level 6 or higher can read a receipt that has one.
+    package var checkpoint: [UInt8] = []
 
     package init(frontier: UInt64, digest: Digest, items: [[UInt8]], credentials: KeyringCopy? = nil) {
         self.frontier = frontier
@@ -285,6 +287,7 @@ extension BundleReceipt: StrictMessage {
         try coder.required(2, &digest, "digest")
         try coder.list(3, &items, "items", most: Limits.downlinkItems, limit: Limits.frameBytes)
         try coder.value(4, &credentials, "credentials")
+        try coder.value(5, &checkpoint, "checkpoint")
     }
 }
 

@@ -115,6 +115,7 @@ extension Hello: WireMessage {
         try coder.value(6, &pass, "pass")
         try coder.value(7, &downlink, "downlink")
         try coder.value(8, &wallMilliseconds, "time")
+        try coder.value(9, &checkpoint, "checkpoint")
     }
 }
 
@@ -170,6 +171,7 @@ extension Downlink: WireMessage {
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.index(1, &first)
         try coder.list(2, &items, "downlink", most: Limits.downlinkItems, limit: Limits.frameBytes)
+        try coder.value(3, &checkpoint, "checkpoint")
     }
 }
 

@@ -86,7 +86,7 @@ extension ShardChange {
     var isOfDownlink: Bool {
         switch self {
         case .receipts, .entry, .decision, .held, .bundleEpoch, .notice: true
-        case .givenUp, .former, .setAside: false
+        case .checkpoint, .givenUp, .former, .setAside: false
         }
     }
 }

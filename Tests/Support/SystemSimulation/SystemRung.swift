@@ -9,9 +9,11 @@ package enum SystemRung {
     package static let withKills: UInt64 = 15_000_000_000
     /// Seeds of the same world in which a territory has partners.
     package static let restoresWithPartners: Range<UInt64> = 60_000_000_000..<70_000_000_000
+    /// Seeds of the same world with officers, and with a centre that is reset to an image. Odd seeds have partners.
+    package static let withRollbacks: Range<UInt64> = 110_000_000_000..<120_000_000_000
 
     private static func isOfRestores(_ seed: UInt64) -> Bool {
-        restores.contains(seed) || restoresWithPartners.contains(seed)
+        restores.contains(seed) || restoresWithPartners.contains(seed) || withRollbacks.contains(seed)
     }
 
     /// Names of the values in `SeedReport.counts`.

@@ -31,6 +31,7 @@ extension CentreApply {
         case .member(let action, let number, let name, let address, _):
             if action == MemberAction.goesOn { try numbers.waiveGathering() }
             if action == SkippedNumbers.action { try numbers.skip(Int64(UInt32(clamping: number))) }
+            if action == Rollback.action { try RollbackRows(apply: self).record(address, generation: number, at: at) }
             if action == MemberAction.certified {
                 try registryActs.certify(AuthorNumber(UInt32(clamping: number)), key: address)
             }

@@ -258,5 +258,6 @@ struct NumberLedger: CentreDuty {
 extension CentreApply {
     func beginGathering(_ recovery: Recovery, at: LogAddress) throws {
         try numbers.beginGathering(recovery, at: at)
+        try RollbackRows(apply: self).end(by: recovery)
     }
 }

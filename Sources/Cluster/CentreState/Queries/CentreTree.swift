@@ -164,7 +164,7 @@ package struct CentreTree {
         } ?? 0
     }
 
-    private static func root(of size: UInt64, _ connection: Connection) throws -> Digest {
+    static func root(of size: UInt64, _ connection: Connection) throws -> Digest {
         try hash(of: 0..<size, connection)
     }
 

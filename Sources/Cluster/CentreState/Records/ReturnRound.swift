@@ -4,6 +4,20 @@ import Roles
 package import Storage
 import StoreBase
 
+/// Lost decision that a territory has returned, and that is not in force as it was.
+package struct UnrestoredDecision: Sendable {
+    package var name: String
+    package var reason: String
+    /// The officer whom the recovery has disabled in its place.
+    package var disabled: Officer?
+
+    package init(_ lost: Decision, reason: String, disabled: Officer? = nil) {
+        name = lost.matter.action + (lost.matter.subject.map { " (\($0))" } ?? "") + ", act \(lost.act.number)"
+        self.reason = reason
+        self.disabled = disabled
+    }
+}
+
 /// Pass of the leader over the decisions that territories have brought back (design, "Centre behind"). It names
 /// each decision that is not in force. The caller commits it before it asks for the next one.
 package struct ReturnRound {
@@ -17,6 +31,10 @@ package struct ReturnRound {
 
     /// True if destructions wait for records that territories send again. Another round must follow.
     package private(set) var isWaiting = false
+    /// Decisions of this round that cannot come back as they were.
+    package private(set) var unrestored: [UnrestoredDecision] = []
+    private var administration: ReturnedAdministration
+    private let credentials: Set<[UInt8]>
     private let store: CentreStore
     private let all: [(decision: Decision, own: EntryIndex)]
     private var rest: ArraySlice<(decision: Decision, own: EntryIndex)>
@@ -29,7 +47,9 @@ package struct ReturnRound {
 
     /// - Parameter isOwnKey: returns true for the public key with which this node signs decisions. The keys of a
     ///   restored centre can be newer than its data.
-    package init(store: CentreStore, isOwnKey: ([UInt8]) -> Bool) throws(StorageError) {
+    /// - Parameter credentials: ids of the officers' passwords that this node has.
+    package init(store: CentreStore, credentials: Set<[UInt8]> = [], isOwnKey: ([UInt8]) -> Bool) throws(StorageError) {
+        self.credentials = credentials
         self.store = store
         awaitsEntries = try store.seats().contains(where: \.isAwaited)
         all = try store.returned()
@@ -37,7 +57,9 @@ package struct ReturnRound {
         let own = all.compactMap(\.decision.authorityChange).first { isOwnKey($0.key) }?.number ?? 0
         let replacements = all.filter { $0.decision.authorityChange.map { $0.number <= own } ?? false }
         rest = (replacements + all.filter { $0.decision.authorityChange == nil })[...]
-        taken = try store.decisions().filter { $0.decision.matter.comesBack }.map { ($0.decision, $0.at.index) }
+        let logged = try store.decisions().map { (decision: $0.decision, index: $0.at.index) }
+        taken = logged.filter { $0.decision.matter.isNeededByCards }
+        administration = ReturnedAdministration(returned: all.map(\.decision), logged: logged)
     }
 
     /// Returns nil at the end of the round.
@@ -48,9 +70,12 @@ package struct ReturnRound {
             let step: Step?
             if case .personal(let act) = decision.matter {
                 step = try self.step(act, by: decision.act)
-            } else {
+            } else if decision.matter.isNeededByCards {
                 step = self.step(decision, lostAfter: own)
+            } else {
+                step = administrativeStep(decision, lostAfter: own)
             }
+            if case .refused(_, let reason)? = step { unrestored.append(UnrestoredDecision(decision, reason: reason)) }
             if let step { return step }
         }
         return nil
@@ -94,6 +119,38 @@ package struct ReturnRound {
         }
         taken.append((lost, own))
         return .decide(Decision(act: lost.act, matter: lost.matter))
+    }
+
+    private mutating func administrativeStep(_ lost: Decision, lostAfter own: EntryIndex) -> Step? {
+        let nation = store.law.nation
+        // The note is about a certificate of the signing authority. Under another one, it would lock the node out.
+        if case .certificateRenewed = lost.matter, !nation.isSigned(lost, afterReplacements: .max) { return nil }
+        let hasCredential = lost.officer.map { $0.credential.isEmpty || credentials.contains($0.credential) } ?? true
+        switch administration.step(for: lost, after: own, hasCredential: hasCredential) {
+        case .inForce: break
+        case .disabled(let officer): if nation.officers.officer(officer.login) == officer { note(officer, for: lost) }
+        case .superseded:
+            if case .certificateRenewed = lost.matter { break }
+            unrestored.append(UnrestoredDecision(lost, reason: "a decision after the recovery has replaced it"))
+        case .decide(let matter):
+            if case .approval(let step) = matter, nation.approvals.isOutdated(step) {
+                unrestored.append(UnrestoredDecision(lost, reason: "the request no longer waits; repeat the command"))
+                break
+            }
+            let decision = Decision(act: lost.act, matter: matter)
+            administration.add(decision)
+            if let officer = decision.officer {
+                unrestored.removeAll { $0.disabled?.login == officer.login }
+                if officer.isDisabled, lost.officer?.isDisabled == false { note(officer, for: lost) }
+            }
+            return .decide(decision)
+        }
+        return nil
+    }
+
+    private mutating func note(_ disabled: Officer, for lost: Decision) {
+        let reason = "the officer is disabled until `esep officer reset` issues a new credential"
+        unrestored.append(UnrestoredDecision(lost, reason: reason, disabled: disabled))
     }
 
     /// Returns true if the centre has all records of a matter.

@@ -26,7 +26,7 @@ struct ReturnedActRows: CentreDuty {
             else { return }
             return try insert(entry.bytes, at: entry.at.packed, asked)
         }
-        guard decision.matter.comesBack,
+        guard apply.level >= .sixth || decision.matter.isNeededByCards,
             try !connection.holds("SELECT 1 FROM archive WHERE at = ? AND bytes = ?", entry.at.packed, entry.bytes),
             try !connection.holds("SELECT 1 FROM returned_act WHERE bytes = ?", entry.bytes),
             let loss = try loss(of: decision, at: entry.at, asked), try isSigned(decision, after: loss)
@@ -52,7 +52,9 @@ struct ReturnedActRows: CentreDuty {
     /// Returns the recovery that has lost a decision; nil if the decision does not count as lost.
     private func loss(of decision: Decision, at: LogAddress, _ asked: Loss?) throws -> Loss? {
         let last = try connection.row("SELECT generation, at FROM recovery ORDER BY generation DESC LIMIT 1") { row in
-            Loss(generation: row.integer(0), own: LogAddress(packed: row.integer(1)).index - 1)
+            let reset = EntryIndex(try apply.counters.value(RollbackRows.firstLost(before: row.integer(0))))
+            let firstLost = reset > 0 ? reset : LogAddress(packed: row.integer(1)).index
+            return Loss(generation: row.integer(0), own: firstLost - 1)
         }
         switch decision.matter {
         case .personal: return (asked ?? last).flatMap { at.index > $0.own ? $0 : nil }
@@ -88,6 +90,7 @@ struct ReturnedActRows: CentreDuty {
     /// its persons. The territory sends the batch again.
     func reasonToWait(_ entries: [PreparedEntry]) throws -> String? {
         guard apply.level >= .fifth else { return nil }
+        if try RollbackRows(apply: apply).isRolledBack { return Rollback.reason }
         var days: [Day] = []
         for entry in entries {
             guard case .document(let document) = entry.body, !days.contains(document.entry.edition) else { continue }

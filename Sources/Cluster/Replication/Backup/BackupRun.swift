@@ -18,6 +18,8 @@ package struct BackupRun: Sendable {
         var moment = SystemClock.wallMilliseconds
         /// Time of the last entry in the store of a member that is behind its group; nil for a store that is current.
         var behindSince: UInt64?
+        /// True if the member followed no leader, however new its last entry is.
+        var isCutOff = false
 
         package init(file: HeldFile, index: HeldFile? = nil, position: UInt64, log: SnapshotHead?) {
             self.file = file
@@ -98,12 +100,17 @@ package struct BackupRun: Sendable {
         answer.backup = last.answer
         (answer.bytes, answer.newBytes) = (head.bytes, head.newBytes)
         // Old data must not displace the backups that were made while the node was current.
-        let keep = held.behindSince == nil ? order.keep : nil
+        let keep = held.behindSince == nil && !held.isCutOff ? order.keep : nil
         if let folder = order.keysFolder { try writeKeys(to: folder, keep: keep, &last) }
         answer.keys = last.keys?.place
         answer.keysMadeAt = last.keys.map { Moments.text(milliseconds: $0.moment) }
         let present = try files.keyMark()
         answer.warnings = [last.keyWarning(present), last.behindWarning, rehearsalWarning].compactMap(\.self)
+        if held.isCutOff {
+            answer.warnings.append(
+                "This member follows no leader, so the backup may be stale: the other members can have later data. "
+                    + "Older backups were kept. Repeat it when the member has caught up, or back up the leader.")
+        }
         guard let keep else { return }
         answer.deleted = try order.folder.prune(keep: keep, oldKeys: last.oldKeys(present))
     }

@@ -29,7 +29,8 @@ extension CentreNode {
         }
         var held = Backups.Held(file: file, position: applied.number, log: head)
         // A member without a leader cannot know what the others have committed since.
-        let isBehind = !isAlone && before.standing?.leader == nil || applied < before.committed
+        held.isCutOff = !isAlone && (before.standing?.leader == nil || published.standing?.leader == nil)
+        let isBehind = held.isCutOff || applied < before.committed
         if isBehind, last + Self.currentMilliseconds < held.moment { held.behindSince = last }
         return held
     }

@@ -210,8 +210,7 @@ extension BundleImports {
 
     /// Returns the stored requests of an author. Nil if there are none, or if no key opens them: the receipt then
     /// brings the key for the next bundle.
-    private func requests(of author: UInt32) async throws(NodeError) -> (signer: PeerCertificate, said: BundleMessages)?
-    {
+    func requests(of author: UInt32) async throws(NodeError) -> (signer: PeerCertificate, said: BundleMessages)? {
         guard let frame = try await desk.requests(of: author) else { return nil }
         do throws(NodeError) {
             let (body, _, signer) = try await open(frame)

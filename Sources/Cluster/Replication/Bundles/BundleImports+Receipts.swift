@@ -15,6 +15,7 @@ import Wire
 /// Receipts: the frontier of a log, and the downlink items that its node lacks.
 extension BundleImports {
     func receipt(_ request: BundlePartQuestion, caller: Caller) async throws(NodeError) -> BundlePartAnswer {
+        guard try NodeError.translated(store.rollback()) == nil else { throw .rolledBack }
         let author: UInt32
         if let asked = request.author {
             author = UInt32(clamping: asked)
@@ -43,6 +44,10 @@ extension BundleImports {
             items = DownlinkItem.resealedWithGCM(Array(items.prefix(Int(clamping: until - after))))
         }
         var receipt = BundleReceipt(frontier: seat.frontier, digest: seat.digest, items: items)
+        for case .greeting(let greeting) in try await requests(of: author)?.said.messages ?? []
+        where greeting.level >= .sixth {
+            receipt.checkpoint = try NodeError.translated(rollbacks.checkpoints.issue())
+        }
         if request.after == nil, reply.content.takesCredentials {
             receipt.credentials = try credentials(for: seat)
             if let held = try? certificate(reply.certificate), let next = try? renewal.carried(to: held) {

@@ -26,6 +26,7 @@ package struct BundleImports {
     let renewal: CertificateRenewal
     let law: LawInForce
     let addresses: GroupAddresses
+    let rollbacks: RollbackWatch
     /// Stores a node's report about itself, with the end of its log.
     let takeReport: @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void
     /// Notes that a node uses a certificate of the present authority.
@@ -34,7 +35,8 @@ package struct BundleImports {
     package init(
         store: CentreStore, node: CentreNode, acts: CentreActs, keys: CentreKeys, epochs: BundleEpochs,
         desk: BundleStore, own: OwnCertificate, authority: Authority, renewal: CertificateRenewal, law: LawInForce,
-        addresses: GroupAddresses, takeReport: @escaping @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void,
+        addresses: GroupAddresses, rollbacks: RollbackWatch,
+        takeReport: @escaping @Sendable (NodeReport, Hello?, CentrePeer, Greeting) -> Void,
         noteRenewal: @escaping @Sendable (PeerCertificate) -> Void
     ) {
         self.store = store
@@ -48,6 +50,7 @@ package struct BundleImports {
         self.renewal = renewal
         self.law = law
         self.addresses = addresses
+        self.rollbacks = rollbacks
         self.takeReport = takeReport
         self.noteRenewal = noteRenewal
     }
@@ -82,6 +85,9 @@ package struct BundleImports {
         var view = BundleImportAnswer(
             author: UInt64(frame.author), territory: seat.territory, first: first, last: last, outcome: .sound,
             frontier: seat.frontier)
+        // The command checks all files before it imports the first, so their order does not matter for this evidence.
+        let checkpoint = said.flatMap { CarriedRequests($0.uplink).hello?.checkpoint } ?? []
+        if try await rollbacks.isRolledBack(checkpoint, from: seat.name) { throw .rolledBack }
         if isCheck { return view }
         var caller = caller
         let what = entries == nil ? "messages" : "entries \(first) to \(last)"
@@ -115,7 +121,8 @@ package struct BundleImports {
 
     /// Proposes all staged entries that continue the frontier. The caller holds the lock of `desk`.
     func advance(_ author: UInt32) async throws(NodeError) {
-        while true {
+        // Staged entries wait for the recovery.
+        while try NodeError.translated(store.rollback()) == nil {
             let seat = try seated(author)
             switch try await desk.staging(of: author).next(frontier: seat.frontier) {
             case nil, .wait?: return

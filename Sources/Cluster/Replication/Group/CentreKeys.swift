@@ -228,6 +228,12 @@ package final class CentreKeys: Sendable {
 
     // MARK: Officers' secrets
 
+    /// Returns the ids of the officers' passwords in the keyring.
+    package func credentials() throws(StorageError) -> Set<[UInt8]> {
+        let mark = OfficerSecretName.credentialMark
+        return Set(try keyring.names(withPrefix: mark).compactMap { Hex.decode($0.dropFirst(mark.count)) })
+    }
+
     /// Deletes officers' secrets that have not been in `names` for a while. Returns true if this node lacks one of
     /// `names`.
     package func keepOnly(_ names: Set<String>) throws(StorageError) -> Bool {

@@ -1,3 +1,4 @@
+import CentreState
 import Contract
 package import Logging
 package import NodeBase
@@ -132,7 +133,7 @@ package struct CentreLink: Sendable {
     private func note(_ message: UplinkMessage, from address: String) {
         switch message {
         case .welcome: faults.clearAll()
-        case .refused(let refusal) where refusal.code.isLasting:
+        case .refused(let refusal) where refusal.code.isLasting || refusal.reason == Rollback.reason:
             faults.note(
                 address, LineFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))
         default: return

@@ -21,6 +21,7 @@ package struct Sessions {
     let addresses: GroupAddresses
     let renewal: CertificateRenewal
     let rivals: RivalCentres
+    let rollbacks: RollbackWatch
     let joining: Joining
     let logger: Logger
     /// Notes that a node uses a certificate of the present authority.
@@ -32,7 +33,7 @@ package struct Sessions {
 
     package init(
         law: LawInForce, levelInForce: LevelInForce, node: CentreNode, peers: Peers, addresses: GroupAddresses,
-        renewal: CertificateRenewal, rivals: RivalCentres, joining: Joining, logger: Logger,
+        renewal: CertificateRenewal, rivals: RivalCentres, rollbacks: RollbackWatch, joining: Joining, logger: Logger,
         noteRenewal: @escaping @Sendable (PeerCertificate) -> Void,
         lineCap: @escaping @Sendable (_ territory: String) -> LineCap?,
         takeReport: @escaping @Sendable (Message, CentrePeer, Greeting) -> Bool
@@ -44,6 +45,7 @@ package struct Sessions {
         self.addresses = addresses
         self.renewal = renewal
         self.rivals = rivals
+        self.rollbacks = rollbacks
         self.joining = joining
         self.logger = logger
         self.noteRenewal = noteRenewal
@@ -144,6 +146,11 @@ package struct Sessions {
                     peers.refuse(from: peer.name, fault)
                     connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
                     connection.close(fault)
+                    break
+                }
+                if let refusal = await rollbacks.refusal(of: uplink, from: peer.name) {
+                    connection.post(.uplink(.refused(refusal)), .control)
+                    connection.close(refusal.reason)
                     break
                 }
                 var digests: ChainDigests?

@@ -43,6 +43,11 @@ package struct AskedVoters: Codable, Sendable, Equatable {
                 remedy: EndMark.remedy, field: "data")
         }
         let current = answers.filter { $0.generation == centre.generation }
+        if centre.isRolledBack == true, !current.isEmpty {
+            return NodeError(
+                .refused, "The centre was reset to an older state, and still runs at \(who). Nothing was changed.",
+                remedy: "Stop all nodes of the centre, then repeat the command.", field: "data")
+        }
         let next: Sentence = """
             Start this node: `esep node start --data \(node.directory.shellWord)`. It catches up by itself. If it was \
             removed from the centre, join a new node instead, in an empty directory.

@@ -54,6 +54,8 @@ package struct NodeRemains: Codable, Sendable, Equatable {
         package var members: [Member]?
         /// Level of the group. Nil in summaries of earlier programs.
         package var level: UInt32?
+        /// True if a territory has proved that the centre was reset to an older state; nil otherwise.
+        package var isRolledBack: Bool?
     }
 
     /// Node of the centre with its last known address.
@@ -180,7 +182,7 @@ extension NodeRemains.Centre {
             damage: store.damage?.description,
             members: try store.members().map {
                 NodeRemains.Member(number: $0.replica.number, name: $0.name, address: $0.address)
-            }, level: try store.level().number)
+            }, level: try store.level().number, isRolledBack: try store.rollback().map { _ in true })
     }
 }
 

@@ -24,7 +24,7 @@ struct RecoveryNumbers: Equatable {
         let seats = UInt32(own.tail.filter { $0.index > own.applied && $0.author == nil }.count)
         let known = all.map(\.number) + centres.flatMap { $0.authors.map(\.number) + [UInt32(clamping: $0.highest)] }
         number = known.reduce(0, max) + seats + Self.gap
-        guard own.isCopied == true else { return }
+        guard own.isCopied == true || own.isRolledBack == true else { return }
         // Later recoveries need greater generations, even if the clock is far ahead.
         let second = UInt32(min(wallMilliseconds / 1000, UInt64(UInt32.max) - 1_000_000))
         if number < Self.plenty { number += Self.gap * (second % Self.choices) }

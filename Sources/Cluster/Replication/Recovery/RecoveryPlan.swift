@@ -107,6 +107,8 @@ extension RecoveryPlan {
         cluster = first.cluster
         nodes = ([chosen] + centres.filter { $0 != chosen }).compactMap(Node.init)
         quorum = Quorum(own, here: Set((others + [chosen]).filter(\.canVote).map { UInt64($0.number) }))
+        let isRolledBack = (others + [chosen]).contains { $0.centre?.isRolledBack == true }
+        if isRolledBack { quorum.stands = false }
         lost = others.flatMap { Self.lost($0, beside: own) }
         again = all.compactMap { Again($0, own) }.sorted { $0.place < $1.place }
         let examined = Set((others + [chosen]).map { UInt64($0.number) })
@@ -114,6 +116,11 @@ extension RecoveryPlan {
         warnings =
             differences + (asked ?? AskedVoters()).warnings(own, examined: examined)
             + Self.warnings(all, chosen: chosen, own: own, others: others)
+        if isRolledBack {
+            warnings.append(
+                "the centre was reset to an older state, so it needs this recovery even if all voters can start. "
+                    + "Afterwards, rejoin the other members with empty directories")
+        }
         let numbers = RecoveryNumbers(all, own: own, wallMilliseconds: wallMilliseconds)
         (generation, number) = (numbers.generation, numbers.number)
         term = 1 + (centres.compactMap { $0.centre?.term }.max() ?? 0)

@@ -90,8 +90,9 @@ package struct CentreActs {
         }
     }
 
-    /// Throws while a recovered centre does not know which data were destroyed after its last entry.
+    /// Throws while a reset or recovered centre does not know which data were destroyed after its last entry.
     package func requireLostActs() throws(NodeError) {
+        guard try NodeError.translated(node.store.rollback()) == nil else { throw .rolledBack }
         let isAwaiting = try NodeError.translating { () throws(StorageError) in try node.awaitsLostActs() }
         guard isAwaiting else { return }
         throw NodeError(
@@ -134,6 +135,15 @@ package struct CentreActs {
             officer: officer.text, action: action, subjects: subjects.map(\.number), position: position,
             block: sealed.notes, terms: sealed.terms)
     }
+}
+
+extension NodeError {
+    package static let rolledBack = NodeError(
+        .readOnly,
+        """
+        The centre was reset to an older state and has lost confirmed data. Until it is recovered, it assigns no \
+        number, accepts no bundle and answers no query about persons.
+        """, remedy: "Stop all nodes of the centre, then run `esep centre recover plan`.")
 }
 
 extension CentreNode {

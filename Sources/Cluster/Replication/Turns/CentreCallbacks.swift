@@ -21,6 +21,8 @@ package struct CentreCallbacks: Sendable {
     var reseat: @Sendable (Session, CentrePeer, Reseat) -> Void
     /// Adds the keys to the logs that are marked with `hasKeys`.
     var addKeys: @Sendable ([TerritoryLog]) -> [TerritoryLog]
+    /// Returns the checkpoint of the store. Runs beside the turns.
+    var checkpoint: @Sendable () throws(Failure) -> [UInt8]
     var became: @Sendable (Replica.RoleStatus) -> Void
     /// Tells that the start entry of this lead is applied. From now on every node of the centre can open what this one
     /// seals.
@@ -32,6 +34,7 @@ package struct CentreCallbacks: Sendable {
         plant: @escaping @Sendable (AuthorNumber) throws(Failure) -> Void,
         reseat: @escaping @Sendable (Session, CentrePeer, Reseat) -> Void,
         addKeys: @escaping @Sendable ([TerritoryLog]) -> [TerritoryLog],
+        checkpoint: @escaping @Sendable () throws(Failure) -> [UInt8],
         became: @escaping @Sendable (Replica.RoleStatus) -> Void, opened: @escaping @Sendable () -> Void
     ) {
         self.send = send
@@ -41,6 +44,7 @@ package struct CentreCallbacks: Sendable {
         self.plant = plant
         self.reseat = reseat
         self.addKeys = addKeys
+        self.checkpoint = checkpoint
         self.became = became
         self.opened = opened
     }

@@ -32,7 +32,8 @@ package struct BundleRequests: Sendable {
     package func messages(seed: Secret?, copies: [Frontier] = [], wallMilliseconds: UInt64) -> [UplinkMessage] {
         let hello = Hello(
             cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number, last: state.last,
-            digest: state.digest, pass: [], downlink: state.downlink, wallMilliseconds: wallMilliseconds)
+            digest: state.digest, pass: [], downlink: state.downlink, wallMilliseconds: wallMilliseconds,
+            checkpoint: state.checkpoint)
         var messages: [UplinkMessage] = sendsEntries ? [.hello(hello)] : []
         // New entries of a former log are stored only after all logs are compared.
         let formers = state.formers.filter { $0.kind == .continued }

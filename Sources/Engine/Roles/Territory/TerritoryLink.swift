@@ -50,7 +50,7 @@ extension Territory {
         Hello(
             cluster: seat.cluster, version: UplinkLimits.version, author: seat.author.number, last: state.last,
             digest: state.digest, pass: state.pass, downlink: helloDownlink,
-            wallMilliseconds: work.moment.wallMilliseconds)
+            wallMilliseconds: work.moment.wallMilliseconds, checkpoint: state.checkpoint)
     }
 
     mutating func perform(_ actions: [UplinkSender.Action], _ work: inout TurnWork) {
@@ -118,6 +118,11 @@ extension Territory {
     mutating func store(_ downlink: Downlink, _ work: inout TurnWork) -> String? {
         guard downlink.first <= state.downlink + 1 else {
             return "downlink item \(downlink.first) arrived, but \(state.downlink + 1) was expected"
+        }
+        // An old receipt has no new items, and must not replace a newer checkpoint.
+        if !downlink.checkpoint.isEmpty, downlink.first + UInt64(downlink.items.count) > state.downlink + 1 {
+            state.checkpoint = downlink.checkpoint
+            work.turn.taken.append(.checkpoint(downlink.checkpoint))
         }
         for (offset, bytes) in downlink.items.enumerated() {
             let position = downlink.first + UInt64(offset)

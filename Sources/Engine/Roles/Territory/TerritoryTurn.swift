@@ -186,6 +186,8 @@ package enum ShardChange: Sendable {
     case bundleEpoch(BundleEpoch)
     /// A message from the centre for the operator.
     case notice(code: String, text: String)
+    /// Replaces the stored checkpoint of the centre.
+    case checkpoint([UInt8])
     /// The centre has lost its own entries after this one. The territory discards everything that it derived from them.
     /// From level 4 on, it sets the documents among them aside, and so brings them back.
     case givenUp(after: LogAddress)
@@ -253,6 +255,8 @@ package struct TerritoryState: Hashable, Sendable {
     package var aside: UInt64 = 0
     /// True if the node had decisions at its start that the centre may lack. It reports them after each welcome.
     package var hasLostDecisions = false
+    /// Checkpoint of the newest downlink items. Each hello returns it, so that a centre notices if it has lost them.
+    package var checkpoint: [UInt8] = []
     /// True if entries from before a restore may still enter this log, with their old stamps. Until the restart after
     /// the downlink, nobody knows how many they are. So any value of `aside` counts as some.
     package var isRestoring: Bool { aside > 0 || awaitsDownlink || mustRebuildIndex }

@@ -45,7 +45,8 @@ package struct OfficerRules {
         switch verb {
         case .add: break
         case .disable:
-            guard !officer.isDisabled else {
+            // An officer whom a recovery has disabled still names a credential.
+            guard !officer.isDisabled || !officer.credential.isEmpty else {
                 throw NodeError(
                     .conflict, "\(officer.login) is disabled already. Nothing was changed.",
                     remedy: "`esep officer reset \(officer.login)` enables the officer again.", field: "login")

@@ -66,11 +66,23 @@ package struct CentreCards: DocumentService {
 
     package func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]> {
         let reply = Reply<[SubmitOutcome]>()
+        if let reason = reasonToAssignNoNumber {
+            reply.give(drafts.map { _ in SubmitOutcome(OwnOutcome.refused(code: "not-now", reason: reason)) })
+            return reply
+        }
         let outcomes = node.act(drafts.map { OwnAct.document($0) })
         Task {
             reply.give(await outcomes.value().map(SubmitOutcome.init))
         }
         return reply
+    }
+
+    private var reasonToAssignNoNumber: String? {
+        do throws(StorageError) {
+            return try store.rollback() == nil ? nil : Rollback.reason
+        } catch {
+            return error.description
+        }
     }
 
     package func provisional(kind: String, number: Serial, by author: AuthorNumber) -> String {

@@ -13,12 +13,15 @@ import Synchronization
 package struct ReturnedDecisions {
     let store: CentreStore
     let node: CentreNode
+    let keys: CentreKeys
     let decisions: DecisionOperations
     let logger: Logger
 
-    package init(store: CentreStore, node: CentreNode, decisions: DecisionOperations, logger: Logger) {
+    package init(store: CentreStore, node: CentreNode, keys: CentreKeys, decisions: DecisionOperations, logger: Logger)
+    {
         self.store = store
         self.node = node
+        self.keys = keys
         self.decisions = decisions
         self.logger = logger
     }
@@ -65,14 +68,12 @@ package struct ReturnedDecisions {
     ///
     /// - Parameter reported: acts whose refusal is in the log of this node already.
     private func decideAgain(_ reported: inout Set<String>) async throws -> Round {
-        var round = try ReturnRound(store: store, isOwnKey: decisions.signs)
-        var hasFailed = false
+        var round = try ReturnRound(store: store, credentials: keys.credentials(), isOwnKey: decisions.signs)
+        var failed: [UnrestoredDecision] = []
         while let step = try round.next() {
             do throws(NodeError) {
                 switch step {
-                case .refused(let name, let reason):
-                    guard reported.insert(name).inserted else { continue }
-                    logger.error("the centre has lost \(name), and cannot decide it again: \(reason)")
+                case .refused: continue
                 case .decide(let decision), .commit(let decision):
                     guard node.published.openTerm != nil else { return .notLeading }
                     if case .commit = step { try await decisions.commit(decision) } else { try await sign(decision) }
@@ -83,13 +84,15 @@ package struct ReturnedDecisions {
                 // A refused edition or sender must not keep the blocks after it from coming back.
                 guard error.code == .refused, case .decide(let decision) = step else { throw error }
                 if case .personal = decision.matter { throw error }
-                hasFailed = true
-                let name = "\(decision.matter.action), act \(decision.act.number)"
-                guard reported.insert(name).inserted else { continue }
-                logger.error("the centre has lost \(name), and cannot decide it again: \(error)")
+                failed.append(UnrestoredDecision(decision, reason: "\(error)"))
             }
         }
-        return hasFailed ? .failed : round.isWaiting ? .waiting : .complete
+        let unrestored = round.unrestored + failed
+        node.unrestored.withLock { $0 = unrestored }
+        for one in unrestored where reported.insert(one.name).inserted {
+            logger.error("the centre has lost \(one.name), and cannot decide it again: \(one.reason)")
+        }
+        return !failed.isEmpty ? .failed : round.isWaiting ? .waiting : .complete
     }
 
     private func sign(_ decision: Decision) async throws(NodeError) {

@@ -96,9 +96,9 @@ extension LocalNodeFactory {
 
     /// Prepares the recovery: copies the files that will change, and writes the order beside them.
     package func prepareRecovery(
-        _ options: RecoveryOptions, officer: String
+        _ options: RecoveryOptions, officer: String, at now: UInt64 = SystemClock.wallMilliseconds
     ) async throws(NodeError) -> RecoveryOrder {
-        let answer = try await planRecovery(options)
+        let answer = try await planRecovery(options, at: now)
         let plan = try answer.requiredPlan()
         guard !plan.quorum.stands || options.leftOut != nil else {
             throw NodeError(
@@ -226,7 +226,7 @@ extension LocalNodeFactory {
     }
 
     /// Returns the prepared recovery and the opened files of the node. Throws unless the sentence is the right one.
-    func prepared(
+    package func prepared(
         _ options: OpenOptions, sentence: String
     ) throws(NodeError) -> (RecoveryOrder, OpenedFiles) {
         let directory = NodeDirectory(options.directory)
@@ -246,7 +246,9 @@ extension LocalNodeFactory {
     }
 
     /// Carries out the recovery. A second call completes one that failed midway.
-    func complete(_ prepared: RecoveryOrder, _ files: OpenedFiles, at now: UInt64) throws(NodeError) -> RecoveryOrder {
+    package func complete(_ prepared: RecoveryOrder, _ files: OpenedFiles, at now: UInt64) throws(NodeError)
+        -> RecoveryOrder
+    {
         let directory = files.directory
         var order = prepared
         try Self.append(prepared, files, begun: &order, at: now)
@@ -299,7 +301,9 @@ extension LocalNodeFactory {
             let stamp = clock.stamp.next(now: now)
             var entries = [Entry(stamp: stamp.next(now: now), seen: 0, body: .control(.recovered(recovery)))]
             if try store.level() >= .fifth {
-                let count = SkippedNumbers.count(ageMilliseconds: now - clock.leaderMilliseconds)
+                // A centre that was reset has run since, so its last entry does not show the age of its data.
+                let kept = min(clock.leaderMilliseconds, try store.rollback()?.milliseconds ?? .max)
+                let count = SkippedNumbers.count(ageMilliseconds: now - kept)
                 let skip = SkippedNumbers.entry(count, after: recovery)
                 entries.append(Entry(stamp: entries[0].stamp.next(now: now), seen: 0, body: .control(skip)))
             }

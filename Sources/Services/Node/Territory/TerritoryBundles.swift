@@ -157,7 +157,8 @@ struct TerritoryBundles {
         }
         try await begin(frame, "receipt up to entry \(receipt.frontier)", at: receipt.frontier, caller)
         if let refusal { return try await submit(.refused(refusal)) }
-        if let fault = try await node.take(Downlink(first: frame.first, items: receipt.items), frontier)() {
+        let downlink = Downlink(first: frame.first, items: receipt.items, checkpoint: receipt.checkpoint)
+        if let fault = try await node.take(downlink, frontier)() {
             throw .changedBundle(fault)
         }
         guard let copy = receipt.credentials else { return }

@@ -10,6 +10,7 @@ struct OperatorStep {
         case joinTerritory, cutLine, restartCentre, restartTerritory
         case kill
         case losePartner, newKeysAtOnePartner, losePartnerAndCentre, decideAtBoth
+        case changeAccess, rollBackCentre
     }
 
     var number: Int
@@ -26,6 +27,7 @@ struct OperatorStep {
     static func draw(seed: UInt64) -> [OperatorStep] {
         var dice = SplitMix(seed: seed ^ 0xBAC)
         if SystemRung.restoresWithPartners.contains(seed) { return drawForPartners(&dice) }
+        if SystemRung.withRollbacks.contains(seed) { return drawForRollbacks(&dice, hasPartners: seed % 2 == 1) }
         var urn = weights.flatMap { kind, weight in
             Array(repeating: kind, count: weight * (kind == .register ? 1 : dice.pick([0, 1, 1, 2])))
         }
@@ -33,6 +35,14 @@ struct OperatorStep {
         return (0..<dice.next(in: 10...20)).map { number in
             OperatorStep(number: number, kind: dice.pick(urn), dice: SplitMix(seed: dice.next()))
         }
+    }
+
+    private static func drawForRollbacks(_ dice: inout SplitMix, hasPartners: Bool) -> [OperatorStep] {
+        var urn: [Kind] = [.register, .changeAccess, .changeAccess, .destroy, .cutLine, .restartCentre, .kill]
+        if !hasPartners { urn += [.joinTerritory, .backUpCentre, .restoreCentre, .restoreCentre] }
+        var kinds = (0..<dice.next(in: 4...9)).map { _ in dice.pick(urn) }
+        for _ in 0...dice.next(below: 2) { kinds.insert(.rollBackCentre, at: dice.next(in: 0...kinds.count)) }
+        return kinds.enumerated().map { OperatorStep(number: $0, kind: $1, dice: SplitMix(seed: dice.next())) }
     }
 
     /// Draws a few steps around those three that only this world simulates for partners.

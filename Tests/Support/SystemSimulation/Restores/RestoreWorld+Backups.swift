@@ -97,7 +97,7 @@ extension RestoreWorld {
     }
 
     /// A territory ignores a centre of an earlier generation than it knows.
-    private func noteGeneration() throws {
+    func noteGeneration() throws {
         let generation = try centre.store.generation()
         guard generation > lastGeneration else {
             throw Violation("numbers", "the restored centre has generation \(generation), after \(lastGeneration)")

@@ -97,7 +97,7 @@ extension RestoreWorld {
         let count = try store.returnedActCount()
         guard count > centre.settledReturns, now % 500_000 == 0 else { return }
         let own = try X509File(der: centre.running.authority.certificate).key
-        var round = try ReturnRound(store: store) { $0 == own }
+        var round = try ReturnRound(store: store, credentials: centre.running.parts.keys.credentials()) { $0 == own }
         var hasFailed = false
         while let step = try round.next() {
             let (lost, reason): (Decision, String?)

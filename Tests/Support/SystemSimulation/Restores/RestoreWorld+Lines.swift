@@ -96,7 +96,9 @@ extension RestoreWorld {
             let copy = process.role.pairing?.phase == .paired ? partner(of: territory) : nil
             persons.answered(ticket, given, on: [territory, copy].compactMap(\.self))
         case .send(let session, let message):
-            if territory.session == session { centre.inbox.append(.received(session, message)) }
+            if territory.session == session, try admits(message, of: territory) {
+                centre.inbox.append(.received(session, message))
+            }
         case .readLog(let session, let first, let maximumBytes):
             let entries = try store.readLog(from: first, maximumBytes: maximumBytes)
             territory.inbox.append(.logRead(session, first: first, entries: entries))
@@ -121,6 +123,10 @@ extension RestoreWorld {
         var message = message
         if hasPartners, case .logs(let logs) = message {
             message = .logs(try centre.running.parts.keys.addingKeys(to: logs))
+        }
+        if case .downlink(var downlink) = message {
+            downlink.checkpoint = try checkpoints.issue()
+            message = .downlink(downlink)
         }
         if case .welcome = message { territory.refusal = nil }
         if case .refused(let refusal) = message, refusal.code.isLasting { territory.refusal = refusal.reason }

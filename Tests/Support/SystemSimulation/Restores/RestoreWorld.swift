@@ -26,6 +26,9 @@ final class RestoreWorld {
     let centre: CentreMachine
     var territories: [TerritoryMachine] = []
     var persons = PersonsFound()
+    var access = AccessKept()
+    /// True from the reset of the centre to an image until its recovery.
+    var isRolledBack = false
     /// Virtual microseconds since the start, without the days that `passDays` has skipped.
     var now: UInt64 = 0
     var skippedDays = 0
@@ -50,7 +53,8 @@ final class RestoreWorld {
 
     init(seed: UInt64, reduction: Reduction, writeLine: ((String) -> Void)?) throws {
         steps = OperatorStep.draw(seed: seed).filter { reduction.kept?.contains($0.number) ?? true }
-        hasPartners = SystemRung.restoresWithPartners.contains(seed)
+        hasPartners =
+            SystemRung.restoresWithPartners.contains(seed) || SystemRung.withRollbacks.contains(seed) && seed % 2 == 1
         self.writeLine = writeLine
         disk = try DiskImage.make("cluster")
         centre = try CentreMachine(in: disk.path)
@@ -126,6 +130,8 @@ final class RestoreWorld {
         case .newKeysAtOnePartner: try giveNewKeys(to: territory, &dice)
         case .losePartnerAndCentre: try losePartnerAndCentre(territory, &dice)
         case .decideAtBoth: try decideAtBoth(territory, &dice)
+        case .changeAccess: try changeAccess(&dice)
+        case .rollBackCentre: try rollBackCentre(&dice)
         case .kill:
             return kills.append(Kill(place: dice.next(below: machines.count), ticksLeft: dice.next(in: 1...25)))
         }
@@ -167,6 +173,8 @@ final class RestoreWorld {
             for territory in territories { try territory.eraseKeys() }
             say("the cluster is at rest")
             hadEditionGap = false
+            try access.check(try centre.law, at: centre.label)
+            for territory in territories { try access.check(territory) }
             return try persons.check(centre, territories)
         }
         throw Violation("liveness", "the cluster does not come to rest: \(missing)")
@@ -224,5 +232,6 @@ final class RestoreWorld {
     func restart(_ territory: TerritoryMachine) throws {
         try stop(territory)
         try territory.start()
+        if access.informed.contains(territory.label) { try access.check(territory) }
     }
 }
