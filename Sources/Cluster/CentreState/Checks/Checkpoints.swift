@@ -52,7 +52,7 @@ package struct Checkpoints: Sendable {
     private let store: CentreStore
     private let key: BlindIndexKey?
 
-    /// - Parameter authorityKey: private key of the present authority. A replaced one can be stolen, and proves nothing.
+    /// - Parameter authorityKey: private key of the present authority. A replaced one can be stolen.
     package init(store: CentreStore, authorityKey: String) {
         self.store = store
         key = Secret(Digest.of(Array(("esep checkpoint\n" + authorityKey).utf8)).bytes).map { BlindIndexKey($0) }
