@@ -119,10 +119,15 @@ struct CentreBench {
                     ownLast += 1
                     return .recorded(at: LogAddress(author: .centre, index: ownLast), index: entry.index)
                 })
+        case .rejection: return .nothing
         case .told(let told):
             if told.isByPartner { seats[0].gathering?.isWaived = true } else { seats[0].gathering?.told = told.through }
             return .nothing
         case .batch(let batch):
+            if case .skip(let logged) = centre.rejections.verdict(on: entry.index) {
+                let frontier = Frontier(author: batch.author.number, index: batch.first - 1, digest: batch.previous)
+                return .rejected(frontier, reason: logged.rejection.refusal)
+            }
             guard let place = seats.firstIndex(where: { $0.author == batch.author }) else { return .nothing }
             let frontier = seats[place].frontier
             guard batch.first == frontier + 1, batch.previous == seats[place].digest else {

@@ -17,8 +17,8 @@ private struct UnequalVoters {
     private var credits = [0, 0, 0]
     private var ticks = 0
 
-    init(third speed: Int) throws {
-        speeds = [20_000, 20_000, speed]
+    init(second: Int = 20_000, third speed: Int) throws {
+        speeds = [20_000, second, speed]
         benches = try [1, 2, 3].map { try CentreBench(replica: $0, voters: [1, 2, 3], pace: .unknown) }
         for _ in 0..<50 {
             benches[0].give(.tick)
@@ -69,11 +69,17 @@ private struct UnequalVoters {
 }
 
 @Suite struct VoterLagTests {
-    @Test func aVoterOfHalfTheSpeedStaysWithinASecondOfTheLeader() throws {
-        var voters = try UnequalVoters(third: 10_000)
+    @Test func oneSlowVoterDoesNotSlowTheLeaderAndReportsItself() throws {
+        var voters = try UnequalVoters(third: 5_000)
+        #expect(voters.run(ticks: 100) > 1_900)
+        #expect(voters.benches.map(\.centre.applierReport.isSlow) == [false, false, true])
+    }
+
+    @Test func followersOfHalfTheSpeedStayWithinASecondOfTheLeader() throws {
+        var voters = try UnequalVoters(second: 10_000, third: 10_000)
         let applied = voters.run(ticks: 120)
         #expect(voters.mostWaiting < 20 * 10_000)
-        #expect(applied > 1_100, "the group keeps the speed of its slowest voter")
+        #expect(applied > 1_100, "the group keeps the speed of its quorum")
     }
 
     @Test func votersOfEqualSpeedDoNotSlowTheLeader() throws {
@@ -81,15 +87,15 @@ private struct UnequalVoters {
         #expect(voters.run(ticks: 100) > 1_900)
     }
 
-    @Test func aVoterThatAppliesNothingSlowsTheLeaderForThreeSecondsOnly() throws {
-        var voters = try UnequalVoters(third: 0)
+    @Test func followersThatApplyNothingSlowTheLeaderForThreeSecondsOnly() throws {
+        var voters = try UnequalVoters(second: 0, third: 0)
         voters.run(ticks: 80)
         #expect(voters.benches[2].centre.isLagging)
         #expect(voters.run(ticks: 40) > 750)
     }
 
-    @Test func aVoterThatResumesCatchesUpDuringTheBacklog() throws {
-        var voters = try UnequalVoters(third: 0)
+    @Test func aVoterThatTheQuorumNeedsCatchesUpDuringTheBacklog() throws {
+        var voters = try UnequalVoters(second: 0, third: 0)
         voters.run(ticks: 90)
         voters.speeds[2] = 20_000
         voters.run(ticks: 80)
@@ -97,8 +103,8 @@ private struct UnequalVoters {
         #expect(voters.benches[0].seats[0].frontier - voters.benches[2].seats[0].frontier < 150)
     }
 
-    @Test func actsAndSomeCardsPassBesideAVoterThatCrawls() throws {
-        var voters = try UnequalVoters(third: 500)
+    @Test func actsAndSomeCardsPassBesideFollowersThatCrawl() throws {
+        var voters = try UnequalVoters(second: 500, third: 500)
         voters.run(ticks: 30)
         #expect((140...180).contains(voters.run(ticks: 40)))
         let look = AccessEntry(officer: "root@socket", action: "person.find", subjects: [7], position: 1, block: nil)

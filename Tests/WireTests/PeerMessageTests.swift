@@ -32,6 +32,10 @@ struct PeerMessageTests {
         (unfit.isStalled, unfit.isLagging) = (true, true)
         #expect(try Message(decoding: Message.peer(.state(unfit)).encoded()) == .peer(.state(unfit)))
         #expect(unfit.readable(at: .fourth) == state && unfit.readable(at: .fifth) == unfit)
+        var failed = unfit
+        (failed.isSlow, failed.failedBatch, failed.lastRejection) = (true, 41, 30)
+        #expect(try Message(decoding: Message.peer(.state(failed)).encoded()) == .peer(.state(failed)))
+        #expect(failed.readable(at: .fifth) == unfit && failed.readable(at: .sixth) == failed)
     }
 
     static let all: [Message] = [

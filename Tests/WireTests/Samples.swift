@@ -229,6 +229,12 @@ enum Samples {
                         author: AuthorNumber(7), first: 5, previous: digest, entries: [[1, 2], [3]], digest: digest)))
         ),
         ("proposal-own", Proposal(leaderMilliseconds: 100, payload: .own([[4, 5, 6]]))),
+        (
+            "proposal-rejection",
+            Proposal(
+                leaderMilliseconds: 102,
+                payload: .rejection(BatchRejection(batch: 19, author: AuthorNumber(2), first: 3, last: 4, reason: "x")))
+        ),
         ("proposal-told", Proposal(leaderMilliseconds: 101, payload: .told(receivedNumbers))),
     ]
 

@@ -287,6 +287,7 @@ package final class CentreStore: Sendable {
                 log: CentreStart.Log(step: logStep, steps: log.stretches(of: logStep, applied: applied), store: size))
             start.level = try Self.level(connection, highest: levelInForce.highest)
             start.newest = levelInForce.highest
+            start.rejections = try RejectedBatches(connection: connection).rejections(in: log, applied: applied)
             start.hasIndex = index.lacks == 0
             return start
         }

@@ -85,6 +85,12 @@ package struct PeerState: Hashable, Sendable {
     package var isStalled = false
     /// True while committed entries wait long for the node's applier. Sent only to programs of level 5 or higher.
     package var isLagging = false
+    /// True if the node has been lagging for a second or more. Sent only to programs of level 6 or higher.
+    package var isSlow = false
+    /// Index of the batch that the node failed to apply; 0 if none. Sent only to programs of level 6 or higher.
+    package var failedBatch: LogIndex = 0
+    /// Index of the last committed `BatchRejection`; 0 if none. Sent only to programs of level 6 or higher.
+    package var lastRejection: LogIndex = 0
     /// Same level as `Greeting.decidedLevel`. Sent only to programs of level 5 or higher.
     package var decidedLevel = Level.first
 
@@ -107,6 +113,7 @@ package struct PeerState: Hashable, Sendable {
     /// Returns the state without the fields that a program of this level refuses.
     package func readable(at level: Level) -> PeerState {
         var state = self
+        if level < .sixth { (state.isSlow, state.failedBatch, state.lastRejection) = (false, 0, 0) }
         if level < .fifth { (state.lacksIndex, state.hasWrongClock, state.decidedLevel) = (false, false, .first) }
         if level < .fifth { (state.isStalled, state.isLagging) = (false, false) }
         if level < .fifth { (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (0, 0) }
@@ -251,6 +258,9 @@ extension PeerState: StrictMessage {
         try coder.milliseconds(18, &keysSavedMilliseconds)
         try coder.milliseconds(19, &oldestKeysMilliseconds)
         try coder.value(20, &isLagging, "lag")
+        try coder.value(21, &isSlow, "slowness")
+        try coder.value(22, &failedBatch, "failed batch")
+        try coder.value(23, &lastRejection, "rejection")
     }
 }
 

@@ -16,6 +16,7 @@ package struct Proposal: Hashable, Sendable {
         case own([[UInt8]])
         /// Confirmed numbers that a territory received for entries that the centre has lost.
         case told(ReceivedNumbers)
+        case rejection(BatchRejection)
     }
 
     package struct Batch: Hashable, Sendable {
@@ -63,15 +64,21 @@ extension Proposal: WireMessage {
     /// Returns the entries of a proposal of the centre itself. Returns nil for a territory's batch, without reading its
     /// entries, and for bytes that hold no proposal.
     package static func ownEntries(in bytes: [UInt8]) -> [[UInt8]]? {
-        let isOwn = try? ProtoReader.reading(bytes) { (reader: inout ProtoReader) throws(WireError) -> Bool in
+        guard payloadField(in: bytes) == 3, case .own(let entries)? = (try? Proposal(decoding: bytes))?.payload else {
+            return nil
+        }
+        return entries
+    }
+
+    /// Returns the field number of the payload; nil for bytes that hold no proposal.
+    static func payloadField(in bytes: [UInt8]) -> Int? {
+        try? ProtoReader.reading(bytes) { (reader: inout ProtoReader) throws(WireError) -> Int? in
             while let tag = try reader.next() {
-                guard tag.field == 1, tag.form == ProtoWriter.varintForm else { return tag.field == 3 }
+                guard tag.field == 1, tag.form == ProtoWriter.varintForm else { return Int(tag.field) }
                 _ = try reader.varint()
             }
-            return false
+            return nil
         }
-        guard isOwn == true, case .own(let entries)? = (try? Proposal(decoding: bytes))?.payload else { return nil }
-        return entries
     }
 }
 
@@ -81,6 +88,7 @@ extension Proposal.Payload: FieldChoice {
         case .batch(let batch): writer.present(2, batch)
         case .own(let entries): writer.present(3, OwnEntries(entries: entries))
         case .told(let numbers): writer.present(4, numbers)
+        case .rejection(let rejection): writer.present(5, rejection)
         }
     }
 
@@ -89,6 +97,7 @@ extension Proposal.Payload: FieldChoice {
         case (2, ProtoWriter.lengthForm): self = .batch(try reader.value("batch"))
         case (3, ProtoWriter.lengthForm): self = .own(try (reader.value("entries") as OwnEntries).entries)
         case (4, ProtoWriter.lengthForm): self = .told(try reader.value("numbers"))
+        case (5, ProtoWriter.lengthForm): self = .rejection(try reader.value("rejection"))
         default: return nil
         }
     }

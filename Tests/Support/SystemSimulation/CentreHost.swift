@@ -55,6 +55,9 @@ final class CentreHost {
     var deferred: [CentreInput] = []
     /// Committed entries that are not applied yet. `applyNext` applies them in parts, outside the turns.
     private(set) var toApply: [Replica.CommittedRange] = []
+    var bug: ApplyBug?
+    /// Last batch that this process failed to apply.
+    private(set) var failure: BatchRejection?
     var hasTurn = false
     var isApplying = false
     var pausedUntil: UInt64 = 0
@@ -203,7 +206,7 @@ final class CentreHost {
         role = nil
         (inbox, deferred, toApply, prepared) = ([], [], [], PreparedBatches())
         (hasTurn, endsAt, pausedUntil, isWaitingForSpace) = (false, nil, 0, false)
-        isApplying = false
+        (isApplying, failure) = (false, nil)
         for copy in copies.values { copy.disk.remove() }
         (copies, staged) = ([:], nil)
         removeCopy()
@@ -233,10 +236,20 @@ final class CentreHost {
 
     // MARK: Outside the turns
 
+    var canApply: Bool { toApply.first.map { verdict(on: $0.first) != .wait } ?? false }
+
+    private func verdict(on index: LogIndex) -> RejectionLog.Verdict {
+        role?.rejections.verdict(on: index, failed: failure?.batch) ?? .wait
+    }
+
     /// Applies the next part of the committed entries, as `Node.Applier` does.
     func applyNext() throws -> CentreApplied? {
-        guard let store else { return nil }
+        guard let store, canApply else { return nil }
         let (slice, destruction) = try nextSlice()
+        if let failed = try bug?.failure(in: slice, store) {
+            failure = failed
+            return nil
+        }
         guard let last = slice.last?.mark.index else { return nil }
         let before = disk.committedLogBytes(Self.file) ?? 0
         let former = try destruction.map { try BeforeDestruction($0, store) }
@@ -290,6 +303,8 @@ final class CentreHost {
         var slice: [CentreStore.Application] = []
         var bytes = 0
         for entry in entries {
+            let verdict = verdict(on: entry.index)
+            if verdict == .wait { break }
             bytes += entry.cost
             guard case .proposal(let payload) = entry.payload else {
                 slice.append(.nothing(entry.mark))
@@ -299,7 +314,7 @@ final class CentreHost {
             if destruction != nil, !slice.isEmpty { break }
             prepare(entry.mark, payload)
             guard let batch = prepared.batch(entry.mark, of: payload) else { break }
-            slice.append(.proposal(entry.mark, batch))
+            slice.append(CentreStore.Application.proposal(entry.mark, batch).following(verdict))
             if let destruction { return (slice, destruction) }
             if bytes > mix.applyBytes || batch.isSeating { break }
         }

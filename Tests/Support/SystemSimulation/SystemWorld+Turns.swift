@@ -43,7 +43,7 @@ extension SystemWorld {
 
     /// Schedules the next transaction of committed entries.
     private func scheduleApply(_ host: CentreHost) {
-        guard !host.toApply.isEmpty, !host.isApplying, !host.isWaitingForSpace else { return }
+        guard host.canApply, !host.isApplying, !host.isWaitingForSpace else { return }
         host.isApplying = true
         agenda.add(.applyCentre(host, run: host.run), after: chance.next(in: 100...mix.turn))
     }
@@ -56,7 +56,10 @@ extension SystemWorld {
         host.isApplying = false
         guard !host.isWaitingForSpace else { return }
         if agenda.now < host.fullUntil { return try isFull(host, [], host.role) }
-        guard let applied = try host.applyNext() else { return }
+        guard let applied = try host.applyNext() else {
+            if let failure = host.failure { give(.applyFailed(failure), to: host) }
+            return
+        }
         let held = archive.order.count
         try checkLevel(applied, at: host)
         try alike.applied(applied, by: host, &archive, written)

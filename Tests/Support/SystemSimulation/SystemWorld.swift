@@ -101,6 +101,10 @@ package final class SystemWorld {
     package let seed: UInt64
     let hasSecondSeats: Bool
     let hasPartners: Bool
+    let hasApplyBugs: Bool
+    /// Outcomes of an `ApplyBug` that this run has reached.
+    package internal(set) var hasRejectedBatch = false
+    package internal(set) var hasStoppedAtBatch = false
     package let features: Set<SystemFeature>
     /// Features that have had an effect on this run.
     package internal(set) var reached: Set<SystemFeature> = []
@@ -187,6 +191,9 @@ package final class SystemWorld {
     var nextChange = SystemWorld.firstChange
 
     package init(seed: UInt64, reduction: Reduction = .none, planted: String? = nil) {
+        let hasApplyBugs = Self.withApplyBugs.contains(seed)
+        self.hasApplyBugs = hasApplyBugs
+        var seed = hasApplyBugs ? Self.withPersonalActs + seed % Self.withAllEvents : seed
         let isMixed = Self.mixed.contains(seed)
         let isSpecial = [Self.withSecondSeats, Self.withPartners, Self.withSticks].contains { $0.contains(seed) }
         let like = Self.withPartners.contains(seed) && seed % 2 == 1 ? Self.withPersonalActs : Self.withAllEvents
@@ -197,7 +204,7 @@ package final class SystemWorld {
         hasPartners = features.contains(.partners)
         if features.contains(.sticks) { sticks = Sticks() }
         var dice = SplitMix(seed: seed ^ 0x5e5)
-        let seed = base
+        seed = base
         self.seed = seed
         self.planted = planted
         self.reduction = reduction
@@ -307,6 +314,7 @@ package final class SystemWorld {
             give(.tick, to: host)
             tendCopies(host)
             agenda.add(item, after: mix.centreTick)
+            try tendApplier(of: host)
         case .tickTerritory(let host, let run):
             guard host.run == run, host.isUp else { return }
             give(.tick, to: host)
@@ -388,6 +396,7 @@ package final class SystemWorld {
             return agenda.add(.startCentre(host), after: Int(host.fullUntil - agenda.now))
         }
         replaceProgram(of: host)
+        installApplyBug(at: host)
         do {
             guard try nodeBug == .putBackVotes || host.isInPlace() else {
                 return refuseToStart(host, because: "its files were copied")

@@ -211,6 +211,12 @@ final class CentreApply {
         case .told(let told):
             try numbers.take(told)
             return .nothing
+        case .skipped(let logged):
+            try RejectedBatches(connection: connection).insert(logged)
+            return reject(logged.rejection.author, logged.rejection.refusal)
+        case .rejection(let rejection):
+            try RejectedBatches(connection: connection).checkSkipped(rejection)
+            return .nothing
         case .rejected(let author, let reason): return reject(author, reason)
         case .unreadable(let author, let reason):
             try skipUnreadable(reason)

@@ -69,6 +69,8 @@ package struct CentrePreparer: Sendable {
                 leaderMilliseconds: proposal.leaderMilliseconds, content: .own(entries.map(OwnEntry.init)))
         case .told(let told):
             return PreparedBatch(leaderMilliseconds: proposal.leaderMilliseconds, content: .told(told))
+        case .rejection(let rejection):
+            return PreparedBatch(leaderMilliseconds: proposal.leaderMilliseconds, content: .rejection(rejection))
         case .batch(let batch):
             var level = Level.first
             let content = prepare(batch, leaderMilliseconds: proposal.leaderMilliseconds, &level)

@@ -46,6 +46,10 @@ extension CentreStore {
                 entry: fatal.index, what: fatal.what, reason: "the node has ended \(fatal.ends) times while applying it"
             )
         }
+        var rejections = try file.read {
+            try RejectedBatches(connection: $0).rejections(in: log, applied: stored.applied)
+        }
+        rejections.commit(through: stored.last)
         var preparer = try preparer()
         var next = stored.applied.next
         var bytes = 0
@@ -56,7 +60,7 @@ extension CentreStore {
                 bytes += entry.cost
                 guard case .proposal(let payload) = entry.payload else { continue }
                 let batch = preparer.prepare(payload: payload)
-                _ = try apply([.proposal(entry.mark, batch)])
+                _ = try apply([Application.proposal(entry.mark, batch).following(rejections.verdict(on: entry.index))])
                 // A transaction ends here, because later entries need the keys of the new seat.
                 if batch.isSeating { return }
             }
@@ -103,6 +107,7 @@ extension PreparedBatch {
             return Line.own((acts.isEmpty ? entries : acts).map { Line.words($0.bytes) }).summary
         case .batch(let author, let first, _, _, _, let entries):
             return Line.batch(author: author, first: first, last: first + EntryIndex(entries.count) - 1).summary
+        case .skipped, .rejection: return "the rejection of a batch"
         case .told: return Line.nothing.summary
         case .rejected(_, let reason), .unreadable(_, let reason): return reason
         }

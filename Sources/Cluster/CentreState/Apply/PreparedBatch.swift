@@ -1,6 +1,7 @@
 import Accounts
 import Law
 package import Records
+package import Roles
 package import StoreBase
 package import Uplink
 package import Vault
@@ -35,6 +36,10 @@ package struct PreparedBatch: Sendable {
         case told(ReceivedNumbers)
         /// The bytes do not match the digest, so no entry is applied.
         case rejected(author: AuthorNumber?, reason: String)
+        /// A batch that a later, committed entry rejects.
+        case skipped(LoggedRejection)
+        /// The entry that rejects an earlier batch.
+        case rejection(BatchRejection)
         /// An entry that this program cannot decode.
         case unreadable(author: AuthorNumber?, reason: String)
     }

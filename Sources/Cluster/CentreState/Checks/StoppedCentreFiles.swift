@@ -210,6 +210,7 @@ extension StoppedCentreFiles.Line.Content {
             case nil: self = .unreadable
             // A lost report does no harm, because the territory is asked again.
             case .told: self = .nothing
+            case .rejection(let rejection): self = .own(["the rejection of entry \(rejection.batch)"])
             case .own(let entries): self = .own(entries.map(Self.words))
             case .batch(let batch):
                 self = .batch(

@@ -114,6 +114,7 @@ package final class GroupMessages: Sendable {
                 if published.standing?.role == .leader || published.leadObstacles[peer] != obstacle {
                     node.give(periodic: .reported(peer, obstacle, laggingAt: state.isLagging ? state.applied : nil))
                 }
+                if published.needsApplierReports { node.give(periodic: .applierReported(peer, ApplierReport(state))) }
                 rivals.heed(state)
                 repair.compare(with: state, of: peer)
                 level.heed(state)
@@ -189,6 +190,7 @@ package final class GroupMessages: Sendable {
         state.lacksIndex = store.index.lacks > 0
         state.isStalled = node.watch.isStalled
         state.isLagging = node.published.isLagging
+        node.published.applier.write(into: &state)
         state.hasWrongClock = node.published.clockFault != nil
         let backup = LastBackup.load(files.directory)
         (state.keysSavedMilliseconds, state.oldestKeysMilliseconds) = (backup.keys?.moment ?? 0, backup.oldestKeys)

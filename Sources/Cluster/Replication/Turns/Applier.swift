@@ -7,6 +7,7 @@ import Records
 import Roles
 import Storage
 import Synchronization
+import Wire
 
 /// Applies committed entries to the centre's store, in log order, on a separate thread. A backlog therefore delays no
 /// commit, and the store delays no turn.
@@ -23,6 +24,8 @@ final class Applier: Sendable {
         case applied(CentreApplied)
         /// After a failure of a transaction, nothing is applied before `resume`.
         case failure(StorageError)
+        /// The applier waits before this batch until its rejection is committed.
+        case failedBatch(BatchRejection)
     }
 
     typealias Listener = @Sendable (Report) -> Void
@@ -40,6 +43,8 @@ final class Applier: Sendable {
         var isPaused = false
         var isClosed = false
         var idleness = Idleness()
+        var rejections = RejectionLog()
+        var failedBatch: LogIndex?
     }
 
     private let store: CentreStore
@@ -83,9 +88,12 @@ final class Applier: Sendable {
     }
 
     /// - Parameter awaited: least index for which a read waits.
-    func apply(_ applications: [Replica.CommittedRange], awaited: LogIndex?, listener: @escaping Listener) {
+    func apply(
+        _ applications: [Replica.CommittedRange], awaited: LogIndex?, rejections: RejectionLog,
+        listener: @escaping Listener
+    ) {
         let mustStart = state.withLock { state in
-            state.awaitedIndex = awaited
+            (state.awaitedIndex, state.rejections) = (awaited, rejections)
             for application in applications { state.add(application) }
             return state.startRunning()
         }
@@ -144,7 +152,8 @@ final class Applier: Sendable {
             var open = OpenTransaction(reported: reported)
             do throws(StorageError) {
                 defer { store.applying.end() }
-                guard let first = try next(for: &open) else { preconditionFailure("a waiting entry was not taken") }
+                // A rejection of the first entry can arrive after `hasWork`.
+                guard let first = try next(for: &open) else { continue }
                 let applied = try store.apply([first]) { () throws(StorageError) in
                     if let progress = open.takeProgress() { listener(.progress(progress)) }
                     return try next(for: &open)
@@ -155,7 +164,8 @@ final class Applier: Sendable {
                 for author in applied.seated { try plant(author) }
                 listener(.applied(applied))
             } catch {
-                return pause(after: error, listener)
+                guard let failure = open.latest?.rejection(for: error) else { return pause(after: error, listener) }
+                wait(before: failure, listener)
             }
             reported = open.reported
             if store.needsCheckpoint {
@@ -164,6 +174,18 @@ final class Applier: Sendable {
             // Many short pauses slow a backlog down to the disk's speed. One long wait would delay acts.
             if open.span.hasBatch { store.waitForLateCheckpoint() }
         }
+    }
+
+    /// The failed transaction is undone, so the next one repeats the entries before the batch.
+    private func wait(before failure: BatchRejection, _ listener: Listener) {
+        state.withLock { $0.failedBatch = failure.batch }
+        logger.error(
+            """
+            entry \(failure.batch) of the Raft log failed (entries \(failure.first) to \(failure.last) of author \
+            \(failure.author.number)): \(failure.reason). Nothing of it was applied. The node waits for the results \
+            of the other voters: see `esep node status`
+            """)
+        listener(.failedBatch(failure))
     }
 
     private func checkOpen() throws(StorageError) {
@@ -188,6 +210,8 @@ final class Applier: Sendable {
         guard let committed, open.span.continues(after: .now - open.begun, demands) else { return nil }
         if open.ahead.isEmpty { open.ahead = try entries(after: open.span.last) }
         guard let entry = open.ahead.popFirst(), open.span.fits(bytes: entry.cost) else { return nil }
+        let verdict = state.withLock { $0.verdict(on: entry.index) }
+        guard verdict != .wait else { return nil }
         var application = CentreStore.Application.nothing(entry.mark)
         if case .proposal(let payload) = entry.payload {
             if open.span.isAwaited, !lane.isReady(entry.mark) { return nil }
@@ -197,7 +221,8 @@ final class Applier: Sendable {
         let content = application.content
         guard open.span.add(content, at: entry.index, bytes: entry.cost, committed: committed) else { return nil }
         if content == .batch { open.unreported = (entry.index, entry.cost) }
-        return application
+        open.latest = application.following(verdict)
+        return open.latest
     }
 
     /// Returns some of the waiting entries that follow an index, or the first ones. Empty if none follows.
@@ -234,6 +259,8 @@ private struct OpenTransaction {
     let begun = ContinuousClock.now
     /// Next committed entries.
     var ahead: ArraySlice<RaftEntry> = []
+    /// Entry that was passed to the store last.
+    var latest: CentreStore.Application?
     /// Batch that was taken last, until its progress is reported.
     var unreported: (index: LogIndex, bytes: Int)?
     /// Time of the last report. Commits and pauses since then count as work, because acts wait for them, too.
@@ -255,6 +282,12 @@ extension CentreStore.Application {
 }
 
 extension Applier.State {
+    fileprivate func verdict(on index: LogIndex) -> RejectionLog.Verdict {
+        rejections.verdict(on: index, failed: failedBatch)
+    }
+
+    private var hasNextEntry: Bool { waiting.first.map { verdict(on: $0.first) != .wait } ?? false }
+
     fileprivate mutating func add(_ application: Replica.CommittedRange) {
         var application = application
         let cost = application.entries.reduce(0) { $0 + $1.cost }
@@ -272,14 +305,14 @@ extension Applier.State {
 
     /// Marks the applier as running if it has work and no `run` is active. True if the caller must then start `run`.
     fileprivate mutating func startRunning() -> Bool {
-        guard !waiting.isEmpty || whenIndexed != nil, !isRunning, !isPaused, !isClosed else { return false }
+        guard hasNextEntry || whenIndexed != nil, !isRunning, !isPaused, !isClosed else { return false }
         (isRunning, idleness) = (true, Idleness())
         return true
     }
 
     /// Returns true if a transaction can begin. Otherwise the applier no longer counts as running.
     fileprivate mutating func hasWork() -> Bool {
-        isRunning = !waiting.isEmpty && !isClosed && !isPaused
+        isRunning = hasNextEntry && !isClosed && !isPaused
         return isRunning
     }
 

@@ -37,6 +37,8 @@ extension CentreNode {
         package var committed: LogIndex = 0
         package var applied: LogIndex = 0
         var isLagging = false
+        package var applier = ApplierReport()
+        var needsApplierReports = false
         package var isWaitingForSpace = false
         /// Reason why this node must not lead now; nil if its clock is trusted.
         package var clockFault: String?

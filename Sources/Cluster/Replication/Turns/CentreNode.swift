@@ -206,8 +206,9 @@ package actor CentreNode: TurnTaking {
         }
         for effect in turn.effectsAfterCommit { release(effect) }
         if let committed { Instruments.note(turn: .now - begun, commit: committed) }
-        applier.apply(turn.apply, awaited: role.awaitedIndex, listener: receiveApplied)
+        applier.apply(turn.apply, awaited: role.awaitedIndex, rejections: role.rejections, listener: receiveApplied)
         publishState(moment)
+        if let failure = role.fatalFailure { return halt("\(failure.error)") }
         if !turn.storesNothing { reading.async { [log] in log.prepare() } }
     }
 
@@ -216,6 +217,7 @@ package actor CentreNode: TurnTaking {
         switch report {
         case .progress(let progress): give(.progress(progress))
         case .applied(let applied): give(.applied(applied))
+        case .failedBatch(let failure): give(.applyFailed(failure))
         case .failure(let error): failBeside(error)
         }
     }
@@ -239,6 +241,8 @@ package actor CentreNode: TurnTaking {
             state.committedMembership = role.replica.committedMembership
             state.applied = role.applied
             state.isLagging = role.isLagging
+            state.applier = role.applierReport
+            state.needsApplierReports = role.needsApplierReports
             state.clockAhead = role.clockAhead(moment)
             state.clockFault = role.clockFault
             state.supportedLevels = role.supportedLevels

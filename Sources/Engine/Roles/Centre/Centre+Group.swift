@@ -11,6 +11,9 @@ extension Centre {
         } else if isUnknown(message.from) {
             refuse(message.from, "the group never had this member number", &turn)
         } else {
+            if case .askPreVote(let last) = message.body, !last.isAtLeastAsUpToDate(as: replica.lastMark) {
+                candidacy.hasLongerLog = true
+            }
             events.append(.received(message))
         }
     }
@@ -33,13 +36,19 @@ extension Centre {
         case .unreachable(let peer):
             levels.supported[peer] = nil
             handover.forget(peer)
-            voterLag.note(nil, of: peer)
+            voterLag.forget(peer)
+            appliers[peer] = nil
             events.append(.unreachable(peer))
         case .reachable(let peer): events.append(.reachable(peer))
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .reported(let peer, let obstacle, let laggingAt):
             handover.note(obstacle, of: peer)
             voterLag.note(replica.membership.voters.contains(peer) ? laggingAt : nil, of: peer)
+        case .applierReported(let peer, let report): appliers[peer] = report
+        case .applyFailed(let failure): appliers.failure = failure
+        case .electionTicks(let ticks):
+            candidacy.drawnTicks = ticks
+            events.append(.electionTicks(ticks + candidacy.extraTicks))
         case .strays(let members): handover.strays = members
         case .change(let ticket, let steps):
             if let refusal = levels.refusal(of: steps, isLeadOpening: isLeader && !lead.isReady) {

@@ -114,7 +114,7 @@ extension Centre {
             committedEntries.append(application)
             noteCommitted(application, &turn, moment)
             cutting.add(application.cost)
-        case .send(let message): turn.immediateEffects.append(.sendPeer(message))
+        case .send(let message): turn.immediateEffects.append(.sendPeer(rejections.limitingCommit(of: message)))
         case .proposed(let context, let first, _):
             if group.proposed(context, first) { return }
             guard let proposed = underWay.take(context, at: first) else { return }
@@ -173,6 +173,7 @@ extension Centre {
         lead = .none
         isTimeProposed = false
         levels.proposed = nil
+        appliers.endLead()
         group.leadMoved(applied, &turn)
         for (ticket, acts) in ownActs.release(uncommitted: 0) { turn.answer(ticket, .notLeading, acts: acts.count) }
         for ticket in queue.removeAll() { turn.effectsAfterCommit.append(.carried(ticket, .notNow)) }

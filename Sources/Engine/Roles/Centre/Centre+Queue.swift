@@ -5,7 +5,7 @@ import Wire
 /// Entries on their way into the log and out of it.
 extension Centre {
     /// Proposes waiting batches while the log has room.
-    mutating func proposeQueued(_ events: inout [Replica.Event], _ moment: Moment) {
+    mutating func proposeQueued(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         guard isLeader else { return }
         // Callers wait for the commit of their acts, so a turn with acts under way adds little.
         var left = underWay.tickets == 0 ? CentreTurnLimits.pieceBytes : CentreTurnLimits.pieceBytesBesideActs
@@ -14,6 +14,7 @@ extension Centre {
         while left > 0,
             let next = queue.next(within: left, waiting: underWay.waitingBytes, pace, seats, except: &held)
         {
+            if discardIfHeld(next, &turn) { continue }
             left -= next.bytes
             voterLag.spend(next.bytes)
             let batch = Proposal.Batch(
@@ -41,7 +42,7 @@ extension Centre {
         pace.learn(progress)
     }
 
-    /// True if committed entries have waited so long for this follower's applier that the leader should slow down.
+    /// True if committed entries have waited so long for this follower's applier that it does not keep up.
     package var isLagging: Bool { !isLeader && ownLag.isLong(applied: applied) }
 
     /// Least index for whose transaction a read waits; nil if none waits. The applier ends its transaction there.

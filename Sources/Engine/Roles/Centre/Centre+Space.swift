@@ -8,7 +8,7 @@ extension Centre {
     package mutating func takeWithoutSpace(_ input: CentreInput, at moment: Moment) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
-            .transfer, .carried, .carriedReport, .progress:
+            .transfer, .carried, .carriedReport, .progress, .applierReported:
             return false
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .unreachable(let peer):
@@ -21,7 +21,8 @@ extension Centre {
         // This role does not know a session that was refused while the disk was full.
         case .linkDown(let session): return links[session] != nil
         case .electionTicks, .stored, .applied, .loaded, .downlinkRead, .digestRead, .snapshotReady, .snapshotFailed,
-            .holdLog, .awaitsCopy, .cutLog, .reseated, .reseatRefused, .formerRead, .clockTrusted, .indexed:
+            .holdLog, .awaitsCopy, .cutLog, .reseated, .reseatRefused, .formerRead, .clockTrusted, .indexed,
+            .applyFailed:
             return true
         }
         return false

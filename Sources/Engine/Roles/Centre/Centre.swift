@@ -24,6 +24,7 @@ package struct Centre: Sendable {
     package internal(set) var seats: CentreSeats
     package internal(set) var applied: LogIndex
     package internal(set) var refusedMessages: UInt64 = 0
+    package internal(set) var rejections: RejectionLog
 
     var links = TerritoryLinks()
     var queue = BatchQueue()
@@ -33,6 +34,8 @@ package struct Centre: Sendable {
     var pace: ApplyPace
     var ownLag = OwnLag()
     var voterLag = VoterLag()
+    var appliers = ApplierWatch()
+    var candidacy = Candidacy()
     /// Time at which this replica last led, in steady milliseconds.
     var leadLostAt: UInt64 = 0
     var reads = LeadershipReads()
@@ -75,6 +78,7 @@ package struct Centre: Sendable {
         doesOwnWork = start.doesOwnWork
         hasIndex = start.hasIndex
         pace = start.pace
+        rejections = start.rejections
         cutting = LogCutting(start.log)
         levels = GroupLevels(inForce: start.level, newest: start.newest)
     }
@@ -119,8 +123,12 @@ package struct Centre: Sendable {
             reads.refuseWaiting(isLedElsewhere: standing.leader != nil, &turn, moment)
         }
         proposeNumberReports(&events, moment)
-        proposeQueued(&events, moment)
+        proposeRejection(&events, moment)
+        yieldToFasterVoter(&events)
+        proposeQueued(&events, &turn, moment)
         let effects = replica.step(events)
+        for case .persist(let write) in effects { rejections.note(write) }
+        rejections.commit(through: replica.commitIndex)
         for effect in effects { perform(effect, &turn, moment) }
         endLost(&turn, moment)
         handOut(&turn, inputs)
@@ -164,10 +172,8 @@ package struct Centre: Sendable {
         case .peer(let message):
             takePeer(message, &events, &turn)
         case .unreachable, .reachable, .greeted, .change, .transfer, .snapshotReady, .snapshotFailed, .holdLog,
-            .awaitsCopy, .cutLog, .reported, .strays:
+            .awaitsCopy, .cutLog, .reported, .strays, .electionTicks, .applierReported, .applyFailed:
             takeGroup(input, &events, &turn)
-        case .electionTicks(let ticks):
-            events.append(.electionTicks(ticks))
         case .stored(let token):
             events.append(.stored(token))
         case .progress(let progress): take(progress)
@@ -197,9 +203,11 @@ package struct Centre: Sendable {
 
     private mutating func tick(_ events: inout [Replica.Event], _ turn: inout CentreTurn, _ moment: Moment) {
         judgeClock(&turn, moment)
+        deferCandidacy(&events)
         events.append(.tick)
-        ownLag.tick(committed: replica.commitIndex)
-        voterLag.tick()
+        ownLag.tick(committed: replica.commitIndex, applied: applied)
+        voterLag.tick(replica)
+        retryHeldLogs(&turn)
         proposeTime(&events, moment)
         raiseLevel(&events, moment)
         let asksTransfer = events.contains { if case .transfer = $0 { true } else { false } }

@@ -27,6 +27,7 @@ package struct CentreStart: Sendable {
     package var doesOwnWork = true
     /// Speed of the applier until it reports its progress.
     package var pace = ApplyPace.unlimited
+    package var rejections = RejectionLog()
 
     /// Length of the stored Raft log, in steps of applied bytes.
     package struct Log: Sendable {

@@ -90,6 +90,9 @@ package enum CentreInput: Sendable {
     case progress(ApplyProgress)
     /// Results of the applier for entries of `CentreTurn.apply`, in the same order.
     case applied(CentreApplied)
+    /// A batch has failed. The applier applies the entries before it, and then waits for `Centre.rejections`.
+    case applyFailed(BatchRejection)
+    case applierReported(ReplicaID, ApplierReport)
     /// Entries of the Raft log for a follower. Answers `ImmediateEffect.loadLog`.
     case loaded(to: ReplicaID, entries: [RaftEntry])
     /// Downlink items from `first` on. Answers `ImmediateEffect.readDownlink`.
@@ -295,8 +298,7 @@ package struct CentreApplied: Sendable {
         case advanced(Frontier)
         /// The batch was applied before or does not continue the frontier, which is given. Nothing changed.
         case repeated(Frontier)
-        /// The bytes do not match their digest or cannot be decoded. The fault is the sender's, and the frontier is
-        /// unchanged.
+        /// The bytes do not match their digest or cannot be decoded or applied. The frontier is unchanged.
         case rejected(Frontier, reason: String)
         case own([OwnOutcome])
     }

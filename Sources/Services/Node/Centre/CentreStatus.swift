@@ -58,6 +58,7 @@ struct CentreStatus {
             AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
         return [fit.olderKeys, lead.isOpen ? fit.olderData : nil, files.doesOwnWork ? nil : Self.heldWork]
             .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))
+            + (try applierWarnings())
     }
 
     private static let heldWork =
