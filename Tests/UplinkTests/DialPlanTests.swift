@@ -171,6 +171,21 @@ struct DialPlanTests {
     @Test func handshakesKeepToTheCap() {
         var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
         dialler.fail(for: 60_000, Self.leaderless)
-        #expect((30 * 1_024...60 * 1_024 + 6_000).contains(dialler.bytes))
+        #expect((45 * 1_024...60 * 1_024).contains(2 * dialler.bytes))
+    }
+
+    @Test(arguments: [8, 16, 24]) func theBurstOfARoundFitsIntoTheCapOverSeconds(_ seconds: Int) {
+        var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
+        dialler.fail(for: UInt64(seconds) * 1_000, Self.leaderless)
+        #expect(dialler.bytes <= seconds * 1_024)
+    }
+
+    @Test(arguments: [100, 60_000] as [UInt64]) func onlyAShortSessionDelaysTheNextCappedHandshake(_ duration: UInt64) {
+        var dialler = Dialler(cap: LineCap(bytesPerSecond: 1_024))
+        dialler.round { _ in nil }
+        dialler.plan.count(sent: 1 << 20, received: 1 << 20)
+        dialler.endSession(after: duration, hasDelivered: true, wasSilent: false)
+        dialler.round { _ in nil }
+        #expect(dialler.calls.isEmpty == (duration == 100))
     }
 }

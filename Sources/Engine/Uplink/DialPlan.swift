@@ -143,7 +143,7 @@ package struct DialPlan: Sendable {
         (lastLine, route) = (route, nil)
         guard hasDelivered else { return thrift.wasted(now: now, cap: cap) }
         (mute, quickRounds) = ([], 0)
-        thrift.forget()
+        thrift.delivered(connectedAt: connectedAt, cap: cap)
     }
 
     private func ordered(_ addresses: [String]) -> [Call] {
@@ -188,6 +188,9 @@ package struct DialPlan: Sendable {
 /// Delays dials by the bytes that earlier ones have wasted. A dial that reaches no program costs no bytes of TCP, so a
 /// line that was down is used within seconds of its return.
 private struct DialThrift: Sendable {
+    /// Limit for the bytes of a session that count as its handshake. `CapMeter` has paced the rest.
+    private static let handshakeBytesMax = 8_192
+
     var total = (sent: 0, received: 0)
     /// Earliest time of the next round.
     private(set) var notBefore: UInt64 = 0
@@ -198,6 +201,13 @@ private struct DialThrift: Sendable {
 
     mutating func forget() { (judged, since, notBefore) = (total, nil, 0) }
 
+    /// Ends the backoff. The handshake still counts against the cap, which delays the dial after a short session.
+    mutating func delivered(connectedAt: UInt64, cap: LineCap) {
+        let bytes = max(0, total.sent - judged.sent) + max(0, total.received - judged.received)
+        forget()
+        notBefore = connectedAt + Self.milliseconds(for: UInt64(min(bytes, Self.handshakeBytesMax)), cap)
+    }
+
     /// Notes that the bytes since the last round or session have delivered nothing.
     mutating func wasted(now: UInt64, cap: LineCap) {
         let sent = UInt64(max(0, total.sent - judged.sent))
@@ -206,8 +216,13 @@ private struct DialThrift: Sendable {
         let begun = since ?? now
         // The return of the centre is noticed within an eighth of the time for which it was away.
         let idle = min((now - begun) / 8, (sent + received) * 1_000 / UplinkLimits.idleBytesPerSecond)
-        let capped = cap.bytesPerSecond == 0 ? 0 : max(sent, received) * 1_000 / UInt64(cap.bytesPerSecond)
         (judged, since) = (total, begun)
-        notBefore = now + max(min(idle, UplinkLimits.longestPause), capped)
+        notBefore = now + max(min(idle, UplinkLimits.longestPause), Self.milliseconds(for: sent + received, cap))
+    }
+
+    /// Returns the time in which the cap pays for the bytes of both directions, plus a quarter. A handshake is a
+    /// burst that cannot be slowed, so without this margin short periods would exceed the cap.
+    private static func milliseconds(for bytes: UInt64, _ cap: LineCap) -> UInt64 {
+        cap.bytesPerSecond == 0 ? 0 : bytes * 1_250 / UInt64(cap.bytesPerSecond)
     }
 }
