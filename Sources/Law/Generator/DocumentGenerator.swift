@@ -45,6 +45,9 @@ package struct DocumentGenerator: Sendable {
     /// Number of lines of the whole run.
     package var count: Int { world.count }
 
+    /// Sender code of the first body of each kind, in ascending order.
+    package var firstBodies: [String] { Set(world.shapes.map { world.bodyCode($0.body, 1) }).sorted() }
+
     /// Appends the next line with its line end. Returns nil if all lines are written.
     package mutating func next(into buffer: inout [UInt8]) -> GeneratedLine? {
         guard written < count else { return nil }

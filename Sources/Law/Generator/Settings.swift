@@ -26,6 +26,8 @@ package struct GeneratorSettings: Hashable, Sendable {
     /// True if most cards are written on the last day, whenever their events happened. A node that receives the run
     /// on that day finds them within their terms. False if each card has the day of its event or decision.
     package var isWrittenOnLastDay = false
+    /// True if the first body of each kind, such as the first court, sends all cards of such bodies.
+    package var usesFirstBodiesOnly = false
 
     /// The rule for the number of lines.
     package enum Size: Hashable, Sendable {

@@ -118,7 +118,7 @@ struct World: Sendable {
     /// Returns the sender of a card. The bodies of a territory take turns by life. Within a life, all cards from one
     /// kind of body come from the same body.
     func sender(of shape: CardShape, life: Int) -> String {
-        bodyCode(shape.body, (life &* 7 &+ 3) % shape.bodies + 1)
+        bodyCode(shape.body, settings.usesFirstBodiesOnly ? 1 : (life &* 7 &+ 3) % shape.bodies + 1)
     }
 
     /// True if this sender signs its documents. If the run has signatures, the first body of each kind signs.

@@ -10,12 +10,14 @@ import ServiceLifecycle
 import Synchronization
 import Terminal
 
-/// A temporary folder with real nodes for one benchmark. Its processes and files end with the benchmark, also after an
-/// error or an interrupt.
+/// A temporary folder with real nodes for a benchmark or the demo. Its processes and files end with the run, also after
+/// an error or an interrupt.
 final class Stage {
     let folder: String
     /// True if the nodes that are created from now on also answer all requests over TCP on loopback.
     var servesNetwork = false
+    /// Standard error of the nodes from `centre` and `territory`, and of the commands that create them.
+    private var errors = FileHandle.standardError
     private let house: LocalNodeFactory
     private let nodes: StageNodes
     private let interrupts: [any DispatchSourceSignal]
@@ -23,7 +25,11 @@ final class Stage {
     /// - Parameters:
     ///   - name: name of the folder; nil for a new name. A folder that exists already is not deleted at the end.
     ///   - house: opens the nodes that run in this process.
-    init(in parent: String, named name: String? = nil, house: LocalNodeFactory) throws {
+    ///   - onInterrupt: called instead of closing the stage and exiting, also when the terminal closes.
+    init(
+        in parent: String, named name: String? = nil, house: LocalNodeFactory,
+        onInterrupt: (@Sendable () -> Void)? = nil
+    ) throws {
         self.house = house
         folder = parent + "/" + (name ?? "esep-bench-\(getpid())-\(UInt32.random(in: 0...9999))")
         let isOld = FileManager.default.fileExists(atPath: folder)
@@ -35,12 +41,13 @@ final class Stage {
         let nodes = StageNodes(folder: folder)
         if isOld { nodes.isKept.set() }
         self.nodes = nodes
-        interrupts = [SIGINT, SIGTERM].map { number in
+        interrupts = ([SIGINT, SIGTERM] + (onInterrupt == nil ? [] : [SIGHUP])).map { number in
             signal(number, SIG_IGN)
             return DispatchSource.makeSignalSource(signal: number, queue: .global())
         }
         for source in interrupts {
             source.setEventHandler {
+                if let onInterrupt { return onInterrupt() }
                 nodes.close()
                 exit(1)
             }
@@ -66,6 +73,17 @@ final class Stage {
         for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
     }
 
+    /// Closes the stage without waiting for an orderly shutdown of its nodes.
+    func discard() {
+        nodes.kill()
+        close()
+    }
+
+    func redirectErrors(to file: String) throws {
+        try Data().write(to: URL(fileURLWithPath: file))
+        errors = try FileHandle(forWritingTo: URL(fileURLWithPath: file))
+    }
+
     func path(_ name: String) -> String { folder + "/" + name }
 
     /// Keeps the folder when the stage ends.
@@ -85,10 +103,10 @@ final class Stage {
             try Self.run(
                 [
                     "node", "init", "--role", "centre", "--data", path("centre-1"), "--listen", "127.0.0.1:\(port)",
-                ] + node.networkOptions)
+                ] + node.networkOptions, errors: errors)
         }
         nodes.add(node)
-        try node.start()
+        try node.start(errors: errors)
         return node
     }
 
@@ -121,7 +139,8 @@ final class Stage {
     func makeLeader(_ node: StageNode, _ journal: any JournalWriting, through other: StageNode) async throws {
         for _ in 0..<120 {
             if (try? await journal.writeJournal("bench", terms: "lead", Caller(officer: "bench"))) != nil { return }
-            _ = try? Self.run(["centre", "member", "transfer", node.name, "--data", other.directory], isQuiet: true)
+            _ = try? Self.run(
+                ["centre", "member", "transfer", node.name, "--data", other.directory], errors: .nullDevice)
             try await Task.sleep(for: .milliseconds(250))
         }
         throw Failure("\(node.name) did not become the leader.")
@@ -158,7 +177,7 @@ final class Stage {
         var left = 1_200
         while true {
             do {
-                try run(arguments, isQuiet: true)
+                try run(arguments, errors: .nullDevice)
                 return
             } catch {
                 left -= 1
@@ -176,15 +195,16 @@ final class Stage {
         let name = code.lowercased() + "-\(number)"
         let node = StageNode(name: name, directory: path(name), servesNetwork: servesNetwork)
         if !FileManager.default.fileExists(atPath: path(name)) {
-            let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory])
+            let token = try Self.run(
+                ["cluster", "token", "--territory", code, "--data", centre.directory], errors: errors)
             try Self.run(
                 [
                     "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--data",
                     path(name),
-                ] + (number > 1 ? ["--rebuild", "--name", name] : []) + node.networkOptions)
+                ] + (number > 1 ? ["--rebuild", "--name", name] : []) + node.networkOptions, errors: errors)
         }
         nodes.add(node)
-        try node.start()
+        try node.start(errors: errors)
         return node
     }
 
@@ -196,7 +216,8 @@ final class Stage {
         first.end()
         try first.start()
         let second = StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
-        let token = try Self.run(["cluster", "token", "--territory", code, "--data", centre.directory], isQuiet: true)
+        let token = try Self.run(
+            ["cluster", "token", "--territory", code, "--data", centre.directory], errors: .nullDevice)
         // A new centre needs a moment for the level of partners.
         try await Self.untilDone([
             "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--partner", address,
@@ -266,13 +287,13 @@ final class Stage {
     /// Runs this program with other arguments and returns its output.
     @discardableResult
     private static func run(
-        _ arguments: [String], output file: String? = nil, isQuiet: Bool = false
+        _ arguments: [String], output file: String? = nil, errors: FileHandle = .standardError
     ) throws -> String {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: StageNode.program)
         process.arguments = arguments
         process.standardInput = FileHandle.nullDevice
-        if isQuiet { process.standardError = FileHandle.nullDevice }
+        process.standardError = errors
         let pipe = Pipe()
         if let file {
             _ = FileManager.default.createFile(atPath: file, contents: nil)
@@ -307,6 +328,10 @@ private final class StageNodes: Sendable {
 
     func add(_ other: Process) {
         others.withLock { $0.append(other) }
+    }
+
+    func kill() {
+        for node in nodes.withLock({ $0 }) { node.signal(SIGKILL) }
     }
 
     func close() {
@@ -352,7 +377,7 @@ final class StageNode: Sendable {
     var store: String { directory + "/store.sqlite" }
 
     /// Starts the node. Returns when the node has printed `ready`.
-    func start() throws {
+    func start(errors: FileHandle = .standardError) throws {
         let started = Process()
         started.executableURL = URL(fileURLWithPath: Self.program)
         started.arguments = ["node", "start", "--data", directory, "--log-level", "warning"]
@@ -360,7 +385,7 @@ final class StageNode: Sendable {
         started.standardInput = FileHandle.nullDevice
         let output = Pipe()
         started.standardOutput = output
-        started.standardError = FileHandle.standardError
+        started.standardError = errors
         try process.withLock { process in
             guard !isClosed.isSet else { throw Failure("The benchmark was stopped.") }
             try started.run()
@@ -411,7 +436,7 @@ final class StageNode: Sendable {
 
     func resume() { signal(SIGCONT) }
 
-    private func signal(_ number: Int32) {
+    func signal(_ number: Int32) {
         process.withLock { if let running = $0 { kill(running.processIdentifier, number) } }
     }
 

@@ -14,7 +14,10 @@ package struct Esep: AsyncParsableCommand {
             while offline. It replicates its log over compressed TCP with mutual TLS to the centre, a Raft group of 1, \
             3 or 5 voters. The centre merges the records field by field, and alone holds the national registers.
 
-            To try it:
+            To try it, with synthetic data and a web UI:
+              esep demo
+
+            To start your own cluster:
               esep node init --role centre --data centre --listen 127.0.0.1:7510
               esep node start --data centre &
               token=$(esep cluster token --territory KZ-75 --data centre)
@@ -38,6 +41,7 @@ package struct Esep: AsyncParsableCommand {
             CommandGroup(
                 name: "Cluster",
                 subcommands: [
+                    DemoCommand.self,
                     NodeCommands.self, ClusterCommands.self, CentreCommands.self, TerritoryCommands.self,
                     BackupCommands.self, BundleCommands.self, CertificateCommands.self, BenchCommand.self,
                     OfficerCommands.self, SignInCommand.self, SignOutCommand.self, ApproveCommands.self,

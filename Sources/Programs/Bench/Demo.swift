@@ -1,0 +1,145 @@
+import Client
+import Contract
+import Foundation
+import Generator
+package import Law
+package import Node
+import Terminal
+
+/// Runs a temporary cluster with two years of synthetic cards, until the process is interrupted.
+package struct Demo {
+    private let stage: Stage
+    /// Card generator of each territory. The first territory also serves the web UI.
+    private let generators: [DocumentGenerator]
+    private let today: Day
+    private let isInterrupted = OfflineBench.Flag()
+
+    /// Territory of the registrars.
+    private static let office = "KZ-75"
+    private var act: ActFields { ActFields(number: "1", date: today.text, basis: "demo") }
+
+    /// - Parameters:
+    ///   - cards: number of cards in the whole country. Each territory gets its share.
+    ///   - territories: number of territories to start; nil for all.
+    package init(cards: Int, territories: Int?, today: Day, in parent: String, house: LocalNodeFactory) throws {
+        let catalogue = try Catalogue.embedded()
+        let codes = [Self.office] + catalogue.newest.regions.map(\.code).filter { $0 != Self.office }.sorted()
+        guard (1...codes.count).contains(territories ?? 1) else {
+            throw Failure("The demo was not started.", remedy: "Give --territories from 1 to \(codes.count).", exit: 64)
+        }
+        let first = Day(year: today.civil.year - 2, month: today.civil.month, day: 1)
+        generators = try codes.prefix(territories ?? codes.count).map { code in
+            var settings = GeneratorSettings(territory: code, count: cards, seed: 1, from: first, to: today)
+            settings.size = .shareOfCountry
+            // Each sender costs signed decisions that every node applies.
+            settings.usesFirstBodiesOnly = true
+            return try DocumentGenerator(catalogue: catalogue, settings: settings)
+        }
+        self.today = today
+        let name = "esep-demo-\(UUID().uuidString.prefix(8).lowercased())"
+        // The demo stops between steps, because a running `node join` would create its directory again.
+        stage = try Stage(in: parent, named: name, house: house) { [isInterrupted] in isInterrupted.set() }
+    }
+
+    package func run() async throws {
+        defer { stage.discard() }
+        let log = stage.path("nodes.log")
+        do {
+            try stage.redirectErrors(to: log)
+            Console.say(try await prepare().text)
+            while !isInterrupted.isSet { try await Task.sleep(for: .milliseconds(200)) }
+        } catch  where !isInterrupted.isSet {
+            let lines = ((try? String(contentsOfFile: log, encoding: .utf8)) ?? "").split(separator: "\n")
+            for line in lines.suffix(5) { Console.complain(String(line.trimmingPrefix("esep: "))) }
+            Console.complain("The demo could not start, and removes its nodes. Correct the cause, and run it again.")
+            throw error
+        } catch {
+            // The interrupt has cancelled a step.
+        }
+        Console.say("\nStopping the nodes and removing \(stage.folder).")
+    }
+
+    private func prepare() async throws -> DemoWelcome {
+        let cards = generators.reduce(0) { $0 + $1.count }
+        Console.say("Starting a cluster with \(cards) synthetic cards. Ctrl-C cancels.")
+        stage.servesNetwork = true
+        let centre = try stage.centre()
+        let accounts = try await centre.withClient { client in
+            // A later change of the level would derive all statistics again.
+            try await wait(for: "the newest feature level") {
+                let node = try JSONReader.read(try await client.bytes(.showNode))
+                return node["level"] == node["highest_level"]
+            }
+            let accounts = try await addOfficers(client)
+            try await registerSenders(client)
+            return accounts
+        }
+        var nodes: [StageNode] = []
+        for generator in generators {
+            try checkInterrupt()
+            BenchRun.showStep("loading \(generator.settings.territory), \(nodes.count + 1) of \(generators.count)")
+            stage.servesNetwork = nodes.isEmpty
+            let node = try stage.territory(generator.settings.territory, of: centre)
+            try await node.withClient { try await load(generator, $0) }
+            nodes.append(node)
+        }
+        for node in nodes {
+            try await node.withClient { client in
+                try await wait(for: "the cards of \(node.name)") { try await NationBench.log(client).backlog == 0 }
+            }
+        }
+        return DemoWelcome(centre: centre, office: nodes[0], accounts: accounts, today: today)
+    }
+
+    /// Adds two officers of each role, because some actions need the approval of a second officer.
+    private func addOfficers(_ client: Client) async throws -> [OfficerSecretsAnswer] {
+        var accounts: [OfficerSecretsAnswer] = []
+        for role in OfficerRole.allCases {
+            for number in 1...2 {
+                try checkInterrupt()
+                let request = OfficerChangeRequest(
+                    verb: "add", login: "\(role.rawValue)\(number)", name: "Demo \(role.rawValue) \(number)",
+                    post: role.rawValue, body: "Demo", role: role.rawValue,
+                    territory: role == .registrar ? Self.office : nil, act: act)
+                accounts.append(try await client.ask(.changeOfficer, request))
+            }
+        }
+        return accounts
+    }
+
+    /// Declares the cards as imports from legacy registers. Otherwise reports would count every card today.
+    private func registerSenders(_ client: Client) async throws {
+        for code in generators.flatMap(\.firstBodies) {
+            try checkInterrupt()
+            let request = SenderRegisterRequest(code: code, before: today.text, act: act)
+            _ = try await client.bytes(.registerSender, body: request.bytes)
+        }
+    }
+
+    private func load(_ generator: DocumentGenerator, _ client: Client) async throws {
+        var generator = generator
+        var bytes: [UInt8] = []
+        for _ in 0..<generator.count { _ = generator.next(into: &bytes) }
+        let file = stage.path("cards.ndjson")
+        try Data(bytes).write(to: URL(fileURLWithPath: file))
+        // A territory would mark the cards of an unknown sender as late. Decisions arrive in order.
+        let last = generator.firstBodies.last
+        try await wait(for: "the senders of \(generator.settings.territory)") {
+            let senders: [SenderAnswer] = try await client.list(.listSenders)
+            return senders.contains { $0.code == last && $0.before != nil }
+        }
+        _ = try await Load.stream(file, count: generator.count, to: client)
+        try FileManager.default.removeItem(atPath: file)
+    }
+
+    private func wait(for subject: String, _ isDone: () async throws -> Bool) async throws {
+        try await NationBench.untilTrue(subject) {
+            try checkInterrupt()
+            return try await isDone()
+        }
+    }
+
+    private func checkInterrupt() throws {
+        if isInterrupted.isSet { throw CancellationError() }
+    }
+}
