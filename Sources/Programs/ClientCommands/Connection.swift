@@ -101,6 +101,7 @@ package struct Connection: ParsableArguments {
         do {
             return try await withClient(bearing: credential, body)
         } catch let problem as ProblemAnswer {
+            if let number = problem.approval { await printDescription(ofRequest: number) }
             throw advised(problem, credential)
         }
     }

@@ -29,7 +29,8 @@ package struct Esep: AsyncParsableCommand {
               esep cluster status --data centre
 
             Commands that connect to a node need --data DIR (the node's directory, which contains its socket) or \
-            --address URL. Officers (users) first sign in with esep sign-in; API clients use a token.
+            --address URL. Officers (users) first sign in with esep sign-in, which remembers the addresses. API \
+            clients use a token.
 
             Tables fit the width of the terminal. In a pipe or a file, each row is one line.
 
@@ -70,6 +71,11 @@ package struct Esep: AsyncParsableCommand {
     package init() {}
 
     package static func main() async {
+        let arguments = Array(CommandLine.arguments.dropFirst())
+        if let suggestion = CommandSuggestion(arguments, root: self), (try? parseAsRoot(arguments)) == nil {
+            Console.complain(suggestion.text)
+            exit(withError: ExitCode.validationFailure)
+        }
         await Table.$screenWidth.withValue(Console.screenWidth) { await main(nil) }
     }
 }

@@ -229,6 +229,10 @@ extension ClusterCheckAnswer {
         self.init(
             leader: known.name(leader), quorum: group.quorum, tolerated: group.tolerated, live: group.live,
             verdicts: membership.members.map { Self.verdict($0, known, leader: leader) })
+        failures = membership.members.compactMap { member in
+            if let trouble = known.troubles[member] { return "\(known.name(member)): \(trouble)" }
+            return known.live.contains(member) ? nil : "\(known.name(member)) is not connected."
+        }
     }
 
     /// Number of Raft entries from which a learner is no good spare any more. The alert `EsepLearnerBehind` agrees.

@@ -64,6 +64,10 @@ package actor CentreNode: TurnTaking {
 
     /// Value of `awaitsLostActs`. Nil until it is needed: the entry about a recovery is applied after the start.
     package nonisolated let knownLostActs = Mutex<Bool?>(nil)
+    /// Lost decisions that have not come back as they were.
+    package nonisolated let unrestored = Mutex<[UnrestoredDecision]>([])
+    /// Checkpoint that covers all downlink items that were read so far.
+    private nonisolated let checkpoint = Mutex<[UInt8]>([])
 
     /// Means to answer heartbeats while a turn waits for the disk, and the start of that wait. Nil outside such waits.
     private nonisolated let pulse = Mutex<(pulse: Pulse, since: ContinuousClock.Instant)?>(nil)
@@ -356,11 +360,13 @@ package actor CentreNode: TurnTaking {
         case .refusedPeer(let replica, let reason): duties.refused(replica, reason)
         case .readDownlink(let session, let territory, let first, let maximumBytes):
             let known = lines.level(of: session)
-            readBeside { store throws(StorageError) in
+            readBeside { [self] store throws(StorageError) in
                 var items = try store.downlink(of: territory, from: first, maximumBytes: maximumBytes)
                 // Items that an older program cannot read wait until the territory has a newer program.
                 if known < store.levelInForce.current { items = DownlinkItem.readable(items, at: known) }
                 if known.blockCipher == .gcm { items = DownlinkItem.resealedWithGCM(items) }
+                let newest = try duties.checkpoint()
+                checkpoint.withLock { $0 = newest }
                 return .downlinkRead(session, first: first, items: items)
             }
         case .readDigest(let session, let author, let index):
@@ -369,6 +375,9 @@ package actor CentreNode: TurnTaking {
             }
         case .committed(let ticket): looks.give(ticket.number, nil)
         case .drawElectionTicks(let range): give(.electionTicks(Int.random(in: range)))
+        case .send(let session, .downlink(var downlink)):
+            downlink.checkpoint = checkpoint.withLock { $0 }
+            lines.send(.downlink(downlink), to: session)
         case .send(let session, .logs(let logs)):
             // An older program closes the connection at this message.
             if lines.level(of: session) >= .fifth { lines.send(.logs(duties.addKeys(logs)), to: session) }

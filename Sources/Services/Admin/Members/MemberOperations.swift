@@ -257,7 +257,10 @@ package struct MemberOperations {
         let known = try knowledge()
         var target: ReplicaID?
         if let wanted { target = try known.replica(wanted) }
-        let followers = node.published.followers.map { (id: $0.id, match: $0.match) }
+        // A slow voter ranks last, because it must apply its log before it can serve.
+        let followers = node.published.followers.map {
+            (id: $0.id, match: peers.lastState(of: $0.id)?.isSlow == true ? 0 : $0.match)
+        }
         let successor = try known.successor(
             target, leader: replica, followers: followers, obstacles: node.published.leadObstacles)
         let group = known.group(known.membership.voters, learners: known.membership.learners)

@@ -31,6 +31,7 @@ final class CentreService: SignalledNode {
     let forms: UnsentFormRows
     let own: OwnCertificate
     let authority: Authority
+    let checkpoints: Checkpoints
     let api: APICertificate?
     let logger: Logger
     let started = ContinuousClock.now
@@ -75,8 +76,7 @@ final class CentreService: SignalledNode {
         desk = BundleStore(folder: files.directory.root.path + "/bundles")
         let own = try OwnCertificate(files, logger: logger)
         self.own = own
-        let authority = try Authority.held(by: files, own.identity)
-        self.authority = authority
+        authority = try Authority.held(by: files, own.identity)
         let salt = SystemRandom.number()
         let replica = ReplicaID(UInt64(configuration.author))
         let peers = Peers(
@@ -107,6 +107,7 @@ final class CentreService: SignalledNode {
                 metadata: ["entries": "\(parts.log.mended)"])
         }
         law = store.lawInForce
+        checkpoints = try Checkpoints(store: store, authority)
         store.levelInForce.note(decided: configuration.decided)
         let wiring = Wiring()
         node = try parts.node(files, salt: salt, replica, wiring, logger, stopping)
@@ -196,7 +197,7 @@ final class CentreService: SignalledNode {
     }
 
     private func startLegalDuties(in group: inout ThrowingTaskGroup<Void, any Error>) {
-        let returned = ReturnedDecisions(store: store, node: node, decisions: decisions, logger: logger)
+        let returned = ReturnedDecisions(store: store, node: node, keys: keys, decisions: decisions, logger: logger)
         let late = LateCardRestriction(store: store, law: law, node: node, decisions: decisions, logger: logger)
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
@@ -254,7 +255,7 @@ extension CentreService {
     private var sessions: Sessions {
         Sessions(
             law: law, levelInForce: levelInForce, node: node, peers: peers, addresses: addresses, renewal: renewal,
-            rivals: rivals, joining: joining, logger: logger,
+            rivals: rivals, rollbacks: rollbacks, joining: joining, logger: logger,
             noteRenewal: { self.renewed.noteRenewal(of: $0) }, lineCap: { self.bodies.lineCap(of: $0) },
             takeReport: { self.nodeReports.take($0, of: $1, $2) })
     }
@@ -283,6 +284,8 @@ extension CentreService {
             receiver: copies.receiver, states: states, level: level, restart: restart, logger: logger)
     }
 
+    private var rollbacks: RollbackWatch { RollbackWatch(checkpoints: checkpoints, node: node, logger: logger) }
+
     private var rivals: RivalCentres {
         RivalCentres(
             files: files, own: own, store: store, node: node, peers: peers, addresses: addresses, outside: outside,
@@ -302,7 +305,7 @@ extension CentreService {
     var imports: BundleImports {
         BundleImports(
             store: store, node: node, acts: acts, keys: keys, epochs: epochs, desk: desk, own: own,
-            authority: authority, renewal: renewal, law: law, addresses: addresses,
+            authority: authority, renewal: renewal, law: law, addresses: addresses, rollbacks: rollbacks,
             takeReport: { self.nodeReports.take(carried: $0, $1, of: $2, $3) },
             noteRenewal: { self.renewed.noteRenewal(of: $0) })
     }
@@ -474,6 +477,7 @@ final class Wiring: Sendable {
             plant: { author throws(StorageError) in try keys.plant(author) },
             reseat: { self.service?.seats.reseat($0, $1, $2) },
             addKeys: { keys.addingKeys(to: $0) },
+            checkpoint: { () throws(StorageError) in try self.service?.checkpoints.issue() ?? [] },
             became: { self.service?.lead.became($0) },
             opened: { self.service?.lead.opened() })
     }

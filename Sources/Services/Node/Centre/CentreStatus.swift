@@ -3,10 +3,12 @@ import CentreState
 import Consensus
 import Contract
 import NodeBase
+import Records
 import Replication
 import Roles
 import Storage
 import StoreBase
+import Synchronization
 import Transport
 import Wire
 
@@ -52,13 +54,46 @@ struct CentreStatus {
         return health
     }
 
-    /// Returns warnings if the keys of this node do not fit its data, if it holds work back, or if editions have gaps.
+    /// Returns warnings if the keys of this node do not fit its data, if it holds work back, or if data were lost.
     private func ownWarnings() throws(NodeError) -> [String] {
         let fit = try NodeError.translated(
             AuthorityFit(store.lawInForce.current.authority, own.identity, files.keyring))
-        return [fit.olderKeys, lead.isOpen ? fit.olderData : nil, files.doesOwnWork ? nil : Self.heldWork]
-            .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))
+        let rollback = try NodeError.translated(store.rollback()).map { _ in Self.rolledBack }
+        return [
+            rollback, disabledOfficers, fit.olderKeys, lead.isOpen ? fit.olderData : nil,
+            files.doesOwnWork ? nil : Self.heldWork,
+        ]
+        .compactMap(\.self) + (try NodeError.translated(store.editionGaps(on: SystemClock.today)))
             + (try applierWarnings())
+    }
+
+    private static let rolledBack = "\(NodeError.rolledBack.sentence) \(NodeError.rolledBack.remedy)"
+
+    /// Names the officers whom a recovery has disabled, until an operator resets or disables them.
+    private var disabledOfficers: String? {
+        let register = store.lawInForce.current.officers
+        let officers = node.unrestored.withLock { $0.compactMap(\.disabled) }
+        let logins = Set(officers.filter { register.officer($0.login) == $0 }.map(\.login)).sorted()
+        guard !logins.isEmpty else { return nil }
+        let sentence: Sentence = """
+            The recovery could not restore the credentials of these officers, so they are disabled: \
+            \(logins.joined(separator: ", ")). Run `esep officer reset` or `esep officer disable` for each.
+            """
+        return sentence.text
+    }
+
+    /// Lists the other decisions that are not back, for 30 days after a recovery. The log has all of them.
+    private func unrestoredDecisions() throws(NodeError) -> [String] {
+        let others = node.unrestored.withLock { $0.filter { $0.disabled == nil } }
+        guard !others.isEmpty, let recovery = try NodeError.translated(store.lastRecovery()),
+            SystemClock.wallMilliseconds < recovery.milliseconds + 30 * 86_400_000
+        else { return [] }
+        let names = others.prefix(20).map(\.name).joined(separator: "; ")
+        let sentence: Sentence = """
+            Lost decisions that the recovery could not restore: \(others.count), beginning with \(names). The log \
+            of this node has the reasons.
+            """
+        return [sentence.text]
     }
 
     private static let heldWork =
@@ -91,7 +126,7 @@ struct CentreStatus {
         status.lineFaults = peers.lineFaults
         if let warning = outside.warning { status.warnings.append(warning) }
         if let difference = repair.difference(of: replica) { status.warnings.append(difference) }
-        status.warnings += signIns.warnings + (try ownWarnings())
+        status.warnings += signIns.warnings + (try ownWarnings()) + (try unrestoredDecisions())
         status.add(atCentre: try NodeError.translated(store.unread.list()))
         status.level = UInt64(store.levelInForce.current.number)
         status.derivedPercent = try NodeError.translating { () throws(StorageError) in try store.derivedPercent() }
