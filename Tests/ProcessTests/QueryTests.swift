@@ -149,8 +149,15 @@ extension ProcessTests {
             let person = try #require(country.sql("SELECT \(iin) FROM card WHERE kind = 'AD-1' AND \(iin)").first)
             let others = try country.sql("SELECT id FROM card WHERE kind = 'AD-1' AND \(iin) IS NOT '\(person)'")
             let persons = try #require(country.query("AD-1 --persons")["total"]["value"].integer)
-            for act in ["block --iin \(person) --ground 94-V/25/2/8", "destroy 1"] {
-                _ = try centre.done(Self.words("personal \(act) --act 1 --basis claim"))
+            let officers = try ["first", "second"].map { try SecondOfficer.Person($0, "dpo", at: centre) }
+            for officer in officers { #expect(try officer.signIn(at: centre) == 0) }
+            _ = try centre.done(Self.words("personal block --iin \(person) --ground 94-V/25/2/8 --act 1 --basis claim"))
+            for isDestroyed in [false, true] {
+                if isDestroyed {
+                    let request = Self.words("personal destroy 1 --act 1 --basis claim")
+                    #expect(try officers[0].run(request, at: centre).status == 3)
+                    #expect(try officers[1].run(["approve", "1"], at: centre).status == 0)
+                }
                 #expect(try country.query("AD-1 --persons")["total"]["value"].integer == persons - 1)
                 let listed = try country.query("AD-1 --list")["records"].list.compactMap(\.["document"].text)
                 #expect(listed.sorted() == others.sorted())
