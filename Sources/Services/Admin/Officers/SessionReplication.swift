@@ -19,7 +19,7 @@ extension OfficerRounds {
         await withDiscardingTaskGroup { group in
             while (try? await Task.sleep(for: Self.sessionInterval)) != nil {
                 for peer in sessionPeers where served.withLock({ $0.insert(peer).inserted }) {
-                    group.addTask {
+                    group.addTask { @Sendable in
                         await sendSessions(to: peer)
                         served.withLock { _ = $0.remove(peer) }
                     }
