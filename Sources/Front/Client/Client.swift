@@ -116,15 +116,17 @@ package struct Client: Sendable {
 
     /// Probes the addresses, and runs `body` with a client that fails over among them.
     ///
-    /// - Parameter cluster: the only cluster that may receive requests; nil if the addresses only have to agree.
+    /// - Parameters:
+    ///   - cluster: the only cluster that may receive requests; nil if the addresses only have to agree.
+    ///   - waitsForRestart: true to retry a refused connection for five seconds.
     package static func connected<Value>(
         toAnyOf addresses: [String], cluster: String?, authority: String?, certificate: ClientCertificate?,
-        bearer: String?, _ body: (Client) async throws -> Value
+        bearer: String?, waitsForRestart: Bool, _ body: (Client) async throws -> Value
     ) async throws -> Value {
         var configuration = HTTPClient.Configuration(
             tlsConfiguration: try tls(authority: authority, certificate: certificate),
             redirectConfiguration: .disallow, timeout: .init(connect: .seconds(probeSeconds - 2)))
-        configuration.connectionPool.retryConnectionEstablishment = addresses.count == 1
+        configuration.connectionPool.retryConnectionEstablishment = waitsForRestart
         let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
         // Waiting for the shutdown would wait for the connection attempts to dead machines.
         defer { Task { try? await http.shutdown() } }

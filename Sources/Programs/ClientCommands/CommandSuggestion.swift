@@ -30,7 +30,7 @@ package struct CommandSuggestion {
     }
 
     package var text: String {
-        "Error: `\(typed)` is not a command. Did you mean:" + commands.map { "\n  \($0)" }.joined()
+        "`\(typed)` is not a command. Did you mean:" + commands.map { "\n  \($0)" }.joined()
     }
 
     private static func paths(below group: any ParsableCommand.Type) -> [[String]] {

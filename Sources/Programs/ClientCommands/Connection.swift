@@ -125,7 +125,7 @@ package struct Connection: ParsableArguments {
         }
         return try await Client.connected(
             toAnyOf: addresses, cluster: cluster, authority: remote.authority, certificate: remote.certificate,
-            bearer: credential?.value, body)
+            bearer: credential?.value, waitsForRestart: remote.addresses.count == 1, body)
     }
 
     /// Throws if others could read a password or a session on the way to the node.

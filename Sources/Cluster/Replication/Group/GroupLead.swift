@@ -74,7 +74,7 @@ package final class GroupLead: Sendable {
             let standing = node.published.standing
             if standing?.role == .leader {
                 if isOpen { return false }
-            } else if standing?.leader != nil {
+            } else if let leader = standing?.leader, peers.connected().contains(leader) {
                 return true
             }
             if ContinuousClock.now - begun > Self.patience { return true }
@@ -88,6 +88,8 @@ package final class GroupLead: Sendable {
 
     package func forward(_ request: [UInt8]) async throws(NodeError) -> [UInt8] {
         guard let leader = node.published.standing?.leader, leader != replica else { throw leaderless }
+        // Without a connection nothing is sent, so the error is definite and the client may retry.
+        guard peers.connected().contains(leader) else { throw leaderless }
         // A list of officers takes minutes, and its passwords are shown only once.
         let (node, end) = (node, ContinuousClock.now + .seconds(Contract.Limits.longAnswerSeconds))
         let answer = await peers.ask(leader, request) { node.published.standing?.leader == leader && .now < end }
