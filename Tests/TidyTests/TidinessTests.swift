@@ -110,6 +110,13 @@ struct TidinessTests {
         #expect(found == [], "write a comment above that proves why this is safe")
     }
 
+    /// Within a trap, a bare `exit` returns the status from before the trap, so a failed run would pass.
+    @Test func noScriptWithATrapReportsAFailureByABareExit() throws {
+        for path in ["ops/test", "ops/check", "ops/lib.sh", "cluster/demo"] {
+            #expect(try Self.lines(of: path).filter { $0.hasSuffix("|| exit") } == [], "\(path)")
+        }
+    }
+
     /// Only a line with a raw string may be longer, because such a string cannot be wrapped.
     @Test func linesAreAtMost120Columns() throws {
         var found: [String] = []

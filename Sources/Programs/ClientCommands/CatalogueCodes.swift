@@ -27,7 +27,7 @@ struct CatalogueCodes: NodeCommand {
     }
 
     func execute() async throws {
-        let edition = try await EditionFolder.editions(connection).edition(on: today)
+        let edition = try await EditionFolder.editions(connection.explicit).edition(on: today)
         guard json, let list else {
             return Console.say(try Self.text(of: list, finding: find, in: edition, words.language))
         }

@@ -54,7 +54,7 @@ struct CatalogueShow: NodeCommand {
             return Console.write(text, to: 1)
         }
         let answer: JSONValue
-        if connection.data == nil, connection.address == nil {
+        if connection.data == nil, connection.explicit.address == nil {
             let edition = try embedded()
             answer =
                 if let kind { CatalogueViews.kind(try find(kind, in: edition), in: edition) } else {
@@ -70,7 +70,7 @@ struct CatalogueShow: NodeCommand {
     private func bytes(
         _ operation: Contract.Operation, _ local: (Edition, CardKind) -> [UInt8]
     ) async throws -> [UInt8] {
-        guard connection.data == nil, connection.address == nil else { return try await asked(operation) }
+        guard connection.data == nil, connection.explicit.address == nil else { return try await asked(operation) }
         let edition = try embedded()
         return local(edition, try find(kind ?? "", in: edition))
     }

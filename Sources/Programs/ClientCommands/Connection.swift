@@ -46,13 +46,23 @@ package struct Connection: ParsableArguments {
     /// The remembered cluster at the first use, so that a sign-in in another terminal cannot redirect this command.
     var remembered = RememberedRemote()
 
+    private var usesSignIn = true
+
     package init() {}
+
+    /// These options without the remembered cluster. A command that needs no node must not fail after a session ends.
+    package var explicit: Connection {
+        var copy = self
+        copy.usesSignIn = false
+        return copy
+    }
 
     /// Addresses from any source, with commas; nil with `--data`, or if no source has any.
     var address: String? {
         guard data == nil else { return nil }
         guard addressLists.isEmpty else { return addressLists.joined(separator: ",") }
-        return Self.variable(Remote.addressVariable) ?? (try? remote())?.addresses.joined(separator: ",")
+        if let named = Self.variable(Remote.addressVariable) { return named }
+        return usesSignIn ? (try? remote())?.addresses.joined(separator: ",") : nil
     }
 
     package mutating func validate() throws {

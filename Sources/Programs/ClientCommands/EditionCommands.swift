@@ -18,7 +18,7 @@ struct CatalogueEditions: NodeCommand {
 
     func execute() async throws {
         let editions: [EditionAnswer]
-        if connection.data == nil, connection.address == nil {
+        if connection.data == nil, connection.explicit.address == nil {
             editions = try embeddedCatalogue().editions.map {
                 EditionAnswer(
                     from: $0.from.text, kinds: UInt64($0.kinds.count), rules: UInt64($0.rules.count), act: nil,
@@ -78,7 +78,7 @@ struct CatalogueExport: Command {
         let first = Day(text: URL(fileURLWithPath: folder).lastPathComponent)
         let day = at.flatMap { Day(written: $0) } ?? first ?? today
         guard !coming else { throw EditionFolder.nothingComes }
-        var source = try await EditionFolder.inForce(at: day, connection)
+        var source = try await EditionFolder.inForce(at: day, connection.explicit)
         // This file names the first day and the act of the exported edition. The new edition would replace that one.
         if let first, first != source.from { source.files["edition.json"] = nil }
         for (name, bytes) in source.files.sorted(by: { $0.key < $1.key }) {
@@ -119,7 +119,7 @@ struct CatalogueCheck: NodeCommand {
 
     func execute() async throws {
         let (source, base, changed) = try await EditionFolder.read(
-            path, from: from.flatMap { Day(written: $0) }, connection)
+            path, from: from.flatMap { Day(written: $0) }, connection.explicit)
         let proof = EditionProof(source: source, base: base, changed: changed, today: today)
         let defects = proof.defects()
         let remarks = defects.isEmpty ? proof.remarks() : []

@@ -82,13 +82,13 @@ struct GenerateCommand: Command {
             signs: beside != nil, circle: circle)
         settings.size = realYear.map { .realYear(percent: $0) } ?? (ofCountry ? .shareOfCountry : .count)
         settings.isWrittenOnLastDay = from == nil
-        let catalogue = try await EditionFolder.editions(connection)
+        let catalogue = try await EditionFolder.editions(connection.explicit)
         var generator: DocumentGenerator
         var folder: BesideFolder?
         do {
             generator = try DocumentGenerator(catalogue: catalogue, settings: settings)
             if let beside {
-                let source = try await EditionFolder.inForce(at: last, connection)
+                let source = try await EditionFolder.inForce(at: last, connection.explicit)
                 folder = try BesideFolder(beside, catalogue: catalogue, source: source, settings: settings)
             }
         } catch let refusal as GeneratorRefusal {
