@@ -207,7 +207,7 @@ extension SystemWorld {
         case .notNow, .reported: return
         case .rejected(let reason):
             guard let seat = try host.store?.seat(of: AuthorNumber(author)),
-                seat.successor != nil || !seat.closed.isEmpty
+                seat.successor != nil || !seat.closed.isEmpty || host.bug?.entry.author == seat.author
             else {
                 throw Violation("bundles", "a piece of author \(author) is rejected: \(reason)")
             }
