@@ -55,7 +55,7 @@ struct ReturnedActStoreTests {
         #expect(try bench.store.decisions().map(\.at.index) == [4])
         let report = try bench.store.told(after: 0)
         #expect(report.map(\.isLast) == [false, true])
-        #expect(report.first?.items == [Self.item(block, at: 6), Self.item(destroy, at: 8)])
+        #expect(report.first?.items == [Self.item(block, at: 6), Self.item(other, at: 7), Self.item(destroy, at: 8)])
         // The recovered centre writes other entries under the same numbers.
         try receive(other, at: 6)
         #expect(try bench.store.decisions().map(\.at.index) == [4, 6])

@@ -115,8 +115,10 @@ extension ProcessTests {
             #expect(try warnings(of: centre).contains(Self.warning))
             centre.stop()
             try recover(centre)
-            for _ in 1...2 {
-                try stick.trip(office, centre)
+            // The entries of the first bundle wait for the lost ones.
+            for status: Int32 in [2, 0] {
+                let receipt = try stick.carry(try stick.export(office), to: centre, status: status).receipt
+                _ = try office.done(["bundle", "import", receipt])
                 #expect(try !signsIn("dismissed", password, at: office))
             }
             try untilTrue("the dismissal is back") { centre.log.contains("had lost: officer.disabled") }
@@ -144,12 +146,13 @@ extension ProcessTests {
             _ = try restored.done(["officer", "disable", "new"] + Self.act)
             let next = try #require(try restored.json(["officer", "reset", "leaked"] + Self.act)["password"].text)
             #expect(try !warnings(of: restored).contains("disabled"))
-            try untilTrue("the office has the new password") {
+            try untilTrue("the office has the last reset") {
                 office.log.components(separatedBy: "in force: officer.reset").count == 4
             }
             office.stop()
             try office.start()
-            #expect(try signsIn("leaked", next, at: office))
+            // The password travels separately from its decision.
+            try untilTrue("the new password works") { try signsIn("leaked", next, at: office) }
         }
     }
 }
