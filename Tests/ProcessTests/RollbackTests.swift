@@ -99,6 +99,7 @@ extension ProcessTests {
             let house = try BackupHouse()
             let (centre, office, stick) = (house.cluster.centre, house.seat, Stick(house))
             let password = try add("dismissed", at: centre)
+            try house.registers(1, seed: 2)
             try stick.cutLine(of: office)
             try stick.trip(office, centre)
             #expect(try signsIn("dismissed", password, at: office))
@@ -113,6 +114,9 @@ extension ProcessTests {
             centre.kill()
             try centre.start()
             #expect(try warnings(of: centre).contains(Self.warning))
+            let kept = try #require(try centre.confirmed().first).number
+            let cancelled = try centre.run(["record", "cancel", kept, "--reason", "ERR"])
+            #expect(cancelled.status != 0 && cancelled.errors.contains(Self.warning), "\(cancelled)")
             centre.stop()
             try recover(centre)
             // The entries of the first bundle wait for the lost ones.
@@ -123,7 +127,7 @@ extension ProcessTests {
             }
             try untilTrue("the dismissal is back") { centre.log.contains("had lost: officer.disabled") }
             try untilTrue("the numbers are back") { (try? numbers(at: [centre])) == given }
-            #expect(given.count == 5)
+            #expect(given.count == 6)
         }
 
         @Test func aRestoreKeepsRevokedPasswordsOutAndNamesTheOfficersWhoNeedNewOnes() throws {

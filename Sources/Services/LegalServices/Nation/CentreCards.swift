@@ -67,7 +67,7 @@ package struct CentreCards: DocumentService {
     package func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]> {
         let reply = Reply<[SubmitOutcome]>()
         if let reason = reasonToAssignNoNumber {
-            reply.give(drafts.map { _ in SubmitOutcome(OwnOutcome.refused(code: "not-now", reason: reason)) })
+            reply.give(drafts.map { _ in .unavailable(.readOnly(reason)) })
             return reply
         }
         let outcomes = node.act(drafts.map { OwnAct.document($0) })
