@@ -99,6 +99,7 @@ extension ProcessTests {
             let house = try BackupHouse()
             let (centre, office, stick) = (house.cluster.centre, house.seat, Stick(house))
             let password = try add("dismissed", at: centre)
+            try house.registers(1, seed: 2)
             try stick.cutLine(of: office)
             try stick.trip(office, centre)
             #expect(try signsIn("dismissed", password, at: office))
@@ -113,15 +114,20 @@ extension ProcessTests {
             centre.kill()
             try centre.start()
             #expect(try warnings(of: centre).contains(Self.warning))
+            let kept = try #require(try centre.confirmed().first).number
+            let cancelled = try centre.run(["record", "cancel", kept, "--reason", "ERR"])
+            #expect(cancelled.status != 0 && cancelled.errors.contains(Self.warning), "\(cancelled)")
             centre.stop()
             try recover(centre)
-            for _ in 1...2 {
-                try stick.trip(office, centre)
+            // The entries of the first bundle wait for the lost ones.
+            for status: Int32 in [2, 0] {
+                let receipt = try stick.carry(try stick.export(office), to: centre, status: status).receipt
+                _ = try office.done(["bundle", "import", receipt])
                 #expect(try !signsIn("dismissed", password, at: office))
             }
             try untilTrue("the dismissal is back") { centre.log.contains("had lost: officer.disabled") }
             try untilTrue("the numbers are back") { (try? numbers(at: [centre])) == given }
-            #expect(given.count == 5)
+            #expect(given.count == 6)
         }
 
         @Test func aRestoreKeepsRevokedPasswordsOutAndNamesTheOfficersWhoNeedNewOnes() throws {
@@ -144,12 +150,13 @@ extension ProcessTests {
             _ = try restored.done(["officer", "disable", "new"] + Self.act)
             let next = try #require(try restored.json(["officer", "reset", "leaked"] + Self.act)["password"].text)
             #expect(try !warnings(of: restored).contains("disabled"))
-            try untilTrue("the office has the new password") {
+            try untilTrue("the office has the last reset") {
                 office.log.components(separatedBy: "in force: officer.reset").count == 4
             }
             office.stop()
             try office.start()
-            #expect(try signsIn("leaked", next, at: office))
+            // The password travels separately from its decision.
+            try untilTrue("the new password works") { try signsIn("leaked", next, at: office) }
         }
     }
 }
