@@ -145,9 +145,15 @@ struct WhereaboutsTests {
     @Test(arguments: [StoryCentre.Order.asWritten, .reversed])
     func aPrisonSentenceIsShownUntilTheRelease(order: StoryCentre.Order) throws {
         let centre = try StoryCentre(order, Self.wanted + [.verdict("C2", Self.man, "PRISON", in: "10-7")])
-        #expect(try centre.says("3", of: "W1") == "WANTED V405 sentenced 2025-06-02")
+        #expect(try centre.says("3", of: "W1") == "WANTED R307 sentenced 2025-06-02")
         try centre.send(StoryCard("CT-2", "S2", Self.man, ["case_no": "10-7", "event": "EARLY", "date": "2026-01-05"]))
         #expect(try centre.says("3", of: "W1") == "WANTED")
+    }
+
+    @Test func aLaterSentenceDoesNotHideCustodyInAnotherCase() throws {
+        let verdict = StoryCard.verdict("C2", Self.man, "PRISON", in: "20-3", on: "2025-07-07")
+        let centre = try StoryCentre(.asWritten, Self.wanted + [.custody("P2", Self.man), verdict])
+        #expect(try centre.says("3", of: "W1") == "WANTED V405 held 2025-06-02")
     }
 
     // MARK: Upgrade

@@ -38,7 +38,7 @@ struct ArticleTests {
     @Test func theListsHaveEveryArticleOfBothCodes() throws {
         let criminal = try #require(edition.codeList("article")).codes
         let inForce = criminal.filter { $0.to == nil && !$0.attribute("chapter").isEmpty }
-        #expect(inForce.count == 386 && criminal.count == 400)
+        #expect(inForce.count == 386 && criminal.count == 402)
         #expect(inForce.reduce(0) { $0 + max(1, $1.parts?.count { $0.to == nil } ?? 0) } == 1_046)
         let administrative = try #require(edition.codeList("adm_article")).codes
         #expect(administrative.count { $0.to == nil } == 649 && administrative.count == 697)
@@ -202,16 +202,88 @@ struct ArticleTests {
         }
     }
 
+    // MARK: Former Codes
+
+    /// Returns a card about an offence of 2012 that was decided on a day.
+    private func old(_ kind: String, _ citation: String, decided: String = "2012-06-05") throws -> JSONValue {
+        var card = try card(kind, citation)
+        let offence = ["event_date", "offence_at", "protocol_at"]
+        for path in offence + ["doc_date", "decision_at", "court.act_date"]
+        where edition.kind(kind)?.field(path: path) != nil {
+            card = card.setting(path, .text(offence.contains(path) ? "2012-03-02" : decided))
+        }
+        return card
+    }
+
+    @Test(arguments: [
+        ("CT-1", "177/1", "CC97-177"), ("CT-1", "ст. 175 ч.1 УК", "CC97-175"), ("CR-2", "255/1", "CC97-255"),
+        ("CR-2", "cc97-96 ч.1", "CC97-96"), ("AD-1", "462/1", "AC01-462"),
+    ])
+    mutating func aNumberOnACardBefore2015MeansTheFormerCode(kind: String, text: String, code: String) throws {
+        let checked = try accepted(old(kind, text))
+        #expect(words("articles.code", of: checked) == [code])
+        #expect(words("marks", of: checked) == [] && words("severity", of: checked) == [])
+        #expect(!checked.warnings.contains { $0.code.hasPrefix("V21") })
+    }
+
+    @Test mutating func theDatesOfACardLimitItsCode() throws {
+        #expect(desk.codes(try old("CT-1", "CC-177")).contains("V010 articles.code"))
+        #expect(desk.codes(try old("CT-1", "177", decided: "2015-01-01")).contains("V010 articles.code"))
+        #expect(desk.codes(try card("CT-1", "CC97-177")).contains("V214 articles"))
+        #expect(desk.codes(try old("CT-1", "233")).contains("V213 marks"))
+        let late = try accepted(old("CT-1", "177").setting("doc_date", .text("2026-06-05")))
+        #expect(words("articles.code", of: late) == ["CC97-177"])
+    }
+
+    @Test mutating func thePresentCodeMarksAnEarlierOffenceOnlyIfItsEditionIsStated() throws {
+        let verdict = try old("CT-1", "CC-255/1", decided: "2016-06-06")
+        let unconfirmed = try accepted(verdict)
+        #expect(words("marks", of: unconfirmed) == [] && unconfirmed.warnings.contains { $0.code == "V214" })
+        let article = try JSONValue(parsing: #"[{"code":"CC-255","part":"1","edition":"2015-01-01"}]"#)
+        let confirmed = try accepted(verdict.setting("articles", article))
+        #expect(words("marks", of: confirmed).contains("TERR") && !confirmed.warnings.contains { $0.code == "V214" })
+    }
+
+    @Test(arguments: [("2012-06-05", "CC97-177", "177"), ("2016-06-06", "177", "CC97-177")])
+    mutating func aCardOfAnEarlierReleaseHasAFindingUntilItsCodeIsCorrected(
+        decided: String, shown: String, corrected: String
+    ) throws {
+        var earlier = self
+        earlier.desk = Desk(catalogue: try ReleasedLaw.catalogue(at: 5))
+        let stored = try earlier.accepted(old("CT-1", "177", decided: decided))
+        let kind = try #require(edition.kind("CT-1"))
+        let doubts = edition.doubts(about: stored.valuesByField, kind: kind, accounted: day)
+        #expect(doubts.contains { $0.code == "V214" && $0.path == "marks" })
+        var read = stored
+        read.valuesByField = kind.datingArticles(stored.valuesByField, in: edition, isAboutPerson: true)
+        #expect(words("articles.code", of: read) == [shown])
+
+        guard case .object(let members) = try desk.example("CT-1") else { return }
+        let correction = JSONValue.object(members.filter { kind.field(path: $0.name)?.isOfAct == true })
+            .setting("kind", .text("COR")).setting("supersedes", .text("a")).setting("correction_reason", .text("ERR"))
+            .setting("articles", articles([corrected]))
+        let (dated, problems) = try accepted(correction).datingArticles(correcting: stored.values)
+        let marks = try #require(kind.field(path: "marks")).number
+        let severity = try #require(kind.field(path: "severity")).number
+        let changes = dated.completed(correcting: stored.values).changes
+        #expect(
+            problems.isEmpty && changes.contains(.remove(marks, .text("TERR"))) && changes.contains(.clear(severity)))
+        #expect(!dated.completed(correcting: stored.values, confirmed: [marks]).changes.contains { $0.field == marks })
+    }
+
+    // MARK: Fines
+
     /// The index of 2026 is 4,325 tenge. Article 590 allows up to 400 indexes, and article 599 from 10 to 15.
     @Test(
         arguments: [
             ("590/1", 400, "2026-02-11", []), ("599/1", 60, "2026-02-11", ["V502"]), ("599/1", 10, "2031-02-11", []),
-            ("599/1", 60, "2031-02-11", ["V502"]), ("599/77", 10, "2026-02-11", ["V216"]),
+            ("599/1", 60, "2027-01-01", []), ("599/1", 60, "2026-12-31", ["V502"]),
+            ("599/77", 10, "2026-02-11", ["V216"]),
             ("613/13", 15, "2026-02-11", []),
             ("73-2", 10, "2026-02-11", ["V214"]), ("999", 10, "2026-02-11", ["V213"]),
             ("275", 99_999, "2026-02-11", []),
         ] as [(String, Int, String, [String])])
-    mutating func aFineOutsideTheLimitsOnlyWarnsAlsoAfterTheLastIndex(
+    mutating func aFineOutsideTheLimitsWarnsOnlyInAYearWithAnIndex(
         citation: String, indexes: Int, day: String, findings: [String]
     ) throws {
         var fine = try card("AD-1", citation).setting("fine.amount", .text(String(indexes * 4_325)))

@@ -93,6 +93,7 @@ struct EndedMatterTests {
             return suite.found(search, on: "3", ["1": [Self.entry("#263900031000017", state)]])
         }
         #expect(try found("SENT", "SERVED") == ["R306"] && found("PROB", "AMNESTY") == ["R306"])
+        #expect(try found("PROB", "SERVED") == [], "probation can follow the release")
         #expect(try found("SENT", "CONV") == [] && found("SENT", "EARLY") == [])
         #expect(try found("INQ", "SERVED") == [], "the inquiry can be about another offence")
     }
@@ -107,7 +108,8 @@ struct EndedMatterTests {
         let (later, earlier) = (try released("2026-11-19"), try released("2026-03-09"))
         let other = try released("2026-11-19", "263900031000018")
         let convict = try suite.desk.record("WN-1", [("wanted_ground", .text("SENT"))])
-        for one in [search, convict] { #expect(suite.found(one, on: "3", beside: [later]) == ["R306"]) }
+        let evader = try suite.desk.record("WN-1", [("wanted_ground", .text("PROB"))])
+        for one in [search, convict, evader] { #expect(suite.found(one, on: "3", beside: [later]) == ["R306"]) }
         #expect(suite.found(search, on: "3", isOpen: false, beside: [later]) == [], "the search has ended")
         #expect(suite.found(search, on: "3", beside: [earlier]) == [], "the search began after the release")
         #expect(suite.found(search, on: "3", beside: [other]) == [], "another case")

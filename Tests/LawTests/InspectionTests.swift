@@ -133,4 +133,17 @@ import Testing
         }
         #expect(calendar.workingDays(after: start, through: start.adding(days: -3)) == 0)
     }
+
+    @Test(arguments: ["REG", "REFUSED"])
+    func thePublicCheckShowsTheDecisionThatAnActStates(decision: String) throws {
+        let edition = try Desk().catalogue.newest
+        let kind = try #require(edition.kind("IN-1"))
+        let field = try #require(kind.field(path: "registration_decision"))
+        let act = ProceedingCard(
+            name: "INSP/A1", kind: kind, values: Values([FieldValue(field: field.number, value: .text(decision))]),
+            accepted: edition.from, order: .init(isSuspect: false, stamp: 1, address: 1))
+        let proceeding = edition.proceedings.first { $0.code == "INSPECTION" }
+        let state = try #require(proceeding?.state(of: act, after: [], in: edition))
+        #expect(state.isClosed && state.heading(among: [act], on: edition.from, in: edition)?.heading.code == decision)
+    }
 }

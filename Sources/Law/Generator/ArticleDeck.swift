@@ -128,6 +128,7 @@ extension ArticleDeck {
         // A card with an excluded article gets a finding, and a disappearance has no suspect and no verdict.
         let usual = list.codes.filter { code in
             code.isValid(on: settings.from) && code.isValid(on: settings.to) && code.attribute("beside_total").isEmpty
+                && !list.isFormer(code.code)
         }
         let codes = Set(usual.map(\.code))
         return deck(weights.filter { codes.contains($0.key) })

@@ -271,6 +271,14 @@ extension CardWriter {
         }
     }
 
+    /// Returns the code of an article. An offence under the former Code gets that prefix with an arbitrary number.
+    private func article(of charge: Charge) -> String {
+        guard let list = shape.articleList.flatMap(world.edition.codeList), let former = list.former,
+            life.occurred <= former.to
+        else { return charge.article }
+        return former.prefix + list.short(charge.article)
+    }
+
     /// Writes the articles as codes, or as groups with the code and the part as members.
     private mutating func writeArticles(_ leaf: CardShape.Leaf) {
         let partKey = leaf.members.first { if case .recipe(.part) = $0.source { true } else { false } }?.key
@@ -278,11 +286,11 @@ extension CardWriter {
         for charge in charges {
             if let member = leaf.members.first(where: { !$0.codes.isEmpty }) {
                 line.openElement()
-                line.text(member.key, charge.article)
+                line.text(member.key, article(of: charge))
                 if let partKey, let part = charge.part { line.text(partKey, part) }
                 line.closeGroup()
             } else {
-                line.element(charge.article)
+                line.element(article(of: charge))
             }
         }
         line.closeArray()

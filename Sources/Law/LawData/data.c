@@ -464,6 +464,12 @@ static const unsigned char o_4_rules[] = {
 static const unsigned char o_5_cr_1[] = {
 #embed "Released/5/CR-1.json"
 };
+static const unsigned char o_5_code_lists[] = {
+#embed "Released/5/code_lists.json"
+};
+static const unsigned char o_5_inspection[] = {
+#embed "Released/5/INSPECTION.json"
+};
 static const unsigned char o_5_envelope[] = {
 #embed "Released/5/envelope.json"
 };
@@ -473,6 +479,8 @@ static const unsigned char o_5_rules[] = {
 
 static const struct esep_law_file released[] = {
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},
+    {"5", "code_lists.json", o_5_code_lists, sizeof o_5_code_lists},
+    {"5", "INSPECTION.json", o_5_inspection, sizeof o_5_inspection},
     {"5", "envelope.json", o_5_envelope, sizeof o_5_envelope},
     {"5", "rules.json", o_5_rules, sizeof o_5_rules},
     {"4", "account_types.json", o_4_account_types, sizeof o_4_account_types},

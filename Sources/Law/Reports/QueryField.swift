@@ -109,7 +109,7 @@ package struct QueryField: Hashable, Sendable {
         case .settlement: return Int64(code).flatMap(edition.settlement)?.labels[language] ?? code
         case .code(let name):
             guard let list = edition.codeList(name), let label = list.code(code)?.labels[language] else { return code }
-            return !list.isOpen ? label : "\(code.dropFirst(list.numberPrefix.count)). \(label)"
+            return !list.isOpen ? label : "\(list.short(code)). \(label)"
         default: return code
         }
     }

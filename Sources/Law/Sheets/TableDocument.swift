@@ -12,6 +12,9 @@ package struct TableDocument {
     /// Dates whose order of day and month can be in doubt.
     package private(set) var dates: [(path: String, text: String)] = []
 
+    /// The earliest of the dates that decide which Code the card cites.
+    private var citedOn: Day?
+
     private let card: TableCard
     private let dayOrders: [String: Spelling.Order]
 
@@ -26,6 +29,12 @@ package struct TableDocument {
             JSONWriting.append(card.kind, to: &bytes)
         }
         write(card.columns.members)
+        // The titles are those of the present Code.
+        if !articles.isEmpty, let day = citedOn,
+            card.columns.all.contains(where: { $0?.articles?.former.map { day <= $0.to } ?? false })
+        {
+            articles = []
+        }
         append("}")
     }
 
@@ -117,6 +126,11 @@ package struct TableDocument {
         // A single value can begin with a bracket, such as `[illegible] knife`. Only sets and groups can be JSON.
         case nil where Self.isJSON(text): return writeJSON(text, cell, column)
         default: break
+        }
+        if column.field?.type == .day, FormerCode.datingPaths.contains(column.path),
+            let day = Day(text: text) ?? (try? Spelling.day(text))
+        {
+            citedOn = min(day, citedOn ?? day)
         }
         if let list = column.articles, list.code(text) == nil,
             let name = column.article(reading: text).flatMap(list.code)?.labels,

@@ -79,7 +79,12 @@ extension CardDraft {
             }
             return members.isEmpty ? nil : FieldValue(field: set.number, value: .group(members))
         }
-        return fact.words(from: Values(elements), in: edition).compactMap(list.code)
+        // The dates decide whether the present Code applies.
+        let days = kind.fields.filter { $0.type == .day }.compactMap { field in
+            (Day(text: typed[field.path]) ?? (try? Spelling.day(typed[field.path])))
+                .map { FieldValue(field: field.number, value: .day($0)) }
+        }
+        return fact.words(from: Values(elements + days), in: edition).compactMap(list.code)
     }
 
     /// Returns the code of a list that the typed codes have in common, such as the severity of the articles. Nil if

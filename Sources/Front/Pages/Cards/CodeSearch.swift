@@ -27,7 +27,7 @@ struct CodeSearch {
     }
 
     /// Returns the code without the letters that all codes of the list begin with: the number of an article.
-    func short(_ code: String) -> String { String(code.dropFirst(list.numberPrefix.count)) }
+    func short(_ code: String) -> String { list.short(code) }
 
     /// Returns the text for a control: a short code for a full one, and any other text unchanged.
     func shown(_ typed: String) -> String { list.code(typed).map { short($0.code) } ?? typed }

@@ -124,7 +124,7 @@ package struct TypedCard: Hashable, Sendable {
                         set.members.contains { $0.path == path } && ["", text].contains(self[start + path])
                     }
                     guard isFree else { continue }
-                    self[start + article.path] = String(written.code.dropFirst(list.numberPrefix.count))
+                    self[start + article.path] = list.short(written.code)
                     for (path, text) in details { self[start + path] = text }
                 }
             }

@@ -112,7 +112,7 @@ struct PlainWords {
         let found = edition.codeLists.compactMap { list in list.code(word).map { (list, $0.labels[language]) } }
         if let (list, name) = found.first(where: { rest.hasPrefix(" (\($0.1))") }) {
             // People know an article by its number.
-            guard list.numberPrefix.isEmpty else { return String(word.dropFirst(list.numberPrefix.count)) }
+            guard list.numberPrefix.isEmpty else { return list.short(word) }
             rest = rest.dropFirst(name.count + 3)
             return Self.quoted(name)
         }

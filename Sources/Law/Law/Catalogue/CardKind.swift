@@ -21,6 +21,8 @@ package final class CardKind: Sendable {
     let computedFields: [Field]
     /// Fields that the program fills in where a card leaves them out, with their formulas.
     let filledFields: [(field: Field, fact: CitedFact)]
+    /// The set with the articles; nil if the card cites none.
+    let citationPath: CitationPath?
     /// Fields with the day since which a condition holds (`Computation.since`).
     package let historyFields: [Field]
     /// Fields that show a value of the proceeding's last step (`Computation.step`).
@@ -56,6 +58,7 @@ package final class CardKind: Sendable {
         historyFields = fields.filter { if case .since? = $0.computed { true } else { false } }
         stepFields = fields.filter { if case .step? = $0.computed { true } else { false } }
         computedFields = fields.filter { $0.computed?.inputs.isEmpty == false }
+        citationPath = CitationPath(among: fields)
         filledFields = fields.compactMap { field in field.filling.map { (field, $0) } }
         self.code = code
         self.labels = labels

@@ -19,10 +19,14 @@ package struct CitationPath: Hashable, Sendable {
     var code: FieldNumber
     var part: FieldNumber?
     var point: FieldNumber?
+    var edition: FieldNumber?
     var list: String
+    var days: CitationDays
 
     /// Returns the citations of a card, in the document's order.
-    func citations(in values: Values, of edition: Edition) -> [Citation] {
+    ///
+    /// - Parameter ignoresDates: true to read the articles as earlier releases did when they filled in values.
+    func citations(in values: Values, of edition: Edition, ignoresDates: Bool = false) -> [Citation] {
         guard let list = edition.codeList(list) else { return [] }
         return values[set].compactMap { element in
             guard case .group(let members) = element.value else { return nil }
@@ -32,8 +36,34 @@ package struct CitationPath: Hashable, Sendable {
                 }
                 return nil
             }
-            return text(code).map { Citation(article: list.code($0), part: text(part), point: text(point)) }
+            guard let cited = text(code) else { return nil }
+            var article = list.code(cited)
+            var source = Citation.Source.present
+            if let former = list.former, list.isFormer(cited) {
+                source = .former(
+                    isListed: article != nil, isInForce: days.offenceDay(in: values) ?? former.to <= former.to)
+                // A title alone does not say that the article belongs to no group.
+                if article?.attributes.isEmpty == true, article?.parts == nil { article = nil }
+            } else if !ignoresDates, MisdatedArticle(element.value, at: self, on: values, in: list) != nil {
+                (article, source) = (nil, .misdated)
+            }
+            var citation = Citation(article: article, part: text(part), point: text(point))
+            citation.source = source
+            return citation
         }
+    }
+}
+
+extension CitationPath {
+    init?(among fields: [Field]) {
+        guard let set = fields.first(where: { $0.path == "articles" }),
+            let code = set.members.first(where: { $0.path == "code" }), let list = code.codeList
+        else { return nil }
+        func member(_ path: String) -> FieldNumber? { set.members.first { $0.path == path }?.number }
+        self.init(
+            set: set.number, code: code.number, part: member("part"), point: member("point"),
+            edition: member("edition"), list: list,
+            days: CitationDays { path in fields.first { $0.path == path }?.number })
     }
 }
 
@@ -41,14 +71,28 @@ package struct CitationPath: Hashable, Sendable {
 package struct Citation: Sendable {
     /// A way in which a citation disagrees with the list of articles.
     package enum Flaw: String, Hashable, Sendable {
+        /// Nothing follows from the article: it is unlisted, misdated, or listed only with a title.
         case unknownArticle = "unknown_article"
+        /// The list lacks this number of the present Code.
+        case unlisted
+        case unlistedFormer = "unlisted_former"
+        case formerCode = "former_code"
+        /// The card cites the present Code, and its dates do not confirm that Code.
+        case misdated
         /// The article or the part is not in force on a day.
         case notInForce = "not_in_force"
         case noPart = "no_part"
         case unknownPart = "unknown_part"
     }
 
-    /// Nil if the list lacks the article.
+    fileprivate enum Source: Equatable {
+        case present
+        case former(isListed: Bool, isInForce: Bool)
+        case misdated
+    }
+
+    fileprivate var source = Source.present
+    /// Nil if the list has no facts about the article.
     private let article: Code?
     private let part: String?
     private let points: [String]
@@ -76,9 +120,16 @@ package struct Citation: Sendable {
     private var provision: Provision? { article?.parts?.first { $0.number == part } }
 
     func has(_ flaw: Flaw, on day: Day?) -> Bool {
+        switch (flaw, source) {
+        case (.misdated, .misdated), (.notInForce, .misdated), (.formerCode, .former): return true
+        case (.notInForce, .former(_, let isInForce)): return !isInForce
+        case (.unlistedFormer, .former(let isListed, _)): return !isListed
+        case (.unlisted, .present): return article == nil
+        default: break
+        }
         guard let article else { return flaw == .unknownArticle }
         switch flaw {
-        case .unknownArticle: return false
+        case .unknownArticle, .unlisted, .unlistedFormer, .formerCode, .misdated: return false
         case .notInForce: return day.map { !article.isValid(on: $0) || $0 > provision?.to ?? $0 } ?? false
         case .noPart: return part == nil && article.parts?.isEmpty == false
         case .unknownPart: return part.map { !mayHave(part: $0, article) } ?? false
@@ -128,8 +179,10 @@ package struct CitedFact: Hashable, Sendable {
     /// The set with the articles.
     package var field: FieldNumber { path.set }
 
-    package func words(from values: Values, in edition: Edition) -> [String] {
-        let readings = path.citations(in: values, of: edition).map { $0.readings(of: attribute) }
+    package func words(from values: Values, in edition: Edition, ignoresDates: Bool = false) -> [String] {
+        let readings = path.citations(in: values, of: edition, ignoresDates: ignoresDates).map {
+            $0.readings(of: attribute)
+        }
         switch choice {
         case .greatest(let order): return Self.greatest(of: readings, by: order).map { [$0] } ?? []
         case .certain:
@@ -139,6 +192,17 @@ package struct CitedFact: Hashable, Sendable {
             let words = Self.distinct(readings.flatMap { $0.joined() })
             return words.isEmpty && !readings.isEmpty ? none.map { [$0] } ?? [] : words
         }
+    }
+
+    /// True if a correction moves a card from the present Code to the former one.
+    func changesCode(from old: Values, to new: Values, in edition: Edition) -> Bool {
+        func count(_ values: Values) -> (former: Int, others: Int) {
+            let all = path.citations(in: values, of: edition)
+            let former = all.count { $0.has(.formerCode, on: nil) }
+            return (former, all.count - former)
+        }
+        let (before, after) = (count(old), count(new))
+        return after.former > before.former && after.others < before.others
     }
 
     /// True if the articles of a card still allow a word that earlier articles gave.

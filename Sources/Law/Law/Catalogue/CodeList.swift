@@ -53,16 +53,20 @@ package final class CodeList: Sendable {
     /// True for the articles of a law, which change several times a year. Intake accepts an ended code and a number
     /// that the list lacks, and rules report them.
     package let isOpen: Bool
+    /// The Code that preceded the one with `numberPrefix`; nil for a list with a single law.
+    package let former: FormerCode?
     /// A hash of the end of each name, with the position of its code. Many titles begin with the same words.
     private let endings: [(hash: UInt32, position: Int32)]
 
-    package init(name: String, labels: Labels, codes: [Code], isOpen: Bool = false) {
+    package init(name: String, labels: Labels, codes: [Code], isOpen: Bool = false, former: FormerCode? = nil) {
         self.name = name
         self.labels = labels
         self.codes = codes
         table = ByteTable(keys: codes.map(\.code))
         hasDays = codes.contains { $0.from != nil || $0.to != nil }
-        numberPrefix = Self.numberPrefix(of: codes)
+        numberPrefix = Self.numberPrefix(
+            of: former.map { law in codes.filter { !$0.code.hasPrefix(law.prefix) } } ?? codes)
+        self.former = former
         self.isOpen = isOpen
         endings = codes.indices.flatMap { position in
             codes[position].names.map { (Self.ending(of: $0), Int32(position)) }
@@ -140,17 +144,19 @@ package final class CodeList: Sendable {
         (table.position(of: text) ?? position(reading: text, on: day)).map { codes[$0].code } ?? unlisted(text)
     }
 
-    /// Returns the code for a text in the form of an article's number: `380-3` or `CC-380-3`.
+    /// Returns the code for a text in the form of an article's number: `380-3`, `CC-380-3` or `CC97-96`.
     private func unlisted(_ text: String) -> String? {
         guard isOpen, !numberPrefix.isEmpty else { return nil }
-        let hasPrefix = LookAlikes.readSame(String(text.prefix(numberPrefix.count)), numberPrefix)
-        let number = text.dropFirst(hasPrefix ? numberPrefix.count : 0)
+        let prefix = prefixes.first { LookAlikes.readSame(String(text.prefix($0.count)), $0) }
+        let number = text.dropFirst(prefix?.count ?? 0)
         let pieces = number.utf8.split(separator: UInt8(ascii: "-"), omittingEmptySubsequences: false)
         let isNumber = zip(pieces, [4, 2]).allSatisfy { piece, most in
             (1...most).contains(piece.count) && piece.allSatisfy { $0 &- 48 <= 9 }
         }
-        return isNumber && pieces.count <= 2 ? numberPrefix + number : nil
+        return isNumber && pieces.count <= 2 ? (prefix ?? numberPrefix) + number : nil
     }
+
+    var prefixes: [String] { [numberPrefix] + (former.map { [$0.prefix] } ?? []) }
 
     /// Returns the article that a text cites by its number or title, with the part and point that it names, too:
     /// `188 ч.2`, `кража, часть 2`. Returns nil for a text with nothing but a number or title.
@@ -181,7 +187,7 @@ package final class CodeList: Sendable {
 
     private func positions(matching search: WordSearch) -> [Int] {
         codes.indices.filter {
-            search.matches(number: String(codes[$0].code.dropFirst(numberPrefix.count)), names: codes[$0].names)
+            search.matches(number: short(codes[$0].code), names: codes[$0].names)
         }
     }
 

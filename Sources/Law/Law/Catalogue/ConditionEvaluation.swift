@@ -124,7 +124,7 @@ extension Operand {
             guard let list = context.edition.codeList(list), var day = on.day(over: values, in: context) else {
                 return nil
             }
-            if context.edition.level >= 5, let last = list.lastDay { day = min(day, last) }
+            if context.edition.level == 5, let last = list.lastDay { day = min(day, last) }
             return list.codes.first { $0.isValid(on: day) }.flatMap { Self.number($0, name) }
         case .product(let left, let right):
             guard let left = left.weight(over: values, in: context), let right = right.weight(over: values, in: context)

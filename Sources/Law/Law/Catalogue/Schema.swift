@@ -168,7 +168,7 @@ private struct SchemaWriter {
             let least = field.requirement == .required ? #","minLength":1"# : ""
             body = #"{"type":"string","maxLength":\#(limit)\#(least)}"#
         case .code(let list) where edition.codeList(list).map { $0.isOpen && !$0.numberPrefix.isEmpty } == true:
-            let pattern = "^" + (edition.codeList(list)?.numberPrefix ?? "") + "[0-9]"
+            let pattern = (edition.codeList(list)?.prefixes ?? []).map { "^\($0)[0-9]" }.joined(separator: "|")
             body = #"{"type":"string","pattern":\#(JSONWriting.quoted(pattern))}"#
         case .code(let list):
             let codes = (edition.codeList(list)?.codes ?? []).map { JSONWriting.quoted($0.code) }

@@ -22,6 +22,8 @@ struct DocumentReader {
     var changes: [FieldChange] = []
     /// Problems of single values, in the order of the document.
     var found: [BrokenRule] = []
+    /// Articles that were written without the prefix of a Code.
+    var bareArticles: [Value] = []
     /// The path of the member being read.
     private var path: [UInt8] = []
     /// The object whose members are being read.
@@ -155,7 +157,9 @@ struct DocumentReader {
                 report("D002")
                 return nil
             }
-            return group(plan.memberTables[Int(table)], index, in: tape)
+            let element = group(plan.memberTables[Int(table)], index, in: tape)
+            if let element, isBareArticle(entry, index, in: tape) { bareArticles.append(element) }
+            return element
         }
         do throws(ValueProblem) {
             return try reader.value(node, entry)
@@ -167,6 +171,14 @@ struct DocumentReader {
             report(own ?? error.code, RefusedValue(seen: seen, form: entry.form, doubt: error.doubt))
             return nil
         }
+    }
+
+    private func isBareArticle(_ entry: KindPlan.Entry, _ object: Int, in tape: borrowing Tape) -> Bool {
+        guard let path = plan.kind.citationPath, path.set == entry.number,
+            let list = reader.edition.codeList(path.list), let code = tape.member("code", of: object, in: bytes),
+            tape.nodes[code].kind == .string, list.position(of: Tape.slice(tape.nodes[code], in: bytes)) == nil
+        else { return false }
+        return list.isBareNumber(Blanks.trimmed(Tape.string(tape.nodes[code], in: bytes)))
     }
 
     /// Reads a sum with the sign of its currency, as spreadsheets save it: `185 000,00 ₸`. Returns nil unless the

@@ -15,15 +15,28 @@ extension CheckedDocument {
     /// Returns the correction with the changes that follow from its articles. A value that agreed with the earlier
     /// articles follows the new ones, unless the correction itself changes the field.
     ///
-    /// - Parameter before: the values that the author of the correction saw.
-    package func completed(correcting before: [FieldValue]) -> CheckedDocument {
+    /// - Parameters:
+    ///   - before: the values that the author of the correction saw.
+    ///   - confirmed: sets that the correction states in full. A change of the Code removes nothing from them.
+    package func completed(correcting before: [FieldValue], confirmed: [FieldNumber] = []) -> CheckedDocument {
         let changed = Set(changes.map(\.field))
         var completed = self
         for (field, fact) in kind.filledFields where changed.contains(fact.field) && !changed.contains(field.number) {
             let (old, new) = (Values(before), Values(applied(to: before)))
             let (gave, gives) = (fact.words(from: old, in: edition), fact.words(from: new, in: edition))
             let stated = old[field.number].compactMap { if case .text(let word) = $0.value { word } else { nil } }
-            if field.isSet {
+            if fact.changesCode(from: old, to: new, in: edition) {
+                if confirmed.contains(field.number) { continue }
+                let filled = fact.words(from: old, in: edition, ignoresDates: true)
+                let kept = fact.words(from: new, in: edition, ignoresDates: true)
+                let gone = stated.filter { filled.contains($0) && !kept.contains($0) }
+                if field.isSet {
+                    completed.changes += gone.map { .remove(field.number, .text($0)) }
+                    completed.changes += gives.filter { !stated.contains($0) }.map { .add(field.number, .text($0)) }
+                } else if gone == stated, gives != stated {
+                    completed.changes.append(gives.first.map { .set(field.number, .text($0)) } ?? .clear(field.number))
+                }
+            } else if field.isSet {
                 let gone = stated.filter { gave.contains($0) && !fact.allows($0, by: new, in: edition) }
                 completed.changes += gone.map { .remove(field.number, .text($0)) }
                 completed.changes += gives.filter { !(gave + stated).contains($0) }

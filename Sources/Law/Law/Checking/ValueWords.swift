@@ -258,7 +258,7 @@ extension Labels {
 extension LookAlikes {
     /// Returns the length of the longest beginning that a text shares with a code, its number or one of its labels.
     fileprivate static func commonPrefix(_ code: Code, of list: CodeList, _ text: String) -> Int {
-        let number = String(code.code.dropFirst(list.numberPrefix.count))
+        let number = list.short(code.code)
         return ([code.code, number] + Language.allCases.map { code.labels[$0] }).map { commonPrefix($0, text) }.max()
             ?? 0
     }

@@ -84,8 +84,13 @@ extension NationalTest.Sighting {
         of record: NationRecord, in view: some NationView, _ context: ConditionContext
     ) -> Whereabouts? {
         let number = key.flatMap(record.values.text)
-        let all = sources.flatMap { $0.all(about: record, in: view, context) }
+        var all = sources.flatMap { $0.all(about: record, in: view, context) }
             .filter { $0.fact != .tried || $0.number == number }
+        // A sentence proves no custody, so it must not hide a custody in another case.
+        let unsentenced = all.filter { $0.fact != .sentenced }
+        if context.edition.level >= 6, Whereabouts.last(of: unsentenced, on: context.received)?.fact == .held {
+            all = unsentenced
+        }
         guard let last = Whereabouts.last(of: all, on: context.received), facts.contains(last.fact) else { return nil }
         // A search can begin for a person who is dead already. A prisoner can have escaped before it.
         if last.fact == .dead { return last }

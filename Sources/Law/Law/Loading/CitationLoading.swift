@@ -50,6 +50,7 @@ extension PathResolver {
         }
         return CitationPath(
             set: code.field, code: member, part: self.member("part", of: code.field),
-            point: self.member("point", of: code.field), list: list)
+            point: self.member("point", of: code.field), edition: self.member("edition", of: code.field), list: list,
+            days: CitationDays { (try? path(named: $0, cell))?.field })
     }
 }

@@ -189,7 +189,17 @@ struct EditionLoader {
             codes.append(code)
         }
         return CodeList(
-            name: try cell.text("name"), labels: try cell.labels("labels"), codes: codes, isOpen: cell.flag("open"))
+            name: try cell.text("name"), labels: try cell.labels("labels"), codes: codes, isOpen: cell.flag("open"),
+            former: try formerCode(of: cell))
+    }
+
+    private func formerCode(of list: Cell) throws(CatalogueDefect) -> FormerCode? {
+        guard try statedLevel() ?? 0 >= 6, let cell = list.member("former") else { return nil }
+        let prefix = try cell.text("prefix")
+        guard prefix.first?.isLetter == true, prefix.drop(while: { $0 != "-" }) == "-" else {
+            throw cell.defect("a prefix begins with a letter and ends with its only dash")
+        }
+        return FormerCode(prefix: prefix, to: try cell.required("to").day(), labels: try cell.labels("labels"))
     }
 
     private func attributes(_ cell: Cell) throws(CatalogueDefect) -> [Code.Attribute] {

@@ -8,6 +8,11 @@ import Storage
 import StoreBase
 import TerritoryShard
 
+extension ReadRecord {
+    /// The values for a statement about a person, with each article in the Code that applied.
+    var datedValues: Values { kind.datingArticles(values, in: edition, isAboutPerson: true) }
+}
+
 /// Reads what account entries are about from the cards on which they rest. No table has copies of these values.
 struct EntrySubstances {
     let queries: RecordQueries
@@ -25,7 +30,7 @@ struct EntrySubstances {
             else { return }
             cards.append(
                 EntrySubstance.Card(
-                    kind: record.kind.code, number: stored.confirmed, values: record.values,
+                    kind: record.kind.code, number: stored.confirmed, values: record.datedValues,
                     context: ConditionContext(edition: record.edition, received: stored.accounted)))
         }
         let records = queries.store.records

@@ -91,7 +91,7 @@ struct SearchCards {
         guard let field = record.kind.field(path: "articles"),
             let code = field.members.first(where: { $0.path == "code" })
         else { return [] }
-        let codes = record.values[field.number].compactMap { article -> String? in
+        let codes = record.datedValues[field.number].compactMap { article -> String? in
             guard case .group(let members) = article.value else { return nil }
             return members.first { $0.field == code.number }?.value.plainText
         }

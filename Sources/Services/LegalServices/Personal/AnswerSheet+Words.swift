@@ -89,9 +89,12 @@ extension AnswerSheet {
             ru: "Другие лица и организации в документе (не показаны)")
 
         /// Returns `Criminal Code, Art. 188, part 2`; nil for a code of a law that has no name here.
-        static func article(_ code: String, part: String?, point: String?) -> Labels? {
-            let parts = code.split(separator: "-", maxSplits: 1).map(String.init)
-            guard parts.count == 2, let law = laws[parts[0]] else { return nil }
+        static func article(_ code: String, former: FormerCode? = nil, part: String?, point: String?) -> Labels? {
+            let isBare = former != nil && code.first?.isNumber == true
+            let parts = isBare ? ["", code] : code.split(separator: "-", maxSplits: 1).map(String.init)
+            guard parts.count == 2, let law = former?.prefix == parts[0] + "-" ? former?.labels : laws[parts[0]] else {
+                return nil
+            }
             func text(_ article: String, _ ofPart: (String) -> String, _ ofPoint: (String) -> String) -> String {
                 ([article] + [part.map(ofPart), point.map(ofPoint)].compactMap(\.self)).joined(separator: ", ")
             }
@@ -103,6 +106,9 @@ extension AnswerSheet {
 
         /// Names of the laws by the first letters of their articles.
         private static let laws = [
+            "": Labels(
+                en: "Former or present Code (not confirmed)", kk: "Бұрынғы не қолданыстағы кодекс (расталмаған)",
+                ru: "Прежний или действующий кодекс (не подтверждено)"),
             "CC": Labels(en: "Criminal Code", kk: "Қылмыстық кодекс", ru: "Уголовный кодекс"),
             "AC": Labels(
                 en: "Code on Administrative Infractions", kk: "Әкімшілік құқық бұзушылық туралы кодекс",

@@ -101,9 +101,10 @@ struct OwnRecord {
         let shown = types.flatMap(\.shown).filter { $0.kind == kind.code }.flatMap(\.fields).map(\.number)
         let sums = types.flatMap(\.sums).filter { $0.kind == kind.code }.flatMap { [$0.amount, $0.currency] }
         let wanted = Set(shown + sums)
+        let dated = kind.datingArticles(card, in: edition, isAboutPerson: true)
         return kind.fields.filter { field in
             field.placement == .clear && (wanted.contains(field.number) || Self.block(of: field) == "court")
-        }.flatMap { field in card[field.number].map { (field, $0.value) } }
+        }.flatMap { field in dated[field.number].map { (field, $0.value) } }
     }
 
     /// Values that describe the person, in the order of the card.
@@ -176,11 +177,13 @@ extension Edition {
             let number = field.members.first { $0.path == path }?.number
             return members.first { $0.field == number }?.value.plainText
         }
-        guard let code = member("code"), let list = field.members.first(where: { $0.path == "code" })?.codeList,
-            let name = codeList(list)?.code(code)?.labels[language]
+        guard let code = member("code"),
+            let list = field.members.first(where: { $0.path == "code" })?.codeList.flatMap(codeList),
+            list.isOpen || list.code(code) != nil
         else { return nil }
-        return AnswerSheet.Words.article(code, part: member("part"), point: member("point")).map {
-            "\($0[language]): \(name)"
+        let title = list.code(code).map { ": " + $0.labels[language] } ?? ""
+        return AnswerSheet.Words.article(code, former: list.former, part: member("part"), point: member("point")).map {
+            $0[language] + title
         }
     }
 }

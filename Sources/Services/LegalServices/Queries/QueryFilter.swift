@@ -78,9 +78,11 @@ struct QueryFilter {
             return [text]
         }
         let day = fields.edition.from
-        let ends = text.split(separator: "..").map { list.code(reading: String($0), on: day).map(Self.numbers) }
-        if !list.numberPrefix.isEmpty, ends.count == 2, let first = ends[0], let last = ends[1] {
-            let codes = list.codes.map(\.code).filter {
+        let ends = text.split(separator: "..").map { list.code(reading: String($0), on: day) }
+        // The list lacks most articles of a former Code, so a range of them would miss cards.
+        let numbers = ends.map { $0.flatMap { list.isFormer($0) ? nil : Self.numbers($0) } }
+        if !list.numberPrefix.isEmpty, ends.count == 2, let first = numbers[0], let last = numbers[1] {
+            let codes = list.codes.map(\.code).filter { !list.isFormer($0) }.filter {
                 !Self.numbers($0).lexicographicallyPrecedes(first) && !last.lexicographicallyPrecedes(Self.numbers($0))
             }
             if !codes.isEmpty { return codes }
