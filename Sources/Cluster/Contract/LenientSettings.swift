@@ -17,6 +17,8 @@ extension Setting {
             (false, "Documents of unregistered senders are accepted", "--unregistered-senders refuse")
         case .answersLooksWithoutBasis:
             (false, "Personal data can be read without a basis", "--looks-without-basis refuse")
+        case .requiresLoadApproval:
+            (true, "One supervisor alone can open and close a legacy register", "--load-approval required")
         case .requiresOfficers:
             (
                 true, "Officers are optional, so the system account of a node can do everything alone",

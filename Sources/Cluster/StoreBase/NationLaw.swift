@@ -187,6 +187,7 @@ package struct NationLaw: Sendable {
         case .takesUnregisteredSenders: senders.takesUnregistered
         case .answersLooksWithoutBasis: answersLooksWithoutBasis
         case .requiresOfficers: officers.areRequired
+        case .requiresLoadApproval: senders.requiresLoadApproval
         }
     }
 
@@ -276,14 +277,15 @@ extension NationLaw {
         generation += 1
     }
 
-    /// Keeps officers, strict settings and revocations as they were before the loss. By bundle, the centre's repetition
-    /// can take weeks.
+    /// Keeps officers, strict settings, revocations and closed loads as they were before the loss. By bundle, the
+    /// centre's repetition can take weeks.
     private mutating func keepAccess(_ decisions: [Decision]) {
         officers.keep(lost: decisions)
         var settings: [Setting: Decision] = [:]
         for decision in decisions {
             if case .setting(let setting, _) = decision.matter { settings[setting] = decision }
             if case .senderRevoked = decision.matter { senders.apply(decision) }
+            if case .loadClosed = decision.matter { senders.apply(decision) }
         }
         for (setting, decision) in settings where decision.matter.isStrictSetting {
             senders.apply(decision)

@@ -7,6 +7,8 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
     case answersLooksWithoutBasis = 8
     /// Every caller must be an officer.
     case requiresOfficers = 10
+    /// Opening and closing the load of a legacy register needs a second supervisor.
+    case requiresLoadApproval = 20
 
     /// Name of the decision in the journal.
     package var action: String {
@@ -14,6 +16,7 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
         case .takesUnregisteredSenders: "senders.unregistered"
         case .answersLooksWithoutBasis: "looks.basis"
         case .requiresOfficers: "officers.required"
+        case .requiresLoadApproval: "loads.approval"
         }
     }
 
@@ -22,6 +25,7 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
         switch self {
         case .takesUnregisteredSenders, .answersLooksWithoutBasis: 2
         case .requiresOfficers: 3
+        case .requiresLoadApproval: 6
         }
     }
 }

@@ -37,6 +37,9 @@ package struct Decision: Hashable, Sendable {
         case editionEnacted(EditionText)
         /// Says that the cards of a sender that are dated before a day come from an earlier register.
         case earlierRegister(sender: String, until: Day)
+        /// Marks the sender's legacy register as incomplete. Registers from below level 6 lack this decision.
+        case loadOpened(sender: String)
+        case loadClosed(ClosedLoad)
         case reportPlaced(FiledReport)
         /// Switches a rule on or off.
         case setting(Setting, isOn: Bool)
@@ -69,6 +72,8 @@ package struct Decision: Hashable, Sendable {
             case .senderOwes: "sender.owes"
             case .editionEnacted: "edition.enacted"
             case .earlierRegister: "sender.earlier"
+            case .loadOpened: "load.opened"
+            case .loadClosed: "load.closed"
             case .reportPlaced: "report.placed"
             case .setting(let setting, _): setting.action
             case .succession: "territory.succeeded"

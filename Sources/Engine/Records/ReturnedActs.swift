@@ -77,7 +77,7 @@ extension Decision.Matter {
     package var isNeededByCards: Bool {
         switch self {
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
-            .authorityReplaced:
+            .loadOpened, .loadClosed, .authorityReplaced:
             true
         default: false
         }
@@ -94,6 +94,7 @@ extension Decision.Matter {
             code == other.code && other.certificate.map { id.isEmpty || $0.id == id } ?? false
         case (.senderOwes(let own), .senderOwes(let other)): own.code == other.code
         case (.earlierRegister(let own, _), .earlierRegister(let other, _)): own == other
+        case (.loadClosed(let own), .loadClosed(let other)): own.sender == other.sender
         case (.officer(let own), .officer(let other)): own.officer.login == other.officer.login && own.verb == .disabled
         case (.authorityReplaced, .certificateRenewed): true
         default: subject != nil && subject == lost.subject

@@ -98,7 +98,7 @@ extension Decision.Matter {
         case .certificateRenewed(let node, let key): "key \(key) of \(node)"
         case .unknown(let kind, _): "kind \(kind)"
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
-            .authorityReplaced:
+            .loadOpened, .loadClosed, .authorityReplaced:
             nil
         }
     }
@@ -107,7 +107,7 @@ extension Decision.Matter {
     package var isStrictSetting: Bool {
         guard case .setting(let setting, let isOn) = self else { return false }
         switch setting {
-        case .requiresOfficers: return isOn
+        case .requiresOfficers, .requiresLoadApproval: return isOn
         case .takesUnregisteredSenders, .answersLooksWithoutBasis: return !isOn
         }
     }

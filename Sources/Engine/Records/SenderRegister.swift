@@ -11,6 +11,9 @@ package struct SenderRegister: Hashable, Sendable {
         package var duties: [SenderDuty]
         /// Cards that are dated before this day come from an earlier register; nil if none do.
         package var earlierUntil: Day?
+        /// True if a decision has opened the load. False for a legacy register from below level 6.
+        package var hasOpenedLoad = false
+        package var closedLoad: ClosedLoad?
         /// The act of the sender's first registration.
         package var act: Decision.Act
     }
@@ -38,6 +41,7 @@ package struct SenderRegister: Hashable, Sendable {
     package private(set) var takesUnregistered = true
     /// Number of decisions about earlier registers.
     package private(set) var earlierRegisters = 0
+    package private(set) var requiresLoadApproval = false
 
     package init() {}
 
@@ -50,6 +54,20 @@ package struct SenderRegister: Hashable, Sendable {
     package var sendersOfEarlierRegisters: [String] {
         earlierRegisters == 0 ? [] : list.filter { $0.earlierUntil != nil }.map(\.code)
     }
+
+    /// Codes of the senders whose legacy register is not closed, in ascending order.
+    package var openRegisters: [String] {
+        guard earlierRegisters > 0 else { return [] }
+        return senders.values.filter { $0.earlierUntil != nil && $0.closedLoad == nil }.map(\.code).sorted()
+    }
+
+    /// Open registers that are known to be incomplete.
+    package var openLoads: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == true } }
+
+    /// Open registers from below level 6. They count as loaded, although no decision confirms this.
+    package var unconfirmedRegisters: [String] { openRegisters.filter { senders[$0]?.hasOpenedLoad == false } }
+
+    package var closedLoads: [ClosedLoad] { senders.values.compactMap(\.closedLoad).sorted { $0.sender < $1.sender } }
 
     /// True if the sender's documents must be signed, because the sender has or had a certificate.
     package func isCertified(_ code: String) -> Bool {
@@ -88,6 +106,13 @@ package struct SenderRegister: Hashable, Sendable {
         return day
     }
 
+    /// Returns the same for a stored card. An offline node can accept a card after the load has closed, and that card
+    /// must not change the past.
+    package func earlierDay(_ day: Day?, of code: String, accepted: Day) -> Day? {
+        guard let day = earlierDay(day, of: code) else { return nil }
+        return accepted <= senders[code]?.closedLoad?.closedOn ?? accepted ? day : nil
+    }
+
     package mutating func apply(_ decision: Decision) {
         switch decision.matter {
         case .senderRegistered(let registration): register(registration, decision.act)
@@ -96,10 +121,22 @@ package struct SenderRegister: Hashable, Sendable {
             addIfNew(duty.code, decision.act)
             senders[duty.code]?.duties.append(duty)
         case .earlierRegister(let code, let until):
+            guard senders[code]?.closedLoad == nil else { return }
             addIfNew(code, decision.act)
             senders[code]?.earlierUntil = until
             earlierRegisters += 1
+        case .loadOpened(let code):
+            addIfNew(code, decision.act)
+            senders[code]?.hasOpenedLoad = true
+        case .loadClosed(var load):
+            addIfNew(load.sender, decision.act)
+            // A repeated closing corrects the coverage, and admits no further cards.
+            load.closedOn = min(load.closedOn, senders[load.sender]?.closedLoad?.closedOn ?? load.closedOn)
+            senders[load.sender]?.closedLoad = load
+            senders[load.sender]?.earlierUntil = load.until
+            earlierRegisters += 1
         case .setting(.takesUnregisteredSenders, let isOn): takesUnregistered = isOn
+        case .setting(.requiresLoadApproval, let isOn): requiresLoadApproval = isOn
         default: return
         }
     }

@@ -31,6 +31,7 @@ extension Decision.Matter {
         case .succession, .unknown: Level(number: 2)
         case .officer, .approval, .personal: .third
         case .officerPerson, .officerCertificate, .authorityReplaced, .certificateRenewed, .earlierRegister: .fourth
+        case .loadOpened, .loadClosed: .sixth
         }
     }
 }
@@ -94,6 +95,8 @@ extension Decision.Matter {
         case .certificateRenewed(let node, let key): (15, TwoTexts(first: node, second: key).encodedFields)
         case .earlierRegister(let sender, let until): (16, NameUntil(name: sender, until: until).encodedFields)
         case .officerCertificate(let login, let until): (17, NameUntil(name: login, until: until).encodedFields)
+        case .loadOpened(let sender): (18, OneText(text: sender).encodedFields)
+        case .loadClosed(let load): (19, load.encodedFields)
         case .unknown(let kind, let bytes): (kind, bytes)
         }
     }
@@ -131,6 +134,8 @@ extension Decision.Matter {
         case 17:
             let officer: NameUntil = try read()
             self = .officerCertificate(login: officer.name, until: officer.until)
+        case 18: self = .loadOpened(sender: (try read() as OneText).text)
+        case 19: self = .loadClosed(try read())
         default:
             guard let setting = Setting(rawValue: kind) else {
                 self = .unknown(kind: kind, bytes: bytes)
@@ -140,6 +145,14 @@ extension Decision.Matter {
             self = .setting(setting, isOn: choice.number == 1)
         }
     }
+}
+
+private struct OneText: StrictMessage {
+    var text = ""
+
+    static var blank: OneText { OneText() }
+
+    mutating func fields(_ coder: inout some FieldCoder) throws(WireError) { try coder.value(1, &text, "text") }
 }
 
 private struct TwoTexts: StrictMessage {
@@ -208,6 +221,21 @@ extension SenderDuty: StrictMessage {
         try coder.list(2, &kinds, "kinds")
         try coder.value(3, &from, "from")
         try coder.value(4, &territory, "territory")
+    }
+}
+
+extension ClosedLoad: StrictMessage {
+    static var blank: ClosedLoad {
+        ClosedLoad(sender: "", until: Day(0), territories: [], cards: 0, completeFrom: nil, closedOn: Day(0))
+    }
+
+    mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
+        try coder.value(1, &sender, "sender")
+        try coder.value(2, &until, "until")
+        try coder.list(3, &territories, "territories")
+        try coder.value(4, &cards, "cards")
+        try coder.value(5, &completeFrom, "complete from")
+        try coder.value(6, &closedOn, "closed on")
     }
 }
 

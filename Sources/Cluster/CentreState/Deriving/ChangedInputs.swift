@@ -38,6 +38,11 @@ struct ChangedInputs: Equatable {
         where before.senders.sender(sender)?.earlierUntil != after.senders.sender(sender)?.earlierUntil {
             senders.insert(sender)
         }
+        // A closing that returns after a recovery can be older than some stored cards.
+        for load in after.senders.closedLoads
+        where load.closedOn < today && before.senders.sender(load.sender)?.closedLoad?.closedOn != load.closedOn {
+            senders.insert(load.sender)
+        }
         if before.successions != after.successions { compare(before.successions, after.successions, in: present) }
     }
 
