@@ -171,6 +171,25 @@ struct DerivationTests {
         #expect(try fixture.store.derivedPercent() == nil, "the day is the same")
     }
 
+    /// A closing of yesterday arrives after the cards when a recovered centre repeats it.
+    @Test(arguments: [0, -1], [true, false])
+    func aCardAcceptedAfterTheClosingDayCountsAsLate(offset: Int, isClosedFirst: Bool) throws {
+        let (fixture, almaty) = try Self.searches(1)
+        try fixture.raise(to: .sixth)
+        let load = ClosedLoad(
+            sender: "KUI", until: Day(year: 2026, month: 1, day: 1), territories: ["KZ-75"], cards: 0,
+            completeFrom: nil, closedOn: Self.today.adding(days: offset))
+        try Self.decide(.earlierRegister(sender: "KUI", until: load.until), fixture)
+        if isClosedFirst { try Self.decide(.loadClosed(load), fixture) }
+        try fixture.finishDeferredWork()
+        Self.search(1..<2, at: almaty, sender: "KUI")
+        try fixture.send(almaty)
+        try Self.decide(.loadClosed(load), fixture)
+        try fixture.finishDeferredWork()
+        let expected = offset == 0 ? ["20160", "0"] : ["\(Self.today.number)", "1"]
+        #expect(try fixture.rows("SELECT day, is_late FROM fact_wn_1 WHERE sender = 'KUI'") == [expected])
+    }
+
     @Test func aSuccessionMovesTheCardsAboutTheClosedRegion() throws {
         let (fixture, _) = try Self.searches(2)
         let astana = try fixture.seat("KZ-71")

@@ -356,6 +356,19 @@ extension CentreFixture {
         #expect(try loss.gaps() == [])
     }
 
+    @Test func aLostClosingReturnsWithItsCutoverDay() throws {
+        let loss = try Loss(of: EditionDraft(3, 2))
+        try loss.centre.raise(to: .sixth)
+        let load = ClosedLoad(
+            sender: "KUI", until: Day(20_000), territories: ["KZ-75"], cards: 7, completeFrom: Day(19_000),
+            closedOn: Day(20_100))
+        try loss.centre.decide(TestAuthority.decided(.earlierRegister(sender: "KUI", until: Day(20_001))))
+        try loss.report([TestAuthority.decided(.loadOpened(sender: "KUI")), TestAuthority.decided(.loadClosed(load))])
+        #expect(try loss.decideAgain() == ["load.opened", "load.closed"] && loss.decideAgain() == [])
+        let sender = loss.centre.store.lawInForce.current.senders.sender("KUI")
+        #expect(sender?.closedLoad == load && sender?.earlierUntil == load.until)
+    }
+
     @Test func aDecisionAfterTheLossOverridesALostOne() throws {
         let loss = try Loss(of: EditionDraft(3, 2))
         try loss.centre.decide(TestAuthority.decided(.earlierRegister(sender: "KUI", until: Day(20_001))))

@@ -88,7 +88,7 @@ import esep
             #expect(check.lenientSettings.count { $0.contains(option) } == 1)
         }
         #expect(PluginResult(check).state == .ok)
-        let strict = Setting.lenient { $0 == .requiresOfficers }
+        let strict = Setting.lenient { $0 == .requiresOfficers || $0 == .requiresLoadApproval }
         #expect(!strict.contains { $0.contains(/--(officers|looks-without-basis|unregistered-senders)/) })
     }
 

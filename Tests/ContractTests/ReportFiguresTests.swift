@@ -59,6 +59,14 @@ struct ReportFiguresTests {
         #expect(report.withoutZerosOfMissingData == report, "these are the figures so far")
     }
 
+    @Test func aComparisonWithAMissingPeriodHasNoChange() {
+        var report = report("2025-12,2026-12", [("2025-12", .integer(0)), ("2026-12", .integer(12))])
+        report.unfinished = ["2026-12"]
+        report.missingEarlier = [.init(period: "2025-12", territories: ["KZ-39"])]
+        #expect(ReportFigures(report.withoutZerosOfMissingData).rows.first?.suffix(3) == ["–", "12", "–"])
+        #expect(report.csv().contains("1-M,2025-12,2024-01-01,,,,KZ-39,missing,KZ-39,"))
+    }
+
     @Test func everyFileNamesWhatIsMissing() throws {
         var report = report("2026-11", [(nil, .integer(12))])
         let complete = report.csv()

@@ -1,6 +1,6 @@
 import CentreState
 import Law
-import LegalServices
+@testable import LegalServices
 import Records
 import Reports
 @testable import Roles
@@ -22,6 +22,34 @@ struct ReportCompletenessTests {
         _ frontiers: [CountPosition.Frontier], contacts: [AuthorNumber: CentreContact] = [:]
     ) -> [String] {
         ReportCompleteness.behind(march, frontiers: frontiers, contacts: contacts).map(\.territory)
+    }
+
+    private func missing(
+        in report: FinishedReport, _ frontiers: [CountPosition.Frontier], note: String? = nil, infers: Bool = false
+    ) -> [String] {
+        let coverage = StatedCoverage(frontiers: frontiers, loads: [], today: .last, infersFromCards: infers)
+        return ReportCompleteness.missing(in: report, frontiers: frontiers, coverage: coverage, note: note)
+    }
+
+    /// The territory began in April 2026. Its loads cover 2020 to 2025.
+    @Test(arguments: [
+        ("2019-12", false), ("2020", true), ("2023", true), ("2025-12", true), ("2026-01", false), ("2026-H1", false),
+        ("2026-04", true), ("2026-05", true),
+    ])
+    func onlyClosedLoadsCoverPeriodsBeforeTheStart(period: String, isCovered: Bool) throws {
+        var began = frontier("KZ-39", 2, Self.inApril)
+        began.beganMilliseconds = Self.inApril
+        let days = [
+            Day(year: 2020, month: 1, day: 1), Day(year: 2023, month: 7, day: 1), Day(year: 2026, month: 1, day: 1),
+        ]
+        let spans: [(Day?, Day, String)] = [
+            (days[1], days[2], "KZ-39"), (days[0], days[1], "KZ-39"), (nil, .last, "KZ-39"), (Day(0), .last, "KZ-10"),
+        ]
+        let loads = spans.map {
+            ClosedLoad(sender: "OLD", until: $1, territories: [$2], cards: 1, completeFrom: $0, closedOn: $1)
+        }
+        let coverage = StatedCoverage(frontiers: [began], loads: loads, today: .last)
+        #expect(coverage.uncovered(in: try #require(ReportPeriod(period)).days).isEmpty == isCovered)
     }
 
     @Test func aTerritoryIsMissingUntilItHasSentAnEntryAfterThePeriod() {
@@ -93,7 +121,7 @@ struct ReportCompletenessTests {
         let report = counting.report(
             territories: frontiers.map(\.territory), answers: counting.plans.map { _ in [] })
         func missing(_ note: String?) -> [String] {
-            ReportCompleteness.missing(in: report, frontiers: frontiers, note: note)
+            self.missing(in: report, frontiers, note: note)
         }
         let others = edition.regions.map(\.code).filter { $0 != "KZ-39" }.sorted()
         #expect(missing(nil) == others)
@@ -103,7 +131,7 @@ struct ReportCompletenessTests {
     }
 
     /// KZ-10 and KZ-39 joined in April. KZ-39 has also registered a card of March.
-    @Test func aTerritoryThatJoinedAfterThePeriodIsMissingUntilItHasRecords() throws {
+    @Test func cardsCoverAPeriodBeforeTheStartOnlyWhileARegisterIsUnconfirmed() throws {
         let edition = try Catalogue.embedded().newest
         let counting = try FormCounting(form: try #require(edition.form("1-M")), edition: edition, period: march)
         var frontiers = [
@@ -115,10 +143,11 @@ struct ReportCompletenessTests {
         let card = CountRow(groups: [.text("KZ-39")], value: 1)
         let report = counting.report(
             territories: frontiers.map(\.territory), answers: counting.plans.map { _ in [card] })
-        let missing = ReportCompleteness.missing(in: report, frontiers: frontiers, note: nil)
+        #expect(self.missing(in: report, frontiers).contains("KZ-39"))
+        let missing = self.missing(in: report, frontiers, infers: true)
         #expect(missing.contains("KZ-10") && !missing.contains("KZ-39") && !missing.contains("KZ-75"))
         frontiers[0].isClosed = true
-        #expect(!ReportCompleteness.missing(in: report, frontiers: frontiers, note: nil).contains("KZ-10"))
+        #expect(!self.missing(in: report, frontiers).contains("KZ-10"))
     }
 
     /// The act had no figures of KZ-39 and KZ-75. Later a card of March came from KZ-75.

@@ -67,6 +67,9 @@ struct ConvictionCertificateTests {
         var running = Self.found(nil)
         running.derivedPercent = 40
         #expect(refusal(running, Self.nobody) == .refused, "the accounts can lack a conviction")
+        var (clean, convicted) = (Self.nobody, Self.found("CONV"))
+        (clean.openLoads, convicted.openLoads) = (["OLD"], ["OLD"])
+        #expect(refusal(clean, Self.nobody) == .refused && refusal(convicted, Self.nobody) == nil)
     }
 
     /// Their rules do not say which states are convictions, so everybody would seem to have none.

@@ -127,6 +127,9 @@ extension ProcessTests {
                     input: cards(of: territory, fines: fines, from: sender, desk))
                 #expect(result.status == 0, "\(result)")
                 try desk.seat.waitForEmptyBacklog()
+                let count = offences.filter { $0.territory == territory }.reduce(fines) { $0 + $1.3 }
+                let coverage = ["--territory", territory, "--cards", "\(count)", "--complete-from", "2024-01-01"]
+                _ = try cluster.centre.done(["sender", "close", sender] + coverage + Acts.grounds)
                 return desk
             }
             return desks[0]

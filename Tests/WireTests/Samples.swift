@@ -201,6 +201,14 @@ enum Samples {
             ),
             ("decision-certificate-renewed", .certificateRenewed(node: "kz-75-1", key: "0a1b")),
             ("decision-earlier-register", .earlierRegister(sender: "KUI", until: Day(20_454))),
+            ("decision-load-opened", .loadOpened(sender: "KUI")),
+            (
+                "decision-load-closed",
+                .loadClosed(
+                    ClosedLoad(
+                        sender: "KUI", until: Day(20_454), territories: ["KZ-39"], cards: 7, completeFrom: Day(1),
+                        closedOn: Day(20_500)))
+            ),
             // A decision of a later program. Its matter is stored unchanged.
             ("decision-unknown", .unknown(kind: 77, bytes: [9, 9, 9])),
         ] + officerDecisions

@@ -25,6 +25,9 @@ package struct SenderAnswer: PlainAnswer, DescribedValue {
     package var territory: String
     /// Day before which the sender's cards are dated that come from an earlier register; nil if none do.
     @OptionalMember package var before: String?
+    /// Absent while the legacy register is open, and for a sender without one.
+    @OptionalMember package var closed: ClosedLoadAnswer? = nil
+    @OptionalMember package var warning: String? = nil
     package var act: String
     package var date: String
     package var basis: String

@@ -10,6 +10,8 @@ package struct ConfigAnswer: PlainAnswer, DescribedValue {
     package var answersLooksWithoutBasis: Bool
     /// True if every caller must be an officer.
     package var requiresOfficers: Bool
+    /// True if opening and closing the load of a legacy register needs a second supervisor.
+    @OptionalMember package var requiresLoadApproval: Bool = false
 
     package init(takesUnregisteredSenders: Bool, answersLooksWithoutBasis: Bool, requiresOfficers: Bool = false) {
         self.takesUnregisteredSenders = takesUnregisteredSenders
@@ -25,12 +27,14 @@ package struct ConfigRequest: PlainRequest, DescribedValue {
     @OptionalMember package var takesUnregisteredSenders: Bool?
     @OptionalMember package var answersLooksWithoutBasis: Bool?
     @OptionalMember package var requiresOfficers: Bool?
+    @OptionalMember package var requiresLoadApproval: Bool?
     package var act: ActFields
 
     package init(
         takesUnregisteredSenders: Bool? = nil, answersLooksWithoutBasis: Bool? = nil, requiresOfficers: Bool? = nil,
-        act: ActFields
+        requiresLoadApproval: Bool? = nil, act: ActFields
     ) {
+        self.requiresLoadApproval = requiresLoadApproval
         self.takesUnregisteredSenders = takesUnregisteredSenders
         self.answersLooksWithoutBasis = answersLooksWithoutBasis
         self.requiresOfficers = requiresOfficers
@@ -38,7 +42,7 @@ package struct ConfigRequest: PlainRequest, DescribedValue {
     }
 
     package func check() throws(ContractError) {
-        guard takesUnregisteredSenders != nil || answersLooksWithoutBasis != nil || requiresOfficers != nil else {
+        guard !settings.isEmpty else {
             throw ContractError(
                 field: "takes_unregistered_senders",
                 "Missing; give this member, answers_looks_without_basis or requires_officers.")
@@ -51,6 +55,7 @@ extension ConfigAnswer {
         self.init(
             takesUnregisteredSenders: isOn(.takesUnregisteredSenders),
             answersLooksWithoutBasis: isOn(.answersLooksWithoutBasis), requiresOfficers: isOn(.requiresOfficers))
+        requiresLoadApproval = isOn(.requiresLoadApproval)
     }
 }
 
@@ -59,7 +64,7 @@ extension ConfigRequest {
     package var settings: [Setting: Bool] {
         let changes: [Setting: Bool?] = [
             .takesUnregisteredSenders: takesUnregisteredSenders, .answersLooksWithoutBasis: answersLooksWithoutBasis,
-            .requiresOfficers: requiresOfficers,
+            .requiresOfficers: requiresOfficers, .requiresLoadApproval: requiresLoadApproval,
         ]
         return changes.compactMapValues(\.self)
     }

@@ -38,10 +38,12 @@ package struct PersonFindAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unreadRecords: UInt64? = nil
     /// Records with conflicting values that are about a found person, or that match the query by one of these values.
     @OptionalMember package var conflicts: [ConflictMark] = []
+    /// Senders whose legacy registers are still being loaded. Their remaining cards can be about the person.
+    @OptionalMember package var openLoads: [String] = []
 
     private enum CodingKeys: String, CodingKey {
         case wanted, freshness, subjects, isCut = "is_cut", leftOut = "left_out", derivedPercent, searchesLeftOut
-        case isPartlyCompared, unreadRecords, conflicts
+        case isPartlyCompared, unreadRecords, conflicts, openLoads
     }
 
     package init(

@@ -157,6 +157,17 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
         package var isTerritory: Bool { code == territory }
     }
 
+    /// Period of a series with the territories whose data are missing in it, wholly or in part.
+    package struct MissingPeriod: PlainAnswer {
+        package var period: String
+        package var territories: [String]
+
+        package init(period: String, territories: [String]) {
+            self.period = period
+            self.territories = territories
+        }
+    }
+
     package var form: String
     package var name: String
     package var period: String
@@ -177,6 +188,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     /// Territories and bodies whose data are missing. A report with several periods names the territories that are
     /// missing in the last one.
     @OptionalMember package var missing: [MissingSource] = []
+    /// Missing territories in the periods before the last one.
+    @OptionalMember package var missingEarlier: [MissingPeriod] = []
     /// Periods that were not over at `moment`. Their figures can still grow.
     @OptionalMember package var unfinished: [String] = []
     /// Least number of records that the centre cannot read. The figures can lack them; absent if there are none.

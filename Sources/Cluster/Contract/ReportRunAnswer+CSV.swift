@@ -45,6 +45,12 @@ extension ReportRunAnswer {
             for figure in figures { add(figure, cut: "", code: "") }
             for part in parts { add(part.figure, cut: part.cut, code: part.code) }
         }
+        for gap in missingEarlier {
+            for code in gap.territories {
+                let line = Figure(indicator: "", label: "", unit: "", territory: code, value: .null, period: gap.period)
+                add(line, cut: "missing", code: code)
+            }
+        }
         for source in missing {
             let line = Figure(indicator: "", label: source.name, unit: "", territory: source.territory, value: .null)
             add(line, cut: "missing", code: source.code)

@@ -4,15 +4,21 @@ extension ReportRunAnswer {
     ///
     /// The JSON of the API keeps these zeros, because programs of the first release read them.
     package var withoutZerosOfMissingData: ReportRunAnswer {
-        guard unfinished.isEmpty, !missing.isEmpty else { return self }
-        let places = Set(missing.map(\.territory) + [figures.first?.territory ?? ""])
+        var gaps: [String?: Set<String>] = [:]
+        let whole = figures.first?.territory ?? ""
+        for gap in missingEarlier where !unfinished.contains(gap.period) {
+            gaps[gap.period] = Set(gap.territories + [whole])
+        }
         // In a report with several periods, `missing` is about the last one.
         let last = figures.last?.period
+        if !missing.isEmpty, last.map({ !unfinished.contains($0) }) ?? unfinished.isEmpty {
+            gaps[last] = Set(missing.map(\.territory) + [whole])
+        }
         var report = self
-        for (place, figure) in figures.enumerated() where figure.period == last && places.contains(figure.territory) {
+        for (place, figure) in figures.enumerated() where gaps[figure.period]?.contains(figure.territory) == true {
             if Self.isZero(figure.value) { report.figures[place].value = .null }
         }
-        if let section, places.contains(section.territory) {
+        if let section, gaps[last]?.contains(section.territory) == true {
             for (place, row) in section.rows.enumerated() {
                 report.section?.rows[place].values = row.values.map { $0 == 0 ? nil : $0 }
             }

@@ -113,6 +113,8 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var silentTerritories: UInt64 = 0
     /// Records with conflicting values, except those that the first search names.
     @OptionalMember package var conflicts: [ConflictMark] = []
+    /// Senders whose legacy registers are still being loaded.
+    @OptionalMember package var openLoads: [String] = []
 }
 
 extension WantedAnswer {
@@ -153,6 +155,7 @@ extension WantedAnswer {
             searches: searches)
         self.leftOut = leftOut
         self.gaps = open
+        openLoads = answer.openLoads
         conflicts = answer.conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
         if state == .noOpenSearch, conflicts.contains(where: \.affectsWanted) { state = .unknown }
         let listed = chosen == nil ? answer.subjects.flatMap { Self.searches(of: $0, isMeant: false) } : []

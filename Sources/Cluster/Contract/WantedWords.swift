@@ -35,6 +35,7 @@ package struct WantedWords {
         if answer.searches.count > 1 { counts.append(fill(Self.further, String(answer.searches.count - 1))) }
         if answer.leftOut > 0 { counts.append(fill(Self.leftOut, String(answer.leftOut))) }
         line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
+        if !answer.openLoads.isEmpty { line.parts.append(fill(Self.loading, answer.openLoads.abridged)) }
         if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
             line.parts.append(fill(Self.namesakes, String(answer.wantedNamesakes)))
         }
@@ -215,6 +216,9 @@ extension WantedWords {
         en: "wanted persons below who do not fit the question: {1}",
         kk: "төмендегі, сұрауға сәйкес келмейтін іздеудегі адамдар: {1}",
         ru: "разыскиваемые ниже, не подходящие под запрос: {1}")
+    private static let loading = Labels(
+        en: "INCOMPLETE, legacy registers are still being loaded: {1}",
+        kk: "ТОЛЫҚ ЕМЕС, бұрынғы тізілімдер әлі жүктелуде: {1}", ru: "НЕПОЛНО, прежние реестры ещё загружаются: {1}")
     private static let silent = Labels(
         en: "territories not heard from in the last hour: {1}", kk: "соңғы сағатта байланысқа шықпаған аумақтар: {1}",
         ru: "территорий без связи за последний час: {1}")

@@ -11,6 +11,7 @@ package struct Demo {
     private let stage: Stage
     /// Card generator of each territory. The first territory also serves the web UI.
     private let generators: [DocumentGenerator]
+    private let first: Day
     private let today: Day
     private let isInterrupted = OfflineBench.Flag()
 
@@ -35,6 +36,7 @@ package struct Demo {
             settings.usesFirstBodiesOnly = true
             return try DocumentGenerator(catalogue: catalogue, settings: settings)
         }
+        self.first = first
         self.today = today
         let name = "esep-demo-\(UUID().uuidString.prefix(8).lowercased())"
         // The demo stops between steps, because a running `node join` would create its directory again.
@@ -75,12 +77,13 @@ package struct Demo {
             return accounts
         }
         var nodes: [StageNode] = []
+        var counts: [String: UInt64] = [:]
         for generator in generators {
             try checkInterrupt()
             BenchRun.showStep("loading \(generator.settings.territory), \(nodes.count + 1) of \(generators.count)")
             stage.servesNetwork = nodes.isEmpty
             let node = try stage.territory(generator.settings.territory, of: centre)
-            try await node.withClient { try await load(generator, $0) }
+            counts.merge(try await node.withClient { try await load(generator, $0) }, uniquingKeysWith: +)
             nodes.append(node)
         }
         for node in nodes {
@@ -88,6 +91,7 @@ package struct Demo {
                 try await wait(for: "the cards of \(node.name)") { try await NationBench.log(client).backlog == 0 }
             }
         }
+        try await centre.withClient { try await closeLoads(counts, $0) }
         return DemoWelcome(centre: centre, office: nodes[0], accounts: accounts, today: today)
     }
 
@@ -116,7 +120,20 @@ package struct Demo {
         }
     }
 
-    private func load(_ generator: DocumentGenerator, _ client: Client) async throws {
+    private func closeLoads(_ counts: [String: UInt64], _ client: Client) async throws {
+        for generator in generators {
+            for code in generator.firstBodies {
+                try checkInterrupt()
+                let request = SenderCloseRequest(
+                    territories: [generator.settings.territory], cards: counts[code] ?? 0, completeFrom: first.text,
+                    act: act)
+                _ = try await client.bytes(.closeSender, of: ["code": code], body: request.bytes)
+            }
+        }
+    }
+
+    /// Registers the cards, and returns how many of each sender are dated before today.
+    private func load(_ generator: DocumentGenerator, _ client: Client) async throws -> [String: UInt64] {
         var generator = generator
         var bytes: [UInt8] = []
         for _ in 0..<generator.count { _ = generator.next(into: &bytes) }
@@ -130,6 +147,14 @@ package struct Demo {
         }
         _ = try await Load.stream(file, count: generator.count, to: client)
         try FileManager.default.removeItem(atPath: file)
+        var counts: [String: UInt64] = [:]
+        for line in bytes.split(separator: UInt8(ascii: "\n")) {
+            let card = try JSONFields(JSONReader.read(Array(line)))
+            if try card.text("kind") == DocumentKind.new.rawValue, try card.text("doc_date") < today.text {
+                counts[try card.text("sender_subject"), default: 0] += 1
+            }
+        }
+        return counts
     }
 
     private func wait(for subject: String, _ isDone: () async throws -> Bool) async throws {

@@ -57,6 +57,8 @@ struct ClusterConfig: NodeCommand {
     var looksWithoutBasis: Looks?
     @Option(help: "required: only officers may use the nodes. optional: OS users may also use the socket.")
     var officers: Officers?
+    @Option(help: "Whether opening and closing a legacy register needs a second supervisor: required or optional.")
+    var loadApproval: Officers?
     @Option(help: "The territory's code.") var territory: String?
     @Option(help: "Limit in bytes per second, such as 16K. The minimum is 1K.") var bandwidth: ByteSize?
     @Option(help: "Hours of the day (UTC+5) in which data is sent: 20:00-06:00.") var hours: DayHours?
@@ -73,7 +75,8 @@ struct ClusterConfig: NodeCommand {
             throw ValidationError("--bandwidth is from 1K to 4G.")
         }
         try DayOption.check([("--date", date)])
-        let changesRules = unregisteredSenders != nil || looksWithoutBasis != nil || officers != nil
+        let changesRules =
+            unregisteredSenders != nil || looksWithoutBasis != nil || officers != nil || loadApproval != nil
         guard territory == nil || !changesRules else {
             throw ValidationError("Change a territory's bandwidth limit in a separate command, without other settings.")
         }
@@ -90,7 +93,8 @@ struct ClusterConfig: NodeCommand {
         guard changes || level != nil || act == nil && basis == nil && !dryRun else {
             throw ValidationError(
                 """
-                Name the setting to change: --unregistered-senders, --looks-without-basis, --officers or --territory.
+                Name the setting to change: --unregistered-senders, --looks-without-basis, --officers, \
+                --load-approval or --territory.
                 """)
         }
     }
@@ -121,7 +125,8 @@ struct ClusterConfig: NodeCommand {
                     ConfigRequest(
                         takesUnregisteredSenders: unregisteredSenders.map { $0 == .take },
                         answersLooksWithoutBasis: looksWithoutBasis.map { $0 == .answer },
-                        requiresOfficers: officers.map { $0 == .required }, act: fields))
+                        requiresOfficers: officers.map { $0 == .required },
+                        requiresLoadApproval: loadApproval.map { $0 == .required }, act: fields))
             } else {
                 config = try await client.ask(.showConfig)
             }
@@ -147,6 +152,7 @@ enum ConfigText {
         unregistered senders: \(config.takesUnregisteredSenders ? "taken and marked" : "refused")
         looks without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
         officers: \(config.requiresOfficers ? "required" : "optional")
+        approval of loads: \(config.requiresLoadApproval ? "required" : "optional")
         """
     }
 }

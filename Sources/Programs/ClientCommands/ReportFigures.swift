@@ -86,6 +86,11 @@ extension ReportRunAnswer {
         var gaps = unfinished.map { "\($0) is not over, and its figures can still grow" }
         let sources = missing.map { $0.code == $0.name ? $0.code : "\($0.code) \(DisplayText.printable($0.name))" }
         if !sources.isEmpty { gaps.append("data missing, wholly or in part: " + sources.joined(separator: ", ")) }
+        let alike = Dictionary(grouping: missingEarlier, by: \.territories)
+        gaps += alike.map { territories, periods in
+            "data of \(periods.map(\.period).joined(separator: ", ")) missing, wholly or in part: "
+                + territories.joined(separator: ", ")
+        }.sorted()
         if unreadRecords != nil { gaps.append(Self.unreadMark.en) }
         return gaps
     }

@@ -68,6 +68,8 @@ def write_site(cluster: Cluster, site: str) -> list[int]:
         cards = [card for card in cards if len(card["articles"]) == 1]
         assert territory.register("".join(json.dumps(card) + "\n" for card in cards))["accepted"] == len(cards)
         wait_until("the centre has the cards", lambda: territory.backlog() == 0, 120)
+        cluster.run("sender", "close", sender, "--territory", REGION, "--cards", str(len(cards)),
+                    "--complete-from", "2024-01-01", *act, *at_centre)
         for period in ["2024", "2024-9M", "2025-9M"]:
             cluster.run("report", "place", "1-M", "--period", period, *act, *at_centre)
         cluster.run("product", "build", "--form", "1-M", "--to", site, *at_centre)

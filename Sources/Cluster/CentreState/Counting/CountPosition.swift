@@ -2,6 +2,7 @@ package import Consensus
 package import Records
 import Roles
 import Storage
+import StoreBase
 
 /// Position in the Raft log at which a count was made, with the frontiers there. The log up to `index` determines all
 /// values, so every voter gives the same count for the same position.
@@ -44,6 +45,9 @@ package struct CountPosition: Hashable, Sendable {
     package var frontiers: [Frontier]
     /// Questions to officials whether two persons are one.
     package var openQuestions = 0
+    package var closedLoads: [ClosedLoad] = []
+    /// True while a legacy register from below level 6 is open. No decision states which periods it covers.
+    package var hasUnconfirmedRegisters = false
 }
 
 extension CentreStore {
@@ -68,6 +72,7 @@ extension CentreStore {
             return frontier
         }
         let reading = CentreReading(store: self, connection: connection)
+        let senders = past == nil ? law.nation.senders : try duties.senders(connection, at: past)
         let questions = try connection.statement("SELECT COUNT(*) FROM question")
         defer { questions.reset() }
         return CountPosition(
@@ -84,6 +89,7 @@ extension CentreStore {
                 frontier.beganMilliseconds =
                     try reading.isSuspect(first) ? nil : reading.entry(first).stamp.milliseconds
                 return frontier
-            }, openQuestions: try past == nil && questions.next() ? Int(questions.integer(0)) : 0)
+            }, openQuestions: try past == nil && questions.next() ? Int(questions.integer(0)) : 0,
+            closedLoads: senders.closedLoads, hasUnconfirmedRegisters: !senders.unconfirmedRegisters.isEmpty)
     }
 }

@@ -134,7 +134,7 @@ package struct CentreDuties {
     }
 
     /// Returns the register of senders that results from the decisions in this snapshot.
-    private func senders(_ connection: Connection, at past: PastFacts? = nil) throws -> SenderRegister {
+    func senders(_ connection: Connection, at past: PastFacts? = nil) throws -> SenderRegister {
         // Decisions include whole editions and placed forms. The law has read them, unless a commit lies between it and
         // the snapshot.
         let decisions = try connection.row("SELECT COUNT(*) FROM decision") { Int($0.integer(0)) }

@@ -19,6 +19,9 @@ package enum SecondOfficer {
         case .changeOfficer, .changeOfficers: true
         // Destroyed data cannot be restored.
         case .changePersonal: text("verb") == "destroy"
+        // A load changes past statistics. The centre exempts both requests until `Setting.requiresLoadApproval` is on.
+        case .registerSender: !text("before").isEmpty
+        case .closeSender: true
         default: false
         }
     }

@@ -12,6 +12,14 @@ extension Operation {
             "Register a sender, or change its certificate or expected cards. Centre only.",
             example: SenderRegisterRequest(code: "POLICE-75", name: "City police", territory: "KZ-75", act: exampleAct),
             answer: .one(SenderAnswer.self), status: 201))
+    package static let closeSender = Operation(
+        "closeSender",
+        .post(
+            "/v1/senders/{code}/close", .operatorCentre,
+            "Close the load of a legacy register against the source's count. Centre only.", traits: [.isLong],
+            example: SenderCloseRequest(
+                territories: ["KZ-39"], cards: 4_812_377, completeFrom: "2015-01-01", act: exampleAct),
+            answer: .one(SenderCloseAnswer.self)))
     package static let revokeSender = Operation(
         "revokeSender",
         .post(
@@ -72,7 +80,8 @@ extension Operation {
             answer: .one(EditionFilesAnswer.self)))
 
     static let acts = [
-        listSenders, registerSender, revokeSender, listMissing, listTerritories, changeBody, showConfig, changeConfig,
+        listSenders, registerSender, closeSender, revokeSender, listMissing, listTerritories, changeBody, showConfig,
+        changeConfig,
         listEditions, enactEdition, showEdition,
     ]
 

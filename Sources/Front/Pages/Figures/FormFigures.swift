@@ -57,7 +57,7 @@ struct FormFigures: Sendable {
         chosen = heads.first { $0.code == figure } ?? first
         self.report = report.withoutZerosOfMissingData
         if comparesPeriods {
-            // An answer about several periods says only of the last one whose data are missing.
+            // Only the response for a single period names missing agencies.
             query["period"] = period.yearBefore.text
             earlier = await Self.optional(visit, names, query)
             query["period"] = Trend.first(of: period, years: Trend.years(of: period, visit)).text + ".." + period.text

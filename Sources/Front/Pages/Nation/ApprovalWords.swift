@@ -67,7 +67,7 @@ enum ApprovalWords {
         let words = LookWords(visit)
         return switch member {
         case "verb", "role": "\(visit.name(of: .value, text))"
-        case "territory", "successor": "\(words.territory(text))"
+        case "territory", "territories", "successor": "\(words.territory(text))"
         case "ground": "\(PersonalWords.ground(text, visit))"
         case "records", "keep_texts": words.record(text)
         case "kinds": "\(kinds([text], visit))"

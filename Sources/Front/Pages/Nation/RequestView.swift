@@ -28,6 +28,8 @@ struct RequestView {
         case .changePersonal?: return try await destruction()
         case .takeStep?: return try await step()
         case .enactEdition?: return try edition()
+        case .registerSender?: return panel(warning(Self.opensLoad))
+        case .closeSender?: return panel(warning(Self.closesLoad))
         case .changeConfig?:
             let present = ClusterSettings.list(try await visit.node.ask(.showConfig), visit)
             return panel("<h3>\(visit(Self.present))</h3>\(present)")
@@ -62,6 +64,24 @@ struct RequestView {
     }
 
     private func warning(_ text: Labels) -> HTML { "<p class=\"remark warn\">\(visit(text))</p>" }
+
+    private static let opensLoad = Labels(
+        en: """
+            All cards of this sender from before the cutover date, including stored ones, will count in past periods \
+            and never as late. No clean certificate is issued during a load.
+            """,
+        kk: """
+            Осы жіберушінің көшу күніне дейінгі барлық карточкасы, сақталғандары да, өткен кезеңдерде есептеледі және \
+            кешіккен болып саналмайды. Жүктеу кезінде соттылығы жоқ деген анықтама берілмейді.
+            """,
+        ru: """
+            Все карточки этого отправителя до даты перехода, включая сохранённые, будут учтены в прошлых периодах и \
+            без опоздания. Во время загрузки справки об отсутствии судимости не выдаются.
+            """)
+    private static let closesLoad = Labels(
+        en: "Compare the number of cards with the source system yourself. A closed load cannot be reopened.",
+        kk: "Карточкалар санын бастапқы жүйемен өзіңіз салыстырыңыз. Жабылған жүктеуді қайта ашуға болмайды.",
+        ru: "Сами сверьте число карточек с исходной системой. Закрытую загрузку нельзя открыть снова.")
 
     // MARK: Persons
 

@@ -15,7 +15,8 @@ struct ClusterSettings: Page {
             let request = ConfigRequest(
                 takesUnregisteredSenders: Self.flag(Self.senders, visit),
                 answersLooksWithoutBasis: Self.flag(Self.looks, visit),
-                requiresOfficers: Self.flag(Self.officers, visit), act: try ActRows.act(visit))
+                requiresOfficers: Self.flag(Self.officers, visit), requiresLoadApproval: Self.flag(Self.loads, visit),
+                act: try ActRows.act(visit))
             let _: ConfigAnswer = try await visit.node.ask(.changeConfig, body: request)
             return .redirect(visit.link(path))
         } catch {
@@ -61,13 +62,14 @@ struct ClusterSettings: Page {
     private static func values(of config: ConfigAnswer) -> [(name: String, isOn: Bool)] {
         [
             (senders, config.takesUnregisteredSenders), (looks, config.answersLooksWithoutBasis),
-            (officers, config.requiresOfficers),
+            (officers, config.requiresOfficers), (loads, config.requiresLoadApproval),
         ]
     }
 
     private static let senders = "takes_unregistered_senders"
     private static let looks = "answers_looks_without_basis"
     private static let officers = "requires_officers"
+    private static let loads = "requires_load_approval"
     static let title = Labels(en: "Settings", kk: "Баптаулар", ru: "Настройки")
     private static let meaning = Labels(
         en: "Access rules that apply on all nodes.", kk: "Барлық торапта қолданылатын рұқсат тәртібі.",

@@ -11,7 +11,8 @@ struct SenderCommands: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sender", abstract: "Manage senders (agencies that submit documents), and sign their documents.",
         subcommands: [
-            SenderRegister.self, SenderList.self, SenderRevoke.self, SenderMissing.self, SenderLeague.self,
+            SenderRegister.self, SenderClose.self, SenderList.self, SenderRevoke.self, SenderMissing.self,
+            SenderLeague.self,
             SenderSample.self, SenderSign.self,
         ])
 }
@@ -27,7 +28,8 @@ struct SenderRegister: NodeCommand {
             cards for that territory.
 
             With --before, the sender's cards that are dated before this day come from an earlier register. Reports \
-            count them on their own date, and none is late. Register such a sender first, and then its cards.
+            count them on their own date, and none is late. Register such a sender first, and then its cards. No \
+            clean certificate is issued until `esep sender close` ends the load.
 
               esep sender register POLICE-75 --cert police.pem --act 17-o \\
                 --basis "Order 25" --data centre
@@ -59,6 +61,36 @@ struct SenderRegister: NodeCommand {
             before: before, act: act.fields)
         guard let answer: SenderAnswer = try await fetch(.registerSender, request) else { return }
         Console.say(SenderList.table([answer]))
+        if let warning = answer.warning { Console.complain("warning: " + warning) }
+    }
+}
+
+struct SenderClose: NodeCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "close", abstract: "Close the load of a legacy register against the source's count. Centre only.",
+        discussion: """
+            The command is refused unless the centre has exactly this many uncancelled cards of the register. \
+            Afterwards, nodes refuse further cards of the register (D030), but accept corrections. A load cannot be \
+            reopened. Repeat the command to correct --territory or --complete-from.
+
+              esep sender close OLD-39 --territory KZ-39 --cards 4812377 \\
+                --complete-from 2015-01-01 --act 20-o --basis "Order 25" --data centre
+            """)
+
+    @Argument(help: "The sender's code.") var code: String
+    @Option(help: "A territory of the register, or KZ for all. Can be repeated.") var territory: [String]
+    @Option(help: "The number of uncancelled cards according to the source system.") var cards: UInt32
+    @Option(help: "The day from which these territories' cards are complete. Reports show other periods as missing.")
+    var completeFrom: String?
+    @OptionGroup var act: ActOptions
+    @OptionGroup var target: NodeOptions
+
+    func execute() async throws {
+        let request = SenderCloseRequest(
+            territories: territory, cards: UInt64(cards), completeFrom: completeFrom, act: act.fields)
+        guard let answer: SenderCloseAnswer = try await fetch(.closeSender, of: ["code": code], request) else { return }
+        Console.say(LoadText.text(answer))
+        if let warning = answer.warning { Console.complain("warning: " + warning) }
     }
 }
 
@@ -79,7 +111,7 @@ struct SenderList: NodeCommand {
             .text("owes"), .text("earlier register"), .text("act"))
         for sender in senders {
             let owes = sender.owes.joined(separator: " ") + (sender.territory.isEmpty ? "" : " at \(sender.territory)")
-            let earlier = sender.before.map { "before \($0)" } ?? ""
+            let earlier = LoadText.state(of: sender)
             if sender.certificates.isEmpty {
                 table.add(sender.code, sender.name, "", "", "", "", owes, earlier, sender.act)
             }

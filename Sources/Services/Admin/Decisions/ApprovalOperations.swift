@@ -53,6 +53,9 @@ package struct ApprovalOperations {
         guard rules.needsConsent(to: call.operation, call.body, role: role, of: call.caller) else {
             return try await requirePassword(for: call)
         }
+        if [.registerSender, .closeSender].contains(call.operation), !law.current.isOn(.requiresLoadApproval) {
+            return
+        }
         if call.operation == .issueToken {
             guard try officers.tokens.opensPresentData(try call.request()) else { return }
         }
@@ -116,6 +119,11 @@ package struct ApprovalOperations {
         case .enactEdition:
             let request: EditionEnactRequest = try call.request()
             try decisions.check(request, call.caller)
+        case .registerSender:
+            let request: SenderRegisterRequest = try call.request()
+            let act = try ActRequest(request.act)
+            try decisions.check(try decisions.matters(of: request, act), act, call.caller)
+        case .closeSender: _ = try await decisions.loads.reconcile(call)
         case .issueCertificate:
             let request: CertificateIssueRequest = try call.request()
             _ = try ServerCertificates.hosts(request.names)

@@ -34,6 +34,7 @@ package struct DecisionOperations {
             let request: SenderRegisterRequest = try call.request()
             return .value(try await registerSender(request, caller: call.caller))
         }
+        handlers[.closeSender] = { call throws(NodeError) in .value(try await loads.close(call)) }
         handlers[.revokeSender] = { call throws(NodeError) in
             let request: SenderRevokeRequest = try call.request()
             return .value(
@@ -76,10 +77,19 @@ package struct DecisionOperations {
 
     // MARK: Senders
 
+    package var loads: LoadOperations { LoadOperations(decisions: self) }
+
     func registerSender(
         _ request: SenderRegisterRequest, caller: Caller
     ) async throws(NodeError) -> SenderAnswer {
         let act = try ActRequest(request.act)
+        try await decide(try matters(of: request, act), act, caller)
+        var answer = try view(ofSender: request.code)
+        if request.before != nil { answer.warning = loads.approvalWarning }
+        return answer
+    }
+
+    func matters(of request: SenderRegisterRequest, _ act: ActRequest) throws(NodeError) -> [Decision.Matter] {
         let from = try request.from.map { text throws(NodeError) in try Day(text, of: "from") }
         let to = try request.to.map { text throws(NodeError) in try Day(text, of: "to") }
         let before = try request.before.map { text throws(NodeError) in try Day(text, of: "before") }
@@ -94,14 +104,13 @@ package struct DecisionOperations {
                 .senderRegistered(SenderRegistration(code: request.code, name: name, certificate: certificate)))
         }
         if let duty = try duty(request, from: from ?? act.date) { matters.append(.senderOwes(duty)) }
-        if let before { matters.append(.earlierRegister(sender: request.code, until: before)) }
+        if let before { matters += try loads.opening(request.code, until: before) }
         guard !matters.isEmpty else {
             throw NodeError(
                 .invalid, "\(request.code) is registered already, and the request changes nothing.",
                 remedy: "Give --name, --cert or --owes.", field: "code")
         }
-        try await decide(matters, act, caller)
-        return try view(ofSender: request.code)
+        return matters
     }
 
     /// Returns the sender's new duty; nil if the request does not change the duty.

@@ -107,5 +107,6 @@ extension SenderAnswer {
                     revoked: held.revoked?.number)
             }, owes: duty?.kinds ?? [], territory: duty?.territory ?? "", before: sender.earlierUntil?.text,
             act: sender.act.number, date: sender.act.date.text, basis: sender.act.basis)
+        closed = sender.closedLoad.map { ClosedLoadAnswer($0) }
     }
 }

@@ -79,6 +79,7 @@ package struct PersonOperations {
     ) async throws(NodeError) -> PersonFindAnswer {
         let (position, term) = try await acts.leaderPosition()
         let percent = try derivedPercent()
+        let openLoads = store.lawInForce.current.senders.openLoads
         let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
         let persons = try NodeError.translated(
             store.personalData.withoutOwnData(found.subjects, for: showsSearches ? query : nil))
@@ -103,6 +104,7 @@ package struct PersonOperations {
         var answer = PersonFindAnswer(
             freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
             leftOut: UInt64(found.leftOut), derivedPercent: percent)
+        answer.openLoads = openLoads
         answer.searchesLeftOut = UInt64(found.searchesLeftOut)
         answer.isPartlyCompared = found.isPartlyCompared || isPartial
         let ofEntries = subjects.filter { !$0.isSomebodyElse }.flatMap(\.accounts).flatMap(\.conflicts)

@@ -1,13 +1,23 @@
 import CentreState
+import Contract
 import Law
 import NodeBase
+import Records
+import StoreBase
 
-/// Sentence on papers about a person while the centre cannot read some records. Any of them can be about the person.
+/// Notices on printouts while some records are unreadable or not yet loaded. Any such record can be about the person.
 enum UnreadNotice {
-    /// Returns the sentence, or nothing if the centre can read all records. Call this after the reads for the paper.
+    /// Returns the notices, or nothing if the centre can read all records. Call this after the reads for the paper.
     static func lines(_ store: CentreStore, in language: Language) throws(NodeError) -> [String] {
-        try NodeError.translated(store.unread.count()) == 0 ? [] : [words[language]]
+        let unread = try NodeError.translated(store.unread.count()) == 0 ? [] : [words[language]]
+        let loads = store.lawInForce.current.senders.openLoads
+        return unread + (loads.isEmpty ? [] : ["\(loading[language]): \(loads.abridged)."])
     }
+
+    private static let loading = Labels(
+        en: "INCOMPLETE: other entries about this person can be in legacy registers that are still being loaded",
+        kk: "ТОЛЫҚ ЕМЕС: осы адам туралы басқа жазбалар әлі жүктеліп жатқан бұрынғы тізілімдерде болуы мүмкін",
+        ru: "НЕПОЛНО: другие записи об этом лице могут быть в прежних реестрах, которые ещё загружаются")
 
     static let words = Labels(
         en: """

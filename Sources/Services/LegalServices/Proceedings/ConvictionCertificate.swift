@@ -170,6 +170,14 @@ package struct ConvictionCertificate {
                     claim about personal data first.
                     """)
         }
+        guard !own.isEmpty || found.openLoads.isEmpty else {
+            throw NodeError(
+                .refused,
+                """
+                A conviction can be in a legacy register that is still being loaded: \(found.openLoads.abridged). No \
+                certificate was issued.
+                """, remedy: "Repeat the request after a supervisor has closed the load with `esep sender close`.")
+        }
         return own
     }
 

@@ -225,10 +225,12 @@ extension ProceedingCard {
         let openings = record.documents.filter { $0.entry.act == .register }
         guard !merged.isCancelled, let first = openings.min(by: { $0.rank < $1.rank }) else { return nil }
         let values = Values(merged.shownValues)
+        let accepted = Day(milliseconds: first.stamp.milliseconds)
         self.init(
             name: first.entry.sender + "/" + first.entry.document, kind: record.kind, values: values,
-            accepted: Day(milliseconds: first.stamp.milliseconds),
-            earlierDay: senders.earlierDay(record.kind.documentDay(in: values), of: first.entry.sender),
+            accepted: accepted,
+            earlierDay: senders.earlierDay(
+                record.kind.documentDay(in: values), of: first.entry.sender, accepted: accepted),
             order: .init(isSuspect: first.isSuspect, stamp: first.stamp.bits, address: first.at.packed))
     }
 }

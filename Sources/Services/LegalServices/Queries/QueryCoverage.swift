@@ -11,7 +11,8 @@ struct QueryCoverage {
     let contacts: [AuthorNumber: CentreContact]
     let edition: Edition
     let today: Day
-    /// Day from which a territory has data: that of its first entry, or the month of an earlier card.
+    let stated: StatedCoverage
+    /// Day from which a territory has data: its first covered day, or the month of an earlier card.
     var starts: [String: Day]
 
     /// Returns the territories that cannot have any card of these days at the centre.
@@ -24,7 +25,8 @@ struct QueryCoverage {
     func lacking(in days: ClosedRange<Day>?) -> Set<String> {
         let last = min(days?.upperBound ?? today, today.adding(days: -1))
         let behind = ReportCompleteness.behind(last, frontiers: frontiers, contacts: contacts).map(\.territory)
-        return absent(in: days).union(Set(behind).intersection(territories))
+        let uncovered: Set<String> = days.map(stated.uncovered)?.filter { !stated.isInferred($0) } ?? []
+        return absent(in: days).union(uncovered.union(behind).intersection(territories))
     }
 
     /// Returns the same without regions that did not exist yet.

@@ -167,18 +167,18 @@ package struct QueryOperations {
         _ plan: QueryPlan, counting counted: [CountPlan], listing listed: [CountPlan]
     ) async throws(NodeError) -> Reading {
         let (position, rows, anchors) = try NodeError.translated(store.query(counting: counted, listing: listed))
-        let starts = position.frontiers.map { frontier in
-            (frontier.territory, frontier.beganMilliseconds.map { Day(milliseconds: $0) } ?? Day(.min))
-        }
+        let stated = StatedCoverage(at: position)
+        let starts = stated.firstDays
         let edition = plan.fields.edition
         var coverage = QueryCoverage(
-            territories: Set(edition.regions.map(\.code) + starts.map(\.0)).filter(plan.includes).sorted(),
+            territories: Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes).sorted(),
             frontiers: position.frontiers, contacts: records.acts.node.published.contacts, edition: edition,
-            today: SystemClock.today, starts: Dictionary(starts) { min($0, $1) })
+            today: SystemClock.today, stated: stated, starts: starts)
         let isByTime = plan.groups.contains { $0.column == plan.date.column }
         let ends = plan.periods.map { isByTime ? $0?.lowerBound ?? Day(.min) : $0?.upperBound ?? .last }
-        // A territory that joined later can have loaded earlier cards.
-        if starts.contains(where: { $0.1 > ends.min() ?? .last }) {
+        let later = starts.filter { plan.includes(territory: $0.key) && $0.value > ends.min() ?? .last }.keys
+        // A rate needs the population of every territory that has cards, even outside its coverage.
+        if later.contains(where: { plan.request.rate || stated.isInferred($0) }) {
             var months = plan.count(of: plan.fields.kind.code, .always)
             months.groups = [.territory, .buckets(of: plan.date.column, .month, isMoment: plan.date.type == .time)]
             for row in try NodeError.translated(store.query(counting: [months])).rows[0] {

@@ -47,17 +47,19 @@ package struct ReportCompleteness: Hashable, Sendable {
         }
     }
 
-    /// Returns the territories whose later entries prove nothing: those without a node, those that joined after the
-    /// period and have no record of it, and those from which no body has submitted figures.
-    private static func withoutData(in report: FinishedReport, frontiers: [CountPosition.Frontier]) -> [String] {
+    /// Returns the territories whose later entries prove nothing: those without a node, those whose coverage lacks
+    /// the period, and those from which no body has submitted figures.
+    private static func withoutData(
+        in report: FinishedReport, frontiers: [CountPosition.Frontier], coverage: StatedCoverage
+    ) -> [String] {
         let regions = report.edition.regions.filter { $0.from.map { $0 <= report.period.lastDay } ?? true }.map(\.code)
         let known = Set(frontiers.map(\.territory))
         let closed = Set(frontiers.filter(\.isClosed).map(\.territory))
         let counted = Set(report.figures.filter { $0.unscaled ?? 0 != 0 }.compactMap(\.territory))
-        let later = frontiers.filter { frontier in
-            frontier.beganMilliseconds.map { Day(milliseconds: $0) > report.period.lastDay } ?? false
-        }
-        let joined = Set(later.map(\.territory)).intersection(regions).subtracting(closed).subtracting(counted)
+        // Agencies can submit their own statistics for a period before the territory's start.
+        let submitted = report.bodies().values.flatMap { $0.filter { !$0.value.isEmpty }.compactMap(\.key) }
+        let joined = coverage.uncovered(in: report.period.days).intersection(regions).subtracting(closed)
+            .subtracting(submitted).subtracting(counted.filter(coverage.isInferred))
         let withoutFigures = report.territoriesWithoutFigures().filter { !closed.contains($0) }
         return regions.filter { !known.contains($0) } + joined.sorted() + withoutFigures
     }
@@ -75,13 +77,13 @@ package struct ReportCompleteness: Hashable, Sendable {
     ///
     /// - Parameter note: note of the newest act that placed the report; nil without an act. The act has checked each
     ///   territory with a node that the note does not name.
-    package static func missing(
-        in report: FinishedReport, frontiers: [CountPosition.Frontier], note: String?
+    static func missing(
+        in report: FinishedReport, frontiers: [CountPosition.Frontier], coverage: StatedCoverage, note: String?
     ) -> [String] {
         let late = behind(report.period, frontiers: frontiers, contacts: [:]).filter { territory in
             note.map { territory.isNamed(in: $0) } ?? true
         }
-        return Set(late.map(\.territory) + withoutData(in: report, frontiers: frontiers)).sorted()
+        return Set(late.map(\.territory) + withoutData(in: report, frontiers: frontiers, coverage: coverage)).sorted()
     }
 
     /// True if a note names the territory by its code.

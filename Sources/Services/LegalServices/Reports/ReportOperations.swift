@@ -165,7 +165,8 @@ package struct ReportOperations {
         let filed = placed.last?.report
         let found =
             isSeries
-            ? checks(ofSeries: reports, language) : checks(of: reports[0], tables, filed, since: reports[1], language)
+            ? checks(ofSeries: reports, language)
+            : checks(of: reports[0], tables, filed, since: reports[1], at: position, language)
         let scales = Dictionary(reports[0].heads.map { ($0.code, $0.scale) }, uniquingKeysWith: { first, _ in first })
         let listed = series.periods.enumerated().map { place, period in
             Self.figures(of: shown[place], reports[place].bodies(), question, period: isSeries ? period.text : nil)
@@ -187,7 +188,8 @@ package struct ReportOperations {
         }
         let territories = ReportCompleteness.missing(
             in: newestReport, frontiers: position.frontiers.filter { !joined.contains($0.territory) },
-            note: filed?.note)
+            coverage: StatedCoverage(at: position), note: filed?.note)
+        answer.missingEarlier = gaps(in: reports.prefix(series.periods.count - 1), question, at: position)
         let senders = SilentSender.list(Array(others.dropFirst(open.plans.count)), owing: Set(newest.plans.map(\.kind)))
         answer.missing = sources(territories, senders, newest.edition, language).filter {
             question.territory == nil || $0.territory == question.territory
@@ -204,6 +206,21 @@ package struct ReportOperations {
         answer.recount = recount
         open.finish(&answer)
         return (answer, tables)
+    }
+
+    /// Returns the periods of a series in which territories are missing.
+    private func gaps(
+        in reports: ArraySlice<FinishedReport>, _ question: ReportQuestion, at position: CountPosition
+    ) -> [ReportRunAnswer.MissingPeriod] {
+        let (coverage, placed) = (StatedCoverage(at: position), law.current.placed)
+        return reports.compactMap { report in
+            let note = placed.revisions(form: question.form, period: report.period.text).last?.report.note
+            let codes = ReportCompleteness.missing(
+                in: report, frontiers: position.frontiers, coverage: coverage, note: note
+            )
+            .filter { $0 == question.territory ?? $0 }
+            return codes.isEmpty ? nil : .init(period: report.period.text, territories: codes)
+        }
     }
 
     /// Returns the missing territories, then the missing bodies, with their names.
@@ -419,9 +436,15 @@ package struct ReportOperations {
     /// Applies the rules on reports (V901–V904, V906).
     private func checks(
         of report: FinishedReport, _ tables: [SectionTable], _ filed: FiledReport?, since earlier: FinishedReport,
-        _ language: Language
+        at position: CountPosition, _ language: Language
     ) -> [ReportRunAnswer.Check] {
-        let own = report.defects() + report.changes(since: earlier) + changes(of: report, tables, since: filed)
+        let coverage = StatedCoverage(at: position)
+        let uncovered = coverage.uncovered(in: earlier.period.days)
+        // A rise from a missing value is not a change.
+        let jumps = report.changes(since: earlier).filter { jump in
+            jump.expected != 0 || !(jump.territory.map(uncovered.contains) ?? !uncovered.isEmpty)
+        }
+        let own = report.defects() + jumps + changes(of: report, tables, since: filed)
         return own.map { Self.check($0, in: report.edition, language) }
     }
 
