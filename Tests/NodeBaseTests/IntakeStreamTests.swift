@@ -92,6 +92,10 @@ struct IntakeStreamTests {
 
         func renewed(_ drafter: Drafter) -> Drafter { drafter }
 
+        func checkPart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
+            .sound(warnings: [])
+        }
+
         func takePart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
             .refused([])
         }

@@ -8,6 +8,8 @@ package struct AccountRecord: Sendable {
     package var reference: String
     /// The day (UTC+5) on which the centre applied the record.
     package var accounted: Day
+    /// Own day of a card from an earlier register; nil for other cards.
+    package var legacyDay: Day?
     package var values: Values
     /// The slots of the record's persons and entities, ascending.
     package var slots: [UInt16]

@@ -31,7 +31,7 @@ package struct AccountRules: Sendable {
         func claim(
             of record: AccountRecord, about who: AccountClaim.Who, _ values: Values, _ context: ConditionContext
         ) -> AccountClaim? {
-            let day = values.day(rule.day) ?? record.accounted
+            let day = values.day(rule.day) ?? record.legacyDay ?? record.accounted
             guard type.admits(day, accounted: record.accounted), rule.condition.holds(over: values, in: context),
                 let key = rule.scope.key(of: record), let state = rule.effect.state.state(of: values),
                 !isOfStrangers(key, who)
@@ -152,14 +152,14 @@ package struct AccountRules: Sendable {
     /// Returns the claims of a record, in the order of the catalogue's types and rules.
     ///
     /// A rule makes a claim if its condition holds over the merged record and its account type admits the day of
-    /// effect. If that day is missing or unknown, the day on which the centre applied the record is used.
+    /// effect. If that day is missing or unknown, the day on which reports count the record is used.
     package func claims(of record: AccountRecord) -> [AccountClaim] {
         let edition = catalogue.edition(on: record.accounted)
         guard let bound = byKind[edition.from]?[record.kind] else { return [] }
         let context = ConditionContext(edition: edition, received: record.accounted)
         var claims: [AccountClaim] = []
         let kind = edition.kind(record.kind)
-        let records = record.inEachCase(kind)
+        let records = Self.withSearchGround(record, kind, bound).inEachCase(kind)
         for one in bound {
             for record in records {
                 // Most rules do not apply. Only a rule about a list of persons reads other values for each of them.
@@ -173,6 +173,21 @@ package struct AccountRules: Sendable {
             }
         }
         return claims
+    }
+
+    /// Returns an old wanted notice without a ground as if it had one, because the person must still be found. The
+    /// ground only selects the register: the last one for an enforcement, otherwise the first one.
+    private static func withSearchGround(_ record: AccountRecord, _ kind: CardKind?, _ rules: [Bound]) -> AccountRecord
+    {
+        guard record.legacyDay != nil else { return record }
+        let searches = rules.filter { $0.rule.effect == .open(.constant("WANTED")) }
+        let isEnforcement = kind?.field(path: "enforcement_no").map { !record.values[$0.number].isEmpty } ?? false
+        guard case .isOneOf(let path, let grounds)? = (isEnforcement ? searches.last : searches.first)?.rule.condition,
+            record.values[path.field].isEmpty, let ground = grounds.first
+        else { return record }
+        var record = record
+        record.values = record.values.adding([FieldValue(field: path.field, value: ground)])
+        return record
     }
 
     /// Returns the claims of a record. An entry that an earlier version of the record opened, and the present one does

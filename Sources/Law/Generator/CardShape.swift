@@ -164,7 +164,7 @@ struct ShapeBuilder {
         _ field: Field, key: String, party: CardShape.Party, prefix: String
     ) -> CardShape.Leaf? {
         let isRequired = field.requirement == .required
-        let codes = field.codeList.flatMap(edition.codeList)?.codes.map(\.code) ?? []
+        let codes = field.codeList.flatMap(edition.codeList)?.codes(acceptedIn: edition) ?? []
         var recipe = own.fields[field.path]
         if recipe == nil, party == .person {
             recipe = recipes.person[relativePath(field, party: party)]
@@ -217,7 +217,7 @@ struct ShapeBuilder {
 
     /// Returns a member of a set's elements. Returns nil if it has no recipe and no role and is not required.
     private func memberLeaf(_ member: Field) -> CardShape.Leaf? {
-        let codes = member.codeList.flatMap(edition.codeList)?.codes.map(\.code) ?? []
+        let codes = member.codeList.flatMap(edition.codeList)?.codes(acceptedIn: edition) ?? []
         let source: CardShape.LeafSource
         if let recipe = recipes.members[member.path] {
             source = .recipe(known(recipe.source, codes: codes))
@@ -251,4 +251,11 @@ struct ShapeBuilder {
         .iin, .bin, .surname, .name, .patronymic, .birthDay, .sex, .previousNames, .previousSurname, .entityName,
         .documentID, .form, .act, .sender, .eventDay, .documentDay, .region,
     ]
+}
+
+extension CodeList {
+    /// Leaves out the codes that only cards of earlier registers may have.
+    fileprivate func codes(acceptedIn edition: Edition) -> [String] {
+        codes.filter { isOpen || ($0.to ?? edition.from) >= edition.from }.map(\.code)
+    }
 }

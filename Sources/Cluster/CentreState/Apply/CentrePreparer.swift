@@ -289,7 +289,7 @@ package struct CentrePreparer: Sendable {
         let written = shown.values
         shown.values = names.values(written, of: kind, naming: documents.numberedCards, in: catalogue)
         let day = kind.documentDay(in: written)
-        let earlier = law.nation.senders.earlierDay(day, of: first.entry.sender)
+        let earlier = law.nation.senders.earlierDay(day, of: first.entry.sender, accepted: accounted)
         var record = DescribedRecord(
             kind: kind, edition: edition,
             judgingEdition: law.edition(judging: kind, on: day ?? accounted, after: edition),
@@ -302,6 +302,7 @@ package struct CentrePreparer: Sendable {
             awaiting: [],
             latest: documents.map(\.stamp).max() ?? first.stamp, claims: [])
         if shown.values != written { record.numbers = written.all.filter { !shown.values[$0.field].contains($0) } }
+        if catalogue.level >= 6 { record.legacyDay = earlier }
         record.values = kind.compared(shown.values)
         return record
     }
@@ -319,16 +320,22 @@ package struct CentrePreparer: Sendable {
     }
 
     /// Returns the values after each document, in the order of the stamps. Each document counts from the day of its
-    /// stamp. If its clock was wrong, it counts from the day of the record.
+    /// stamp. If its clock was wrong, it counts from the day of the record. A document of an earlier register counts
+    /// from the date of the card, because a correction stores no date.
     func history(
         of documents: [CentreDocument], _ plan: KindLookup, accounted: Day, last: Values
     ) -> [(day: Day, values: Values)] {
-        guard documents.count > 1 else { return [(accounted, last)] }
+        let own = catalogue.level >= 6 ? plan.kind.documentDay(in: last) : nil
+        func day(of document: CentreDocument, accepted: Day) -> Day {
+            law.nation.senders.earlierDay(own, of: document.entry.sender, accepted: accepted) ?? accepted
+        }
+        guard documents.count > 1 else { return [(day(of: documents[0], accepted: accounted), last)] }
         let ordered = documents.sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }
         return ordered.indices.map { place in
             let values = place + 1 == ordered.count ? last : shown(of: Array(ordered[...place]), plan).values
             let one = ordered[place]
-            return (one.isSuspect ? accounted : Day(milliseconds: one.stamp.milliseconds), values)
+            let accepted = one.isSuspect ? accounted : Day(milliseconds: one.stamp.milliseconds)
+            return (day(of: one, accepted: accepted), values)
         }
     }
 

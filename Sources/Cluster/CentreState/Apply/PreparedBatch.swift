@@ -152,6 +152,8 @@ struct DescribedRecord: Sendable {
     var accounted: Day
     /// Day on which reports count the record: `accounted`, or the own day of a card from an earlier register.
     var counted: Day
+    /// Own day of a card from an earlier register, from level 6 on; otherwise nil.
+    var legacyDay: Day?
     /// True if the opening document arrived after its term (rule V006).
     var isLate: Bool
     var accepted: Stamp

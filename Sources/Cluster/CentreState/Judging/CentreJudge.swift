@@ -88,6 +88,7 @@ struct CentreJudge: CentreDuty {
         var found = plan.presence.isEmpty || !isTested ? [] : try presence(of: own, record, anchor, subjects)
         if let previous { found += brokenByMerging(record, previous) }
         found += brokenByUnknownEdition(record)
+        found += registerGaps(of: record)
         for one in open where isJudgedAtOnce(one.finding, of: record) {
             let waits = !isTested && test(of: one.finding, record.kind.code, record.judgingEdition) != nil
             let stands = waits || found.contains { $0.isSame(as: one.finding) }
@@ -139,6 +140,12 @@ struct CentreJudge: CentreDuty {
             ofMerged: record.written, kind: record.kind.code, checkedBy: record.edition,
             on: record.kind.documentDay(in: record.written) ?? record.accounted, received: record.accounted
         ).map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }
+    }
+
+    private func registerGaps(of record: DescribedRecord) -> [Law.Finding] {
+        guard record.legacyDay != nil else { return [] }
+        return record.edition.registerGaps(in: record.written, kind: record.kind, received: record.accounted)
+            .map { Law.Finding(code: Edition.registerGapCode, severity: .warning, path: $0) }
     }
 
     /// Returns true if an open finding must be withdrawn unless `judge` has just found it again. Findings on linking

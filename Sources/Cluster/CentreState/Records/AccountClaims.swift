@@ -15,6 +15,7 @@ extension CentrePreparer {
         var own = AccountRecord(
             kind: record.kind.code, reference: record.name, accounted: record.accounted, values: record.values,
             slots: slots)
+        own.legacyDay = record.legacyDay
         guard let closure else { return rules.claims(of: own, former: former) }
         own.values = closure.withPresence(own.values, since: record.latest, record.kind)
         let former = former.map { version in

@@ -31,7 +31,7 @@ struct MatterReading {
             let own = events.filter { $0.concerns == .subject(stranger) && !$0.isCancelled }
             all += persons.flatMap { person in own.map { $0.reaching(person) } }
         }
-        return accountEntries(of: all, type: type)
+        return try entriesByTerritory(of: all, type: type)
     }
 
     /// Returns whom the decisions of a scope mean beside their own persons.

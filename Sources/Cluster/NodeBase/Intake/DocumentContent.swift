@@ -4,7 +4,7 @@ import Records
 /// Content of a document, independent of spelling and signature. If two documents of one id have different digests,
 /// this content is compared: `1.5` equals `1.50`, a no-break space equals a space, and a card saved again by another
 /// program equals the original.
-package struct DocumentContent: Equatable {
+package struct DocumentContent: Hashable {
     private struct Written: Hashable {
         var field: FieldNumber
         /// The written value; nil if the document removes the value.

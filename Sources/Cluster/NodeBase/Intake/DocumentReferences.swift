@@ -6,6 +6,14 @@ extension CheckedDocument {
         package var field: FieldNumber
         package var kinds: [String]
         package var text: String
+
+        /// Returns the names that the reference would have if it meant a card of one of these earlier registers.
+        package func names(inRegisters registers: some Collection<String>, from sender: String) -> [String] {
+            guard !registers.isEmpty,
+                let id = LegacyNumber.id(text.hasPrefix(sender + "/") ? String(text.dropFirst(sender.count + 1)) : text)
+            else { return [] }
+            return registers.map { $0 + "/" + id }
+        }
     }
 
     /// True if national rules check a reference field of this kind.

@@ -23,6 +23,16 @@ package struct Drafter {
     private let level: LevelInForce
     /// Generation of the law that this drafter applies.
     let generation: Int
+    private var isSealing = true
+
+    var legacySenders: Set<String> { context.legacySenders }
+
+    /// Makes a draft for a dry run. The draft uses no key and has all values in plaintext, so it must never be stored.
+    mutating func withoutSealing(_ make: (inout Drafter) -> Drafted) -> Drafted {
+        isSealing = false
+        defer { isSealing = true }
+        return make(&self)
+    }
 
     /// Starts or stops counting checked documents for control totals.
     mutating func count(_ isCounting: Bool) {
@@ -67,6 +77,7 @@ package struct Drafter {
             territory: territory, succeeded: territory.map(law.successions.regions) ?? [], receivedMilliseconds: 0,
             standing: senders.standing, verify: senders.verdict, owes: senders.owes,
             isOfEarlierRegister: senders.isOfEarlierRegister)
+        context.legacySenders = Set(law.senders.sendersOfEarlierRegisters)
         generation = law.generation
         self.sealer = sealer
         self.blind = blind
@@ -131,10 +142,14 @@ package struct Drafter {
     private mutating func draft(_ document: CheckedDocument) -> Reading {
         if document.takesPartInProceeding { return .partOfProceeding(document) }
         switch document.act {
-        case .new, .zero:
-            return .drafted(draft(document, act: DocumentAct(document.act), values: document.valuesByField))
+        case .new, .zero: return .drafted(open(document))
         case .correction, .cancellation: return .amendment(document)
         }
+    }
+
+    /// Drafts a new card or a zero report.
+    mutating func open(_ document: CheckedDocument) -> Drafted {
+        draft(document, act: DocumentAct(document.act), values: document.valuesByField)
     }
 
     /// Drafts a sender's correction or cancellation.
@@ -267,9 +282,12 @@ package struct Drafter {
         let clear: [Write]
         let blocks: [SealedBlock]
         do throws(StorageError) {
-            (clear, blocks) = try sealer.seal(
-                writes, of: document.kind, edition: document.edition.from, record: identity, content: content,
-                signature: isSigned(document) ? [1] : [], hidesNumbers: level.current >= .fourth)
+            (clear, blocks) =
+                try !isSealing
+                ? (Array(writes), [])
+                : sealer.seal(
+                    writes, of: document.kind, edition: document.edition.from, record: identity, content: content,
+                    signature: isSigned(document) ? [1] : [], hidesNumbers: level.current >= .fourth)
         } catch {
             return .failed(error)
         }
@@ -345,7 +363,7 @@ package struct Drafter {
 
 extension CheckedDocument {
     /// True for steps of proceedings, and for corrections and cancellations of their cards.
-    fileprivate var takesPartInProceeding: Bool {
+    var takesPartInProceeding: Bool {
         guard !edition.proceedings.isEmpty, act != .zero else { return false }
         return edition.isStep(kind.code) || (act != .new && edition.opensProceeding(kind.code))
     }

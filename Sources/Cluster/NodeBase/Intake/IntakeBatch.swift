@@ -13,6 +13,14 @@ package struct Refutation: Sendable {
         self.problem = problem
         self.isByNumber = isByNumber
     }
+
+    func refuses(isTyped: Bool) -> Bool { problem.code != Edition.legacyReferenceCode && (isTyped || !isByNumber) }
+
+    var warning: Problem {
+        var warning = problem
+        warning.severity = .warning
+        return warning
+    }
 }
 
 /// Consecutive documents on their way to the next turn of the node. A single card is a batch of one.
@@ -40,7 +48,7 @@ package struct IntakeBatch {
     private var changed: [RecordID] = []
     /// True if a draft cancels a record, whose id the batch does not know.
     private var cancels = false
-    /// True if a draft corrects a record.
+    /// True if a draft corrects or cancels a record.
     private(set) var corrects = false
 
     private let isTyped: Bool
@@ -67,7 +75,7 @@ package struct IntakeBatch {
         case .draft(let draft, let reference, let warnings):
             changed.append(draft.identity)
             if let record { changed.append(record) }
-            corrects = corrects || draft.act == .correct
+            corrects = corrects || !draft.act.opens
             cancels = cancels || draft.act == .cancel && record == nil
             if let reference {
                 referring.append(Referring(line: lines.count, draft: drafts.count, document: reference))
@@ -86,10 +94,9 @@ package struct IntakeBatch {
     mutating func refute(_ refutations: [[Refutation]], at store: any DraftStore) throws(NodeError) {
         for place in refutations.indices.reversed() where !refutations[place].isEmpty {
             let refuted = referring[place]
-            let errors = refutations[place].filter { isTyped || !$0.isByNumber }.map(\.problem)
+            let errors = refutations[place].filter { $0.refuses(isTyped: isTyped) }.map(\.problem)
             if errors.isEmpty, case .submitted(let kind, let warnings) = lines[refuted.line] {
-                var added = refutations[place].map(\.problem)
-                for one in added.indices { added[one].severity = .warning }
+                let added = refutations[place].map(\.warning)
                 lines[refuted.line] = .submitted(kind: kind, warnings: warnings + added)
             } else {
                 lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.document, errors))

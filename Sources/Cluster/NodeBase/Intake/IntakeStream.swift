@@ -22,6 +22,12 @@ package protocol DraftStore: Sendable {
     /// Compares each document with the records on this node to which it refers. Returns the problems of each document.
     /// Records that this node does not have cause no problem here; the centre checks them later.
     func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]]
+    /// Compares one document in the same way. A record that `unstored` returns replaces the stored one.
+    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError) -> [Refutation]
+    /// Returns true if this territory has registered a document with this id.
+    func isRegistered(_ document: RecordID) throws(NodeError) -> Bool
+    /// Judges a document as `takePart` does, without registering it.
+    func checkPart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome
     /// Returns the number of an earlier document with the same id if both have the same content, otherwise nil. This
     /// opens the earlier document, so call it only for a document that was refused.
     func numberIfRepeated(_ document: CheckedDocument) throws(NodeError) -> String?
@@ -39,6 +45,13 @@ package protocol DraftStore: Sendable {
 }
 
 extension DraftStore {
+    /// Refutes nothing at the centre, which accepts no uploads.
+    package func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError)
+        -> [Refutation]
+    { [] }
+
+    package func isRegistered(_ document: RecordID) throws(NodeError) -> Bool { false }
+
     /// Does nothing at the centre. Senders hand in their cards at territories.
     package func noteRefused(_ count: Int, of sender: String) {}
 
@@ -104,6 +117,9 @@ package actor IntakeStream: Intake {
     private let counting: IntakeCounting
     private var counted = BatchTotals()
     private var groups: [Group] = []
+    private var dryRun: DryRun
+    /// Lines of the new cards in the last calls of `send`, oldest call first. All earlier cards are stored.
+    private var recentCards: [[RecordID: ArraySlice<UInt8>]] = []
     private var isFinished = false
     private var failure: NodeError?
     /// Caller of `send` that waits until a group has been read.
@@ -128,6 +144,7 @@ package actor IntakeStream: Intake {
     ) {
         self.role = role
         self.store = store
+        dryRun = DryRun(store: store)
         self.drafter = drafter
         self.counting = counting
         self.drafter.count(counting != .none)
@@ -145,7 +162,8 @@ package actor IntakeStream: Intake {
             drafter.count(counting != .none)
         }
         defer { counted += drafter.takeTotals() }
-        if counting == .only { return check(lines) }
+        if counting == .only { return try await check(lines) }
+        recentCards = recentCards.suffix(groups.count) + [[:]]
         var batch = IntakeBatch()
         for (index, range) in lines.lines.enumerated() {
             let read = lines.bytes.withUnsafeBufferPointer { bytes in
@@ -157,6 +175,15 @@ package actor IntakeStream: Intake {
             case .drafted(let drafted):
                 // The corrections before it can change the records to which it refers.
                 if drafted.isReferring, batch.corrects { try await push(&batch, of: lines, before: index) }
+                if case .draft(let draft, let referring, _) = drafted {
+                    if let referring, try contradictsRecentCard(referring) {
+                        try await push(&batch, of: lines, before: index)
+                        try await settle()
+                    }
+                    if recentCards[recentCards.count - 1][draft.identity] == nil {
+                        recentCards[recentCards.count - 1][draft.identity] = lines.bytes[range]
+                    }
+                }
                 try batch.add(drafted, at: store)
             case .partOfProceeding(let document):
                 // The steps before it can be in this upload.
@@ -204,8 +231,47 @@ package actor IntakeStream: Intake {
         batch.mayChange(record) || groups.contains { $0.batch.mayChange(record) }
     }
 
+    /// Returns true if a document does not fit a card that may not be stored yet. The caller then stores that card
+    /// first, so that the outcome does not depend on how the upload is split.
+    private func contradictsRecentCard(_ document: CheckedDocument) throws(NodeError) -> Bool {
+        var named: [RecordID: UnstoredRecord] = [:]
+        for reference in document.references {
+            let names = [reference.text] + reference.names(inRegisters: drafter.legacySenders, from: document.sender)
+            for identity in names.compactMap(Drafter.identity(named:)) {
+                guard let line = recentCards.compactMap({ $0[identity] }).first else { continue }
+                named[identity] = checkedAgain(line).map { UnstoredRecord($0, now: clock()) }
+            }
+        }
+        if named.isEmpty { return false }
+        return try !store.refuted(document) { named[$0] }.isEmpty
+    }
+
+    /// Returns the outcome that a valid document would get.
+    private func rehearse(_ document: CheckedDocument) async throws(NodeError) -> SubmissionOutcome {
+        if document.act == .correction || document.act == .cancellation {
+            guard let named = try store.target(of: document) else { return .refused([.unknownRecord]) }
+            if document.takesPartInProceeding, !dryRun.touches(named) {
+                let outcome = try await store.checkPart(document, role: role)
+                guard case .sound = outcome else { return outcome }
+            }
+            let target = dryRun.record(of: named)
+            let stored = try await store.shown(target, to: document)
+            return try dryRun.amend(document, target: target, stored: stored, &drafter, now: clock())
+        }
+        if document.takesPartInProceeding {
+            let isChanged = document.openingOfStep.map(dryRun.touches) ?? false
+            let judged = isChanged ? nil : try await store.checkPart(document, role: role)
+            return try dryRun.step(document, judged: judged)
+        }
+        var stored: [RecordID: ShownRecord] = [:]
+        for named in document.references.compactMap({ Drafter.identity(named: $0.text) }) where dryRun.touches(named) {
+            stored[named] = try await store.shown(dryRun.record(of: named))
+        }
+        return try dryRun.open(document, stored: stored, &drafter, now: clock())
+    }
+
     /// Checks lines without storing them.
-    private func check(_ lines: DocumentLines) {
+    private func check(_ lines: DocumentLines) async throws(NodeError) {
         var batch = IntakeBatch()
         for range in lines.lines {
             let checked = lines.bytes.withUnsafeBufferPointer { bytes in
@@ -214,7 +280,7 @@ package actor IntakeStream: Intake {
                     receivedMilliseconds: clock())
             }
             switch checked {
-            case .success(let document): batch.add(.sound(warnings: document.warnings))
+            case .success(let document): batch.add(try await rehearse(document))
             case .failure(let refusal): batch.add(.refused(refusal.problems))
             }
         }
@@ -295,14 +361,18 @@ package actor IntakeStream: Intake {
     }
 
     private func numberIfRepeated(_ bytes: [UInt8], _ range: Range<Int>) throws(NodeError) -> String? {
+        guard let document = checkedAgain(bytes[range]) else { return nil }
+        return try store.numberIfRepeated(document)
+    }
+
+    private func checkedAgain(_ bytes: ArraySlice<UInt8>) -> CheckedDocument? {
         // The second check of this line must not count it again.
         counted += drafter.takeTotals()
         defer { _ = drafter.takeTotals() }
         let checked = bytes.withUnsafeBufferPointer { buffer in
-            drafter.check(UnsafeBufferPointer(rebasing: buffer[range]), kind: kind, receivedMilliseconds: clock())
+            drafter.check(buffer, kind: kind, receivedMilliseconds: clock())
         }
-        guard case .success(let document) = checked else { return nil }
-        return try store.numberIfRepeated(document)
+        return try? checked.get()
     }
 }
 

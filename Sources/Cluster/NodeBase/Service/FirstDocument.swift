@@ -49,8 +49,9 @@ package struct FirstDocument: Hashable, Sendable {
         func same(_ wanted: String?, _ found: String?) -> Bool {
             wanted.map { LookAlikes.readSame($0, found ?? "") } ?? true
         }
+        let id = document.map { LegacyNumber.id($0) ?? $0 }
         return (day == nil || day == documents.first?.day)
-            && documents.contains { same(sender, $0.sender) && same(document, $0.document) }
+            && documents.contains { same(sender, $0.sender) && same(id, $0.document) }
             && numbers.allSatisfy { wanted in
                 documents.contains { document in
                     document.numbers.contains { WrittenNumbers.compared($0) == WrittenNumbers.compared(wanted) }

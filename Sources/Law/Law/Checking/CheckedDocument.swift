@@ -129,6 +129,8 @@ package struct CheckContext: Sendable {
     /// Verifies the signature over the canonical bytes, and the certificate.
     package var verify: @Sendable (Signed) -> Verdict
     package var rules: RuleUse
+    /// Senders of earlier registers. Any card can name their cards by old numbers.
+    package var legacySenders: Set<String> = []
     /// Returns true if the sender has a certificate and owes cards of a kind in the month of a day.
     package var owes: @Sendable (_ sender: String, _ kind: String, _ day: Day) -> Bool
     /// Returns true if the sender's documents of a day come from an earlier register, so that none is late.

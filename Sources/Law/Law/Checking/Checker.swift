@@ -53,10 +53,19 @@ package struct Checker {
         var reader = ValueReader(
             bytes: line, edition: edition, day: max(documentDay, edition.from),
             sender: slice("sender_subject", line).map { String(decoding: $0, as: UTF8.self) } ?? "")
+        if !context.legacySenders.isEmpty, edition.acceptsLegacyCards {
+            reader.legacySenders = context.legacySenders
+            reader.isLegacy = context.isOfEarlierRegister(reader.sender, documentDay)
+        }
         reader.region = clockRegion(line, plan, reader, context)
         var reading = DocumentReader(bytes: line, plan: plan, isCorrection: act == .correction, reader: reader)
         reading.members(of: 0, in: tape)
         reading.keepUnlistedSettlements()
+        if reader.isLegacy, act == .new {
+            let id = tape.member("doc_id", of: 0, in: line).map { tape.nodes[$0] }
+            reading.keepLegacyValues(
+                number: id.flatMap { $0.kind == .string ? Blanks.trimmed(Tape.string($0, in: line)) : nil })
+        }
         reading.sortValues()
         totals?.add(reading.values, of: plan)
         let document = DocumentCheck(

@@ -27,6 +27,7 @@ struct DocumentCheck {
         texts(touched, &problems)
         place(touched, &problems)
         unlistedSettlements(touched, &problems)
+        if reading.reader.isLegacy, act == .new { problems = acceptingGaps(problems, in: values) }
         return (values, problems)
     }
 

@@ -79,7 +79,12 @@ extension DocumentCheck {
     private func documentID(_ values: Values, _ problems: inout [Problem]) {
         for number in [plan.envelope.documentID, plan.envelope.supersedes] {
             guard var id = values.text(number) else { continue }
-            if id.withUTF8({ Identification.containsIIN($0) }) {
+            // Twelve digits of a long old number can form an IIN by chance. Officers amend such cards, too.
+            let mayBeOld =
+                !context.legacySenders.isEmpty
+                && (number == plan.envelope.supersedes
+                    || context.isOfEarlierRegister(values.text(plan.envelope.sender) ?? "", documentDay))
+            if id.withUTF8({ Identification.containsIIN($0, onlyAlone: mayBeOld) }) {
                 problems.append(edition.problem("D001", path: path(number)))
             }
         }

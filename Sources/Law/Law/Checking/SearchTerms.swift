@@ -4,7 +4,7 @@ extension SearchTerm {
 
     /// Returns the term that finds a document of any sender.
     package static func documentID(_ id: String) -> SearchTerm {
-        SearchTerm(domain: "doc_id", text: LookAlikes.folded(id))
+        SearchTerm(domain: "doc_id", text: LookAlikes.folded(LegacyNumber.id(id) ?? id))
     }
 
     package static func plate(_ text: String) -> SearchTerm { SearchTerm(domain: "plate", text: compact(text)) }

@@ -55,6 +55,10 @@ struct ValueReader {
     var region: String?
     /// True while values are read that a correction removes.
     var acceptsEarlyDays = false
+    /// True for a card of an earlier register.
+    var isLegacy = false
+    /// Senders of earlier registers.
+    var legacySenders: Set<String> = []
 
     /// The lower bound of all days and times, from level 5 on. Programs send the year 1 or 1753 for a day that was
     /// never set. Old archives have persons who were born in the 1800s.
@@ -107,6 +111,7 @@ struct ValueReader {
         }
         if case .text(let limit, let manner) = entry.form { return try free(text, limit: Int(limit), manner) }
         if Spelling.isNull(text) { return nil }
+        if !legacySenders.isEmpty, let value = legacyValue(text, entry) { return value }
         switch entry.form {
         case .identifier: return try identifier(text)
         case .identifierOrNumber:
@@ -264,7 +269,7 @@ struct ValueReader {
 
     /// Returns the number of a record, or nil for any other text. A clerk can have typed the number with blanks, with
     /// `№`, or with another keyboard.
-    private static func recordNumber(_ text: UnsafeBufferPointer<UInt8>) -> String? {
+    static func recordNumber(_ text: UnsafeBufferPointer<UInt8>) -> String? {
         guard text.count <= 200 else { return nil }
         let written = String(decoding: text, as: UTF8.self)
         var number = text.allSatisfy(isOfReference) ? written : WrittenNumbers.printed(written)
@@ -374,7 +379,7 @@ struct ValueReader {
         return Int(text[at] - 48) * 10 + Int(text[at + 1] - 48)
     }
 
-    private static func isIdentifier(_ byte: UInt8) -> Bool {
+    static func isIdentifier(_ byte: UInt8) -> Bool {
         switch byte {
         case 48...57, 65...90, 97...122, UInt8(ascii: "-"), UInt8(ascii: "."), UInt8(ascii: "_"), UInt8(ascii: ":"):
             true

@@ -14,6 +14,10 @@ extension DocumentService {
         try await steps.runAlone { () async throws(NodeError) in try await takeInTurn(document, role: role) }
     }
 
+    package func checkPart(_ document: CheckedDocument, role: String?) async throws(NodeError) -> SubmissionOutcome {
+        try await takeInTurn(document, role: role, isOnlyChecked: true)
+    }
+
     /// Registers the step of an officer.
     ///
     /// - Parameter seen: digest of the cards that the officer saw; nil if the request has none.
@@ -71,9 +75,9 @@ extension DocumentService {
     }
 
     private func takeInTurn(
-        _ document: CheckedDocument, role: String?, seen: String? = nil
+        _ document: CheckedDocument, role: String?, seen: String? = nil, isOnlyChecked: Bool = false
     ) async throws(NodeError) -> SubmissionOutcome {
-        guard document.act == .new else { return try await change(document) }
+        guard document.act == .new else { return try await change(document, isOnlyChecked: isOnlyChecked) }
         guard let proceeding = document.edition.proceeding(withStep: document.kind.code),
             let reference = proceeding.steps.first(where: { $0.kind == document.kind.code })?.reference,
             let field = document.kind.field(reference), let written = document.valuesByField.text(reference)
@@ -90,6 +94,7 @@ extension DocumentService {
         try found.requireUnchanged(since: seen)
         let judgement = found.judgement(of: role, at: judgingNode, today: Day(milliseconds: now()))
         if let problem = try problem(of: document, in: found, by: judgement) { return .refused([problem]) }
+        if isOnlyChecked { return .sound(warnings: document.warnings) }
         let last = found.state.last.name
         let basis = found.basis(for: document.valuesByField, kind: document.kind, by: judgement)
         return try await store(
@@ -116,7 +121,7 @@ extension DocumentService {
     }
 
     /// Corrects or cancels a card of a proceeding for its sender.
-    private func change(_ document: CheckedDocument) async throws(NodeError) -> SubmissionOutcome {
+    private func change(_ document: CheckedDocument, isOnlyChecked: Bool) async throws(NodeError) -> SubmissionOutcome {
         // The turn of the centre does not recognise repeats.
         if let number = try numberIfRepeated(document) { return .repeated(number: number) }
         guard let target = try target(of: document), let record = try record(of: target) else {
@@ -124,6 +129,7 @@ extension DocumentService {
         }
         if let problem = try problemOfChange(record, bySender: document.sender) { return .refused([problem]) }
         if document.act == .cancellation, let problem = try problemOfCancellation(record) { return .refused([problem]) }
+        if isOnlyChecked { return .sound(warnings: document.warnings) }
         return try await store(document, amending: target)
     }
 }

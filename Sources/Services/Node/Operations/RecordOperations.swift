@@ -55,6 +55,8 @@ struct RecordOperations {
         guard let outcome = try await intake.next()?.first else {
             throw NodeError(.inner, "The document was not checked. Nothing was stored.", remedy: "Try again.")
         }
+        // Callers read the member `sound`, also for a duplicate.
+        if case .repeated = outcome { return .sound(warnings: []) }
         return outcome
     }
 

@@ -13,6 +13,24 @@ import TerritoryShard
 /// does not hold the record, the node accepts the reference. The centre checks it when it applies the document.
 extension TerritoryService {
     func refuted(_ documents: [CheckedDocument]) async throws(NodeError) -> [[Refutation]] {
+        try refutations(of: documents) { _ in nil }
+    }
+
+    func refuted(_ document: CheckedDocument, unstored: (RecordID) -> UnstoredRecord?) throws(NodeError) -> [Refutation]
+    {
+        try refutations(of: [document], unstored: unstored)[0]
+    }
+
+    func isRegistered(_ document: RecordID) throws(NodeError) -> Bool {
+        guard let author = try NodeError.translated(node.index.known([document]))[document]?.at.author else {
+            return false
+        }
+        return author == node.seat.author || node.formers.contains { $0.author == author }
+    }
+
+    private func refutations(
+        of documents: [CheckedDocument], unstored: (RecordID) -> UnstoredRecord?
+    ) throws(NodeError) -> [[Refutation]] {
         let named = try documents.map(identities)
         let identities = Set(named.flatMap { $0.map(\.identity) })
         let known = try NodeError.translated(
@@ -21,8 +39,17 @@ extension TerritoryService {
         for (document, references) in zip(documents, named) {
             var found: [Refutation] = []
             for (reference, identity) in references {
-                guard var held = known[identity] else { continue }
                 let isByNumber = PrintedNumbers.isNumber(reference.text)
+                if let record = unstored(identity) {
+                    found += refutations(of: document, reference, by: record.isCancelled ? nil : record.card).map {
+                        Refutation($0, isByNumber: isByNumber)
+                    }
+                    continue
+                }
+                guard var held = known[identity] else {
+                    found += try legacyCards(fitting: reference, of: document, unstored: unstored)
+                    continue
+                }
                 if isByNumber, let card = try record(numbered: reference.text)?.documents.first,
                     card.entry.record == identity
                 {
@@ -36,6 +63,29 @@ extension TerritoryService {
             problems.append(found)
         }
         return problems
+    }
+
+    /// Warns about a reference that fits only cards of earlier registers. Old numbers repeat, so the node does not
+    /// choose the card: a wrong one would end the search for another person.
+    private func legacyCards(
+        fitting reference: CheckedDocument.Reference, of document: CheckedDocument,
+        unstored: (RecordID) -> UnstoredRecord?
+    ) throws(NodeError) -> [Refutation] {
+        let names = reference.names(inRegisters: senderRegister.sendersOfEarlierRegisters, from: document.sender)
+        guard !names.isEmpty, document.edition.acceptsLegacyCards else { return [] }
+        let identities = names.map { RecordID(name: $0) }
+        let known = try NodeError.translated(
+            node.index.known(identities.sorted { ($0.high, $0.low) < ($1.high, $1.low) }))
+        var fitting: [String] = []
+        for (name, identity) in zip(names, identities) {
+            guard let kind = known[identity]?.kind ?? unstored(identity)?.card.kind else { continue }
+            if reference.kinds.isEmpty || reference.kinds.contains(kind) { fitting.append(name) }
+        }
+        guard !fitting.isEmpty, let path = document.kind.field(reference.field)?.path else { return [] }
+        var problem = document.edition.problem(Edition.legacyReferenceCode, path: path)
+        let (message, list) = (problem.message, ": " + fitting.joined(separator: ", "))
+        problem.message = Labels(en: message.en + list, kk: message.kk + list, ru: message.ru + list)
+        return [Refutation(problem)]
     }
 
     /// Returns the references of a document with the ids of the records that they mean.
@@ -53,21 +103,43 @@ extension TerritoryService {
     private func refutations(
         of document: CheckedDocument, _ reference: CheckedDocument.Reference, by held: KnownDocument
     ) throws(NodeError) -> [Problem] {
-        let plan = document.edition.nationPlan(of: document.kind.code)
-        let missing = plan.absence.filter { $0.reference == reference.field }
-        let isOfOtherKind = !reference.kinds.isEmpty && !reference.kinds.contains(held.kind)
-        // A card that is held, but does not fulfil the condition of the search, is as good as missing.
-        let tests = plan.presence.filter { $0.reference == reference.field } + missing.filter(\.isConditional)
-        guard !isOfOtherKind else { return missing.map { problem($0, of: document) } }
-        if tests.isEmpty, try !NodeError.translated(node.store.isCancelled(opening: held.opening)) { return [] }
+        guard reference.kinds.isEmpty || reference.kinds.contains(held.kind) else {
+            return refutations(of: document, reference, by: nil)
+        }
+        if tests(of: document, reference).isEmpty,
+            try !NodeError.translated(node.store.isCancelled(opening: held.opening))
+        {
+            return []
+        }
         guard let record = try records(linkedTo: held.opening).containing(held.at) else { return [] }
         let merged = record.merged
-        if merged.isCancelled { return missing.map { problem($0, of: document) } }
-        let view = HeldRecord(record: record, kind: held.kind, values: Values(merged.shownValues))
+        let opening = record.documents.first { $0.entry.act == .register } ?? record.documents[0]
+        let card = NationRecord(
+            kind: held.kind, sender: opening.entry.sender, document: opening.entry.document,
+            acceptedMilliseconds: opening.stamp.milliseconds, values: Values(merged.shownValues))
+        return refutations(of: document, reference, by: merged.isCancelled ? nil : card)
+    }
+
+    /// Returns the tests that read the named card. A card that fails the condition of a search counts as missing.
+    private func tests(of document: CheckedDocument, _ reference: CheckedDocument.Reference) -> [NationalTest] {
+        let plan = document.edition.nationPlan(of: document.kind.code)
+        return plan.presence.filter { $0.reference == reference.field }
+            + plan.absence.filter { $0.reference == reference.field && $0.isConditional }
+    }
+
+    /// - Parameter card: the named card; nil if it does not count.
+    private func refutations(
+        of document: CheckedDocument, _ reference: CheckedDocument.Reference, by card: NationRecord?
+    ) -> [Problem] {
+        guard let card, reference.kinds.isEmpty || reference.kinds.contains(card.kind) else {
+            return document.edition.nationPlan(of: document.kind.code).absence
+                .filter { $0.reference == reference.field }.map { problem($0, of: document) }
+        }
+        let view = HeldRecord(held: card)
         let own = NationRecord(
             kind: document.kind.code, sender: document.sender, document: document.document,
             acceptedMilliseconds: now(), values: document.valuesByField)
-        return tests.filter { $0.severity == .error }.compactMap { test in
+        return tests(of: document, reference).filter { $0.severity == .error }.compactMap { test in
             NationalRules.finding(
                 of: test, about: own, in: view, edition: document.edition, today: Day(milliseconds: now()))
         }.map { document.edition.problem($0.code, path: $0.path) }
@@ -88,14 +160,6 @@ extension NationalTest {
 /// View of the nation that contains only the record that a document names.
 private struct HeldRecord: NationView {
     let held: NationRecord
-
-    /// - Parameter values: merged values of the record.
-    init(record: ReadRecord, kind: String, values: Values) {
-        let opening = record.documents.first { $0.entry.act == .register } ?? record.documents[0]
-        held = NationRecord(
-            kind: kind, sender: opening.entry.sender, document: opening.entry.document,
-            acceptedMilliseconds: opening.stamp.milliseconds, values: values)
-    }
 
     func record(sender: String, document: String) -> NationRecord? { held }
     func records(kind: String, keyPath: String, text: String) -> [NationRecord] { [] }

@@ -68,6 +68,8 @@ struct ImportSender: Sendable {
                 let answer = try await node.ask(.submitDocuments, names: [:], query: query, body: document)
                 return Self.outcome(of: answer, isCheck: isCheck)
             } catch {
+                // Rows are checked one by one, and the amended card can be an earlier row.
+                if isCheck, error.problems.map(\.code) == ["V011"] { return .sound }
                 if !error.problems.isEmpty { return .refused(error.problems) }
                 // The document itself is wrong, for example too large.
                 if error.status == 400 || error.status == 413 { return .refused([problem(error)]) }
