@@ -130,6 +130,7 @@ import esep
             .sortPersons: (DecisionAnswer().json, "is decided"),
             .partCards: (DecisionAnswer().json, "whom they name"),
             .joinRecords: (DecisionAnswer().json, "one record"),
+            .requestExport: (DecisionAnswer().json, "esep record export"),
         ]
         let needing = Contract.Operation.all.filter { operation in
             OfficerRole.allCases.contains { role in

@@ -38,6 +38,11 @@ package struct Answering: Sendable {
             if question.call.operation == .listApprovals, let number = question.call.query["describe"] {
                 return try await describeRequest(number, for: question)
             }
+            if question.call.operation == .exportRecords {
+                // A follower has checked its own socket before it forwards the request.
+                let isLocal = isForwarded ? question.call.caller.territory == nil : question.isOperator
+                guard isLocal else { throw NodeError.exportOverNetwork.problem }
+            }
             if row.takesBasisInQuery { try await requireBasis(question.call) }
             if [.showStatus, .showDesk].contains(question.call.operation), !isForwarded, await node.asksLeader() {
                 // The leader knows the state of all nodes. Without a leader, this node answers from its own knowledge.
@@ -169,6 +174,10 @@ package struct Answering: Sendable {
 }
 
 extension NodeError {
+    fileprivate static let exportOverNetwork = NodeError(
+        .refused, "Records are not exported over the network.",
+        remedy: "Run the command with --data on the machine of a centre node.")
+
     fileprivate static let movedLead = NodeError(
         .noLeader, "The centre's leader changed during the query, so there is no answer.",
         remedy: "Repeat the query.")

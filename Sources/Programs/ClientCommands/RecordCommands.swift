@@ -6,11 +6,11 @@ import Terminal
 
 package struct RecordCommands: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "record", abstract: "Show, list, print, correct, cancel, transfer and join records.",
+        commandName: "record", abstract: "Show, list, print, correct, cancel, transfer, join and export records.",
         subcommands: [
             RecordShow.self, RecordList.self, RecordHistory.self, RecordPaperCommand.self, RecordCorrect.self,
             RecordCancel.self, RecordTransferCommand.self, RecordJoin.self,
-            RecordSearchCommand.self, RecordUnsent.self,
+            RecordSearchCommand.self, RecordUnsent.self, RecordExport.self,
         ])
 
     package init() {}

@@ -20,6 +20,8 @@ package enum AccessTable {
         resolveDiscrepancy  Tp        Nb         -       -         -   -       -        -
         transferRecords     -         Na         -       -         -   -       -        -
         joinRecords         -         Nb2        -       -         -   -       -        -
+        requestExport       -         Nb2        -       -         -   -       -        -
+        exportRecords       -         Nb         -       -         -   -       -        -
         listProceedings     T         N          N       -         N   N       -        -
         showProceeding      T         N          N       -         N   N       -        -
         openProceeding      T         D          D       -         D   -       -        -

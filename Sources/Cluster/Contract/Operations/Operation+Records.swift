@@ -122,11 +122,24 @@ extension Operation {
             "Join two records with the same sender and document id (finding D008). Audited, cannot be undone.",
             example: RecordJoinRequest(number: "2026/00000123", other: "2026/00000456", basis: exampleBasis),
             answer: .one(DecisionAnswer.self)))
+    package static let requestExport = Operation(
+        "requestExport",
+        .post(
+            "/v1/export/requests", .operatorCentre, "Request approval for an export of all records.",
+            example: ExportRequest(basis: "Order 25", purpose: "archive"), answer: .one(DecisionAnswer.self)))
+    package static let exportRecords = Operation(
+        "exportRecords",
+        .get(
+            "/v1/export", .operatorCentre,
+            "Export all records, page by page. Audited, needs an approved request, never served over the network.",
+            traits: [.isLong],
+            query: [.optional("after", "The value of next in the previous page."), .limit, .basis, .purpose],
+            answer: .one(ExportPage.self)))
 
     static let records = [
         submitDocuments, listRecords, findPlate, describeRecords, showRecord, showHistory, correctRecord, cancelRecord,
         searchRecords, listUnsent, listDiscrepancies,
-        showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords,
+        showDiscrepancy, resolveDiscrepancy, transferRecords, joinRecords, requestExport, exportRecords,
     ]
 
     package static let findPersons = Operation(

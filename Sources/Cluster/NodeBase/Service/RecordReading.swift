@@ -87,7 +87,7 @@ package struct ReadRecord {
     /// Day on which the centre accounted the record; nil at a territory.
     package var accounted: Day?
     /// Acts that hide personal data of the record.
-    private(set) var restrictions: [RestrictionAnswer]
+    package private(set) var restrictions: [RestrictionAnswer]
     /// Those of them that hide a person, and not only values before a correction.
     package let restrictionsOfPersons: [RestrictionAnswer]
     /// The documents with the hidden data; nil if nothing is hidden.

@@ -6,7 +6,8 @@ enum JournalActions {
     static let looks = [
         "person.find", "record.show", "record.list", "record.history", "account.show", "account.list",
         "discrepancy.show", "discrepancy.list", "person.conflicts", "person.candidates", "person.disclose",
-        "journal.show", "feed.read", "query.count", "query.list", "officer.signed-in", "officer.refused", "act.naming",
+        "journal.show", "feed.read", "record.export", "query.count", "query.list",
+        "officer.signed-in", "officer.refused", "act.naming",
     ]
 
     /// Choices of the filter by action.

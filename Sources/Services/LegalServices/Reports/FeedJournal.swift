@@ -2,12 +2,11 @@ import Admin
 import NodeBase
 import Synchronization
 
-/// Journal lines about feeds. The rows of a feed can single a person out, so no page leaves without a line.
+/// Journal lines about feeds and exports. Their rows can single a person out, so no page leaves without a line.
 ///
 /// A feed has hundreds of pages. Its first page always gets a line, which covers the later pages for an hour. A program
 /// that leaves the first page out, or asks another node, gets a line at its first page there.
 final class FeedJournal: Sendable {
-    static let action = "feed.read"
     /// Time for which a line covers further pages, in milliseconds.
     private static let span: UInt64 = 3_600_000
     /// Largest number of lines that are remembered.
@@ -16,18 +15,22 @@ final class FeedJournal: Sendable {
     private static let pauses: [Duration] = [.milliseconds(200), .milliseconds(800), .seconds(2), .seconds(3)]
 
     private let journal: any SignInJournal
+    private let action: String
     /// Times of the lines that this node has written.
     private let written = Mutex<[Caller: UInt64]>([:])
 
-    init(_ journal: any SignInJournal) {
+    init(_ journal: any SignInJournal, action: String = "feed.read") {
+        self.action = action
         self.journal = journal
     }
 
-    /// Returns after the journal has a line with the caller and the database.
-    func note(_ database: String, isFirstPage: Bool, _ caller: Caller, at now: UInt64) async throws(NodeError) {
+    /// Returns after the journal has a line with the caller and the database. An export has no database.
+    func note(_ database: String?, isFirstPage: Bool, _ caller: Caller, at now: UInt64) async throws(NodeError) {
         var line = caller
         if !caller.basis.isReason, !caller.purpose.isReason { line.basis = AccessNote.noBasis }
-        line.purpose = "database \(database)" + (caller.purpose.isReason ? ": " + caller.purpose : "")
+        if let database {
+            line.purpose = "database \(database)" + (caller.purpose.isReason ? ": " + caller.purpose : "")
+        }
         try line.requireJournalable()
         if !isFirstPage, let last = written.withLock({ $0[line] }), (last..<last + Self.span).contains(now) { return }
         try await write(line)
@@ -40,11 +43,11 @@ final class FeedJournal: Sendable {
     private func write(_ line: Caller) async throws(NodeError) {
         for pause in Self.pauses {
             do {
-                return try await journal.write(Self.action, line)
+                return try await journal.write(action, line)
             } catch {
                 guard error.code == .noLeader, (try? await Task.sleep(for: pause)) != nil else { throw error }
             }
         }
-        try await journal.write(Self.action, line)
+        try await journal.write(action, line)
     }
 }

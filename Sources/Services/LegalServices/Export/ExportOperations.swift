@@ -1,0 +1,57 @@
+package import Admin
+import CentreState
+import Contract
+import Law
+package import NodeBase
+import Records
+import Replication
+import Roles
+import StoreBase
+
+/// Export of all records: approval, audit log entry and paging.
+package struct ExportOperations {
+    let records: RecordQueries
+    let journal: FeedJournal
+
+    package init(records: RecordQueries, journal: any SignInJournal) {
+        self.records = records
+        self.journal = FeedJournal(journal, action: "record.export")
+    }
+
+    package func add(to handlers: inout Handlers) {
+        // The committed approval is the permission, so the approved request has nothing left to do.
+        handlers[.requestExport] = { call throws(NodeError) in
+            let _: ExportRequest = try call.request()
+            return .value(DecisionAnswer())
+        }
+        handlers[.exportRecords] = { call throws(NodeError) in .value(try await page(call)) }
+    }
+
+    private func page(_ call: ServiceCall) async throws(NodeError) -> ExportPage {
+        try call.caller.requireNation()
+        _ = try await records.acts.vouched(.cards)
+        try records.acts.requireLostActs()
+        try requireApproval(of: call.caller)
+        let after = call.query["after"]
+        var writer = try ExportWriter(records, after: after, limit: call.limit())
+        try await journal.note(nil, isFirstPage: after == nil, call.caller, at: SystemClock.wallMilliseconds)
+        return try writer.page()
+    }
+
+    /// A caller without a login passes the access gate only on the socket, and only while sign-in is optional.
+    private func requireApproval(of caller: Caller) throws(NodeError) {
+        let (law, today) = (records.law.current, SystemClock.today)
+        guard caller.login != nil, law.officers.haveBeenTwo(role: OfficerRole.supervisor.rawValue, until: today),
+            !law.approvals.approvals.values.contains(where: { Self.permits($0, caller.officer, on: today) })
+        else { return }
+        throw NodeError(
+            .refused, "You have no current approval of a second supervisor for an export.",
+            remedy: "`esep record export` requests the approval.", field: "approval")
+    }
+
+    static func permits(_ approval: Approval, _ officer: String, on today: Day) -> Bool {
+        guard case .given = approval.state else { return false }
+        return approval.operation == Contract.Operation.requestExport.id && approval.officer == officer
+            && today <= approval.until
+    }
+}
