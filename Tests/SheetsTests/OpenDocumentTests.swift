@@ -159,4 +159,24 @@ import Testing
         #expect(throws: FileProblem.largeWorkbook(.columns(2000))) { try cells(far + "</table:table-row>") }
         #expect(try Workbook(ZipFile(Self.file("<office:body><office:text/></office:body>"))) == nil)
     }
+
+    @Test func strikethroughIsFoundInCellsSpansColumnsAndParentStyles() throws {
+        let styles = """
+            <style:style style:name="out"><style:text-properties style:text-line-through-style="solid"/></style:style>\
+            <style:style style:name="child" style:parent-style-name="out"/>\
+            <style:style style:name="plain" style:parent-style-name="out">\
+            <style:text-properties style:text-line-through-style="none"/></style:style>
+            """
+        let row = [
+            cell("a"), cell("b", "table:style-name=\"child\""),
+            cell("c<text:span text:style-name=\"out\">d</text:span>"), cell("e", "table:style-name=\"plain\""),
+            cell("f"),
+        ]
+        let table = """
+            <table:table><table:table-column table:default-cell-style-name="out"/>\
+            <table:table-row>\(row.joined())</table:table-row></table:table>
+            """
+        let contents = try sheets(table, styles: styles)[0].rows[0].cells.map(\.content)
+        #expect(contents == [.struck, .struck, .struck, .text, .text])
+    }
 }

@@ -34,10 +34,16 @@ import Testing
         }
     }
 
-    @Test(arguments: ["a;b\n\"open", "a\nx\"y\n", "a\n\"x\"y\n"])
+    @Test(arguments: ["a;b\n\"open", "a\n\"x\" \"y\"\n", "a\n\"x\"y\n"])
     func misplacedQuotesAreReportedWithTheirLine(text: String) throws {
         let problem = try #require(throws: FileProblem.self) { try rows(text, size: 3) }
         #expect(problem.message.en.contains("line 2"))
+    }
+
+    @Test(arguments: [1, 1000])
+    func aQuoteInsideACellIsTextAndAConstantFormulaIsItsText(size: Int) throws {
+        let text = #"ГУ "Полиция";43";="060417100000";"=""007""";="a;b";=1+1"#
+        #expect(try rows(text, size: size) == [[#"ГУ "Полиция""#, "43\"", "060417100000", "007", "a;b", "=1+1"]])
     }
 
     /// Returns the cards of a table as text: the kind, then `path=text`.
@@ -120,7 +126,7 @@ import Testing
         ]
         #expect(
             try cards(([head] + rows).joined(separator: "\n"), kind: "CR-1") == [
-                "CR-1 doc_id=a1 case_no=2 severity=3 region=4", "total", "note", "otherTable", "otherTable",
+                "CR-1 doc_id=a1 case_no=2 severity=3 region=4", "total", "note", "otherTable", "shifted",
                 "CR-1 doc_id=9 case_no=10 severity=11 region=12",
             ])
     }
@@ -147,11 +153,11 @@ import Testing
                 == ["CR-1 official=Начальник Омаров doc_id=1 case_no=2 region=3"])
     }
 
-    @Test func anotherTableThatCountsItsRowsIsLeftOut() throws {
+    @Test func anotherTableThatCountsItsRowsIsRefused() throws {
         let rows = ["№;doc_id;case_no;severity", "1;a1;2;3", "№ п/п;branch;unit;region", "1;5;6;7"]
         #expect(
             try cards(rows.joined(separator: "\n"), kind: "CR-1") == [
-                "CR-1 doc_id=a1 case_no=2 severity=3", "otherTable", "otherTable",
+                "CR-1 doc_id=a1 case_no=2 severity=3", "otherTable", "shifted",
             ])
     }
 

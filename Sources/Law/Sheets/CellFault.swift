@@ -8,7 +8,7 @@ enum CellFault: Error, Hashable, Sendable {
     /// The sheet shows a sum in another currency than this one, which the card states.
     case otherCurrency(String)
     case noClock, incompleteDate, numberAsDate
-    case error, uncalculated, unreadable
+    case error, uncalculated, unreadable, struck
     /// The text begins with a bracket, but is no JSON.
     case brokenJSON
     /// Another column gives the same field.
@@ -103,7 +103,7 @@ extension CellFault {
                 en: "The file does not say what this cell shows. It stores «\(shown)».",
                 kk: "Файлдан бұл ұяшықтың не көрсететіні белгісіз. Онда «\(shown)» сақталған.",
                 ru: "Из файла не видно, что показывает эта ячейка. В нём записано «\(shown)».")
-        case .brokenJSON, .givenTwice, .secondValue, .repeatedID: layoutMessage(shown)
+        case .brokenJSON, .givenTwice, .secondValue, .repeatedID, .struck: layoutMessage(shown)
         }
     }
 
@@ -111,6 +111,10 @@ extension CellFault {
 
     private func layoutMessage(_ shown: String) -> Labels {
         switch self {
+        case .struck:
+            Labels(
+                en: "The cell has struck-out text: «\(shown)».", kk: "Ұяшықта сызылған мәтін бар: «\(shown)».",
+                ru: "В ячейке есть зачёркнутый текст: «\(shown)».")
         case .secondValue(let other, let line):
             Labels(
                 en: "Row \(line) may continue this card: «\(shown)», then «\(other)». Neither row is registered.",
@@ -141,6 +145,11 @@ extension CellFault {
                 en: "Format the column as text, then type the value again from its source.",
                 kk: "Бағанды мәтін пішіміне келтіріп, мәнді түпнұсқадан қайта теріңіз.",
                 ru: "Задайте столбцу текстовый формат и введите значение заново по источнику.")
+        case .struck:
+            Labels(
+                en: "Delete the struck-out text or row. If it is valid, remove the strikethrough.",
+                kk: "Сызылған мәтінді не жолды өшіріңіз. Ол дұрыс болса, сызықты алып тастаңыз.",
+                ru: "Удалите зачёркнутый текст или строку. Если они верны, снимите зачёркивание.")
         case .otherValue, .otherCurrency:
             Labels(
                 en: "Give the cell the format General, and check its value and unit.",

@@ -60,6 +60,7 @@ enum CellRule {
         case (.flag, .flag): return cell.text
         case (.flag, _): throw .flagForOther
 
+        case (.struck, _): throw .struck
         case (.error, _): throw .error
         case (.uncalculated, _): throw .uncalculated
         case (.unreadable, _): throw .unreadable

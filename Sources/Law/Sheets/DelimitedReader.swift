@@ -2,6 +2,7 @@ package import Law
 
 /// Reads text with a separator between the cells (RFC 4180). The text can arrive in pieces of any size. A cell in
 /// quotes can contain separators, line ends and doubled quotes. Lines can end as on Windows, Unix and old Macs.
+/// A quote in the middle of an unquoted cell is text.
 package struct DelimitedReader: Sendable {
     /// Limit for the bytes of one row: a document and its quotes.
     private static let rowByteLimit = 1024 * 1024
@@ -11,6 +12,8 @@ package struct DelimitedReader: Sendable {
         case quoted
         /// After a quote within a quoted cell. It ends the cell or is the first of two.
         case afterQuote
+        /// After a closing quote and a blank.
+        case closed
     }
 
     private let separator: UInt8
@@ -33,7 +36,7 @@ package struct DelimitedReader: Sendable {
         while at < bytes.endIndex {
             // Most bytes mean nothing to the reader, and are copied together.
             var end = at
-            if place != .afterQuote {
+            if place == .plain || place == .quoted {
                 while end < bytes.endIndex, bytes[end] > 0x0D, bytes[end] != 0x22, bytes[end] != separator { end += 1 }
             }
             rowBytes += max(1, end - at)
@@ -63,12 +66,13 @@ package struct DelimitedReader: Sendable {
         switch place {
         case .quoted:
             if isQuote { place = .afterQuote } else { cell.append(byte) }
+            if byte == separator { row.quotedSeparator = separator }
             return nil
         case .afterQuote where isQuote:
             cell.append(byte)
             place = .quoted
             return nil
-        case .plain where isQuote && cell.allSatisfy({ $0 == 0x20 }):
+        case .plain where isQuote && (cell.allSatisfy({ $0 == 0x20 }) || cell == [UInt8(ascii: "=")]):
             cell = []
             place = .quoted
             return nil
@@ -78,17 +82,21 @@ package struct DelimitedReader: Sendable {
         if byte == 0x0A { return nil }
         if byte == separator {
             endCell()
-        } else if place == .afterQuote {
+        } else if place != .plain {
             // Only blanks may follow a quoted cell.
             guard byte == 0x20 else { throw .brokenRow(row.line, .textBehindQuote) }
+            place = .closed
         } else {
-            guard !isQuote else { throw .brokenRow(row.line, .quoteInside) }
             cell.append(byte)
         }
         return nil
     }
 
     private mutating func endCell() {
+        // Exports write `="007"` so that a spreadsheet shows the leading zeros. The formula can itself be quoted.
+        if cell.starts(with: "=\"".utf8), cell.dropFirst(2).firstIndex(of: 0x22) == cell.count - 1 {
+            cell = Array(cell.dropFirst(2).dropLast())
+        }
         let text = String(validating: cell, as: UTF8.self)
         row.cells.append(SheetCell(text ?? ""))
         if text == nil { row.isText = false }
@@ -112,7 +120,7 @@ package struct DelimitedReader: Sendable {
 
 extension FileProblem {
     enum RowFault {
-        case tooLong, openQuote, textBehindQuote, quoteInside
+        case tooLong, openQuote, textBehindQuote
     }
 
     static func brokenRow(_ line: Int, _ fault: RowFault) -> FileProblem {
@@ -130,11 +138,6 @@ extension FileProblem {
                 Labels(
                     en: "text follows a closing quote", kk: "жабатын тырнақшадан кейін мәтін тұр",
                     ru: "после закрывающей кавычки стоит текст")
-            case .quoteInside:
-                Labels(
-                    en: "a cell without quotes contains a quote",
-                    kk: "тырнақшасыз ұяшықтың ішінде тырнақша тұр",
-                    ru: "внутри ячейки без кавычек стоит кавычка")
             }
         return FileProblem(
             Labels(

@@ -121,21 +121,31 @@ struct ExcelWorkbook {
         var markup = try open(part)
         while let event = try markup.next() {
             guard event == .open, markup.isNamed("si") else { continue }
-            let text = try SheetReading.richText(&markup)
+            let (text, isStruck) = try SheetReading.richText(&markup)
+            if isStruck { reading.struckStrings.insert(reading.strings.count) }
             try budget.spend(MemoryLayout<String>.stride + text.utf8.count)
             reading.strings.append(text)
         }
     }
 
-    /// Reads the number format of each style to which cells refer.
+    /// Reads the number format and strikethrough of each style to which cells refer.
     private mutating func readFormats(_ part: String) throws(FileProblem) {
         var formats: [String: NumberFormat] = [:]
-        var isOfCells = false
+        var (isOfCells, isOfFonts) = (false, false)
+        var struckFonts: [Bool] = []
         var markup = try open(part)
         while let event = try markup.next() {
             if event == .text { continue }
             if markup.isNamed("cellXfs") { isOfCells = event == .open }
+            if markup.isNamed("fonts") { isOfFonts = event == .open }
             guard event == .open else { continue }
+            if isOfFonts, markup.isNamed("font") {
+                try budget.spend(1)
+                struckFonts.append(false)
+            }
+            if isOfFonts, markup.isNamed("strike"), let font = struckFonts.indices.last {
+                struckFonts[font] = try markup.flag("val") ?? true
+            }
             if markup.isNamed("numFmt"), let id = try markup.attribute("numFmtId") {
                 let code = try markup.attribute("formatCode") ?? ""
                 try budget.spend(Self.entryBytes * (1 + code.utf8.count))
@@ -144,6 +154,10 @@ struct ExcelWorkbook {
             if isOfCells, markup.isNamed("xf") {
                 let id = try markup.attribute("numFmtId") ?? "0"
                 try budget.spend(Self.entryBytes * 4)
+                let font = try markup.attribute("fontId").flatMap { Int($0) } ?? 0
+                if struckFonts.indices.contains(font), struckFonts[font] {
+                    reading.struckStyles.insert(reading.formats.count)
+                }
                 reading.formats.append(formats[id] ?? NumberFormat(builtIn: Int(id) ?? 0))
             }
         }

@@ -82,6 +82,7 @@ package struct NamedTable {
         let columns = try columns(of: header, Row(place: "\(place) \(header.line)"))
         return try rows[(start + 1)...].filter { $0.texts != header.texts }.compactMap { source in
             var row = Row(place: "\(place) \(source.line)")
+            guard !source.enclosesRows else { throw row.fault("quotes join several rows", "Remove the stray quotes.") }
             for (number, cell) in source.cells.enumerated() {
                 let text = Blanks.trimmed(cell.shown)
                 guard !text.isEmpty else { continue }
@@ -94,6 +95,7 @@ package struct NamedTable {
                 switch cell.content {
                 case .text, .number, .formattedNumber: row.texts[column] = text
                 case .day, .moment: row.texts[column] = cell.text
+                case .struck: throw row.fault("\(column) is struck out", "Delete the row, or correct the cell.")
                 default: throw row.fault("\(column) is neither text nor a whole date", "Type the value as text.")
                 }
             }

@@ -70,6 +70,8 @@ struct NumberFormat: Sendable {
     }
 
     func cell(text: String) -> SheetCell {
+        // The format `;;;` hides a text.
+        if textSection?.pieces.isEmpty == true, !text.isEmpty { return SheetCell(text, .unreadable) }
         guard let textSection, textSection.pieces.count > 1, !text.isEmpty,
             textSection.pieces.count(where: { $0 == .text }) == 1
         else { return SheetCell(text) }

@@ -10,6 +10,10 @@ struct OpenDocument {
     private var style = ""
     /// Styles of sheets that the spreadsheet does not show.
     private var hiddenStyles: Set<String> = []
+    private var struck = StruckStyles()
+    /// Defaults for cells without a style of their own.
+    private var struckColumns: Set<Int> = []
+    private var rowStyle: String?
     /// Number of the next row, and of the next column.
     private var line = 1
     private var column = 0
@@ -26,9 +30,11 @@ struct OpenDocument {
         let manifest = try file.part("META-INF/manifest.xml", limit: 1 << 20) ?? []
         guard manifest.firstRange(of: Array("encryption-data".utf8)) == nil else { throw .lockedWorkbook }
         var document = OpenDocument(budget)
+        try document.readNamedStyles(of: file)
         guard var markup = try MarkupReader("content.xml", in: file, &document.budget) else { return nil }
         while let event = try markup.next() {
             if event == .close, markup.isNamed("table-row") { try document.endRow() }
+            if event == .close { document.struck.close(markup) }
             guard event == .open else { continue }
             if markup.isNamed("table-cell") || markup.isNamed("covered-table-cell") {
                 try document.addCell(&markup)
@@ -39,8 +45,18 @@ struct OpenDocument {
         return document.isSpreadsheet ? document.sheets : nil
     }
 
+    private mutating func readNamedStyles(of file: ZipFile) throws(FileProblem) {
+        guard var markup = try MarkupReader("styles.xml", in: file, &budget) else { return }
+        while let event = try markup.next() {
+            if event == .open { try struck.open(markup, &budget) }
+            if event == .close { struck.close(markup) }
+        }
+    }
+
     private mutating func open(_ tag: MarkupReader) throws(FileProblem) {
+        try struck.open(tag, &budget)
         if tag.isNamed("table-row") {
+            rowStyle = try tag.attribute("default-cell-style-name")
             row = SheetRow(line: line, cells: [])
             row.cells.reserveCapacity(sheets.last?.rows.last?.cells.count ?? 0)
             row.isHidden = try Self.isHidden(tag)
@@ -51,13 +67,16 @@ struct OpenDocument {
             if try Self.isHidden(tag), let sheet = sheets.indices.last, column < Workbook.columnLimit {
                 sheets[sheet].hiddenColumns.formUnion(column..<min(next, Workbook.columnLimit))
             }
+            if try struck.contains(tag.attribute("default-cell-style-name")), column < Workbook.columnLimit {
+                struckColumns.formUnion(column..<min(next, Workbook.columnLimit))
+            }
             column = next
         } else if tag.isNamed("table") {
             let isHidden = try hiddenStyles.contains(tag.attribute("style-name") ?? "")
             let name = try tag.attribute("name") ?? ""
             try budget.spend(128 + name.utf8.count)
             sheets.append(Workbook.Sheet(name: name, isHidden: isHidden))
-            (line, column, merged) = (1, 0, [:])
+            (line, column, merged, struckColumns) = (1, 0, [:], [])
         } else if tag.isNamed("style") {
             style = try tag.attribute("name") ?? ""
         } else if tag.isNamed("table-properties") {
@@ -81,9 +100,14 @@ struct OpenDocument {
     private mutating func addCell(_ markup: inout MarkupReader) throws(FileProblem) {
         let (first, rows) = (column, try Self.count("number-rows-spanned", markup))
         column += try Self.count("number-columns-repeated", markup)
-        var cell = try OpenDocumentCell(&markup).cell
+        let style = struck.isEmpty ? nil : try markup.attribute("style-name") ?? rowStyle
+        var cell = try OpenDocumentCell(&markup, struck).cell
         if cell.isEmpty { return }
-        for place in first..<column { try row.set(cell, at: place, &budget) }
+        for place in first..<column {
+            try row.set(cell, at: place, &budget)
+            if style == nil ? struckColumns.contains(place) : struck.contains(style) { row.cells[place].strikeOut() }
+        }
+        cell = row.cells[first]
         cell.isMerged = true
         if rows > 1 { merged[first] = (cell, row.line, row.line + rows - 1) }
     }
@@ -112,12 +136,13 @@ private struct OpenDocumentCell {
     private let isFormula: Bool
     /// Nil if the program that wrote the file has stored no text.
     private var shown: String?
+    private var hasStruckText = false
 
     /// Number of spaces that one tag can stand for.
     private static let spacesMost = 1000
 
     /// Reads a cell up to its closing tag.
-    init(_ markup: inout MarkupReader) throws(FileProblem) {
+    init(_ markup: inout MarkupReader, _ struck: StruckStyles) throws(FileProblem) {
         type = try markup.attribute("value-type") ?? ""
         let name: StaticString =
             switch type {
@@ -129,11 +154,13 @@ private struct OpenDocumentCell {
             }
         value = try markup.attribute(name) ?? ""
         isFormula = try markup.attribute("formula") != nil
-        shown = try Self.paragraphs(&markup)
+        shown = try paragraphs(&markup, struck)
     }
 
     /// Returns the paragraphs of the cell itself. Notes and drawings in the cell have paragraphs, too.
-    private static func paragraphs(_ markup: inout MarkupReader) throws(FileProblem) -> String? {
+    private mutating func paragraphs(_ markup: inout MarkupReader, _ struck: StruckStyles) throws(FileProblem)
+        -> String?
+    {
         var text: [UInt8] = []
         var (depth, hasParagraph, isInParagraph) = (0, false, false)
         while depth >= 0, let event = try markup.next() {
@@ -149,9 +176,12 @@ private struct OpenDocumentCell {
                     (hasParagraph, isInParagraph) = (true, true)
                 } else if isInParagraph, markup.isNamed("s") {
                     let count = try markup.attribute("c").flatMap { Int($0) } ?? 1
-                    text += Array(repeating: 0x20, count: min(max(count, 1), spacesMost))
+                    text += Array(repeating: 0x20, count: min(max(count, 1), Self.spacesMost))
                 } else if isInParagraph, markup.isNamed("tab") || markup.isNamed("line-break") {
                     text.append(markup.isNamed("tab") ? 0x09 : 0x0A)
+                }
+                if isInParagraph, !struck.isEmpty, try struck.contains(markup.attribute("style-name")) {
+                    hasStruckText = true
                 }
                 guard text.count <= MarkupReader.textByteLimit else { throw .cutWorkbook }
             }
@@ -162,6 +192,7 @@ private struct OpenDocumentCell {
     var cell: SheetCell {
         var cell = value.isEmpty || type == "string" || type.isEmpty ? textCell : typedCell
         cell.isFormula = isFormula
+        if hasStruckText { cell.strikeOut() }
         return cell
     }
 

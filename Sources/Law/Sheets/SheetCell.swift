@@ -24,6 +24,8 @@ package struct SheetCell: Hashable, Sendable {
         case uncalculated
         /// A value that the standard of the file does not allow, or whose format this program cannot apply.
         case unreadable
+        /// A value that is struck out, wholly or in part.
+        case struck
     }
 
     /// The value in a plain spelling: `185000.5`, `2026-12-02 18:40:00`, `true`.
@@ -71,6 +73,10 @@ package struct SheetCell: Hashable, Sendable {
         return Blanks.isBlank(first) || Blanks.isBlank(last)
     }
 
+    mutating func strikeOut() {
+        if !Blanks.trimmed(text).isEmpty { (text, content) = (shown, .struck) }
+    }
+
     mutating func trim() {
         if hasOuterBlanks { text = Blanks.trimmed(text) }
     }
@@ -91,6 +97,8 @@ package struct SheetRow: Hashable, Sendable {
     package var isText = true
     /// True if the spreadsheet does not show the row, for example because of a filter.
     package var isHidden = false
+    /// Separator of a text file, if a quoted cell of this row contains it.
+    var quotedSeparator: UInt8?
 
     package init(line: Int, cells: [SheetCell]) {
         self.line = line

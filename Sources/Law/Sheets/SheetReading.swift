@@ -4,6 +4,9 @@ import Law
 struct SheetReading {
     var strings: [String] = []
     var formats: [NumberFormat] = []
+    /// Positions in `strings` and in `formats` that have a strikethrough.
+    var struckStrings: Set<Int> = []
+    var struckStyles: Set<Int> = []
     /// True if days count from 1904, as in old workbooks of Macs.
     var countsFrom1904 = false
     /// True if the workbook says that the stored results of its formulas were not calculated.
@@ -79,6 +82,7 @@ struct SheetReading {
         let type = try markup.attribute("t") ?? "n"
         let style = try markup.attribute("s").flatMap { Int($0) } ?? 0
         var inline: String?
+        var isStruck = struckStyles.contains(style)
         var (isValue, hasValue) = (false, false)
         var isFormula = !arrayEnds.isEmpty && line <= arrayEnds[column, default: 0]
         value.removeAll(keepingCapacity: true)
@@ -88,7 +92,8 @@ struct SheetReading {
             } else if markup.isNamed("v") {
                 (isValue, hasValue) = (event == .open, true)
             } else if event == .open, markup.isNamed("is") {
-                inline = try Self.richText(&markup)
+                let rich = try Self.richText(&markup)
+                (inline, isStruck) = (rich.text, isStruck || rich.isStruck)
             } else if event == .open, markup.isNamed("f") {
                 isFormula = true
                 if hasOutdatedResults { try noteArray(markup) }
@@ -106,6 +111,7 @@ struct SheetReading {
             cell = try self.cell(ofType: type, format)
         }
         cell.isFormula = isFormula
+        if isStruck { cell.strikeOut() }
         return cell
     }
 
@@ -119,7 +125,9 @@ struct SheetReading {
             guard let index = Int(raw.text), strings.indices.contains(index) else {
                 throw strings.isEmpty ? .missingPart("xl/sharedStrings.xml") : .cutWorkbook
             }
-            return format.cell(text: strings[index])
+            var cell = format.cell(text: strings[index])
+            if struckStrings.contains(index) { cell.strikeOut() }
+            return cell
         case "n": return format.cell(number: raw.text, countsFrom1904: countsFrom1904)
         case "b": return SheetCell(flag: raw.text)
         case "d": return format.cell(date: raw.text)
@@ -137,12 +145,19 @@ struct SheetReading {
 
     /// Reads a text up to the closing tag of `si` or `is`. A text can have pieces in several fonts. Hints for its
     /// pronunciation are left out.
-    static func richText(_ markup: inout MarkupReader) throws(FileProblem) -> String {
+    static func richText(_ markup: inout MarkupReader) throws(FileProblem) -> (text: String, isStruck: Bool) {
+        var (isStruck, isRunStruck) = (false, false)
         var text: [UInt8] = []
         var (isText, isPronunciation) = (false, false)
         while let event = try markup.next() {
             if event == .text {
+                let start = text.count
                 if isText, !isPronunciation { try markup.appendText(to: &text) }
+                if isRunStruck, text[start...].contains(where: { $0 > 0x20 }) { isStruck = true }
+            } else if markup.isNamed("r") {
+                isRunStruck = false
+            } else if event == .open, markup.isNamed("strike") {
+                isRunStruck = try markup.flag("val") ?? true
             } else if markup.isNamed("t") {
                 isText = event == .open
             } else if markup.isNamed("rPh") {
@@ -151,7 +166,7 @@ struct SheetReading {
                 break
             }
         }
-        return plain(text)
+        return (plain(text), isStruck)
     }
 
     /// Decodes characters that XML cannot hold and that are written as `_x000D_`.

@@ -24,8 +24,9 @@ package struct TableCard: Sendable {
 
     package var line: Int { lines[0] }
 
-    /// The sender and its document id; nil if the card has no id.
+    /// The sender and its document id; nil if the card has no id. Another row can reuse a struck-out id.
     package var identity: (sender: String, id: String)? {
+        if let column = columns.idColumn, rows[0][column].content == .struck { return nil }
         guard let id = columns.idColumn.map({ rows[0][$0].shown }), !id.isEmpty else { return nil }
         return (columns.senderColumn.map { rows[0][$0].text } ?? "", id)
     }
@@ -73,7 +74,7 @@ package struct TableCard: Sendable {
         cells.indices.filter { !cells[$0].isEmpty && columns.all[$0] != nil }
     }
 
-    private var lastLine: Int {
+    var lastLine: Int {
         let breaks = isOfText ? rows[rows.count - 1].reduce(0) { $0 + $1.text.count(where: \.isNewline) } : 0
         return lines[lines.count - 1] + breaks
     }

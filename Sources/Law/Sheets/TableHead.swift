@@ -42,7 +42,9 @@ package struct TableHead: Sendable {
         ownColumns = headings.filter { known.isOwn($0) && !Self.isAboutRow($0) }
         let width = filled.count
         // A title fills one or two cells. A row that is nearly as full as the header is a card and must not be skipped.
-        if let full = above.first(where: { row in row.cells.count { !$0.isEmpty } > max(3, width * 3 / 4) }) {
+        if let full = above.first(where: { row in
+            row.cells.count { !$0.isEmpty } > max(3, width * 3 / 4) || row.resemblesCard
+        }) {
             throw .cardsAbove(header: row.line, line: full.line)
         }
         kindColumn = headings.firstIndex(where: known.isKind)
@@ -56,9 +58,15 @@ package struct TableHead: Sendable {
 
     /// True if most texts of a row are names of fields. Other headings count the rows, or are the office's own.
     func isHeader(_ texts: [String]) -> Bool {
-        // Nearly every card has a digit, so few rows are compared with the names.
-        guard texts.count > 2, !texts.contains(where: { $0.utf8.contains { $0 &- 48 <= 9 } }) else { return false }
+        // Nearly every card has several numbers and dates, so few rows are compared with the names.
+        guard texts.count > 2, texts.count(where: { ($0.utf8.first ?? 0) &- 48 <= 9 }) < 3 else { return false }
         return texts.count { known.isField($0) } * 2 > texts.count
+    }
+
+    /// True if a row repeats this header, with each heading in its column.
+    func isRepeated(by row: SheetRow) -> Bool {
+        func names(_ texts: [String]) -> [String] { texts.reversed().drop(while: \.isEmpty).map(FieldNames.folded) }
+        return names(row.texts) == names(headings)
     }
 
     /// Returns the field of each column for cards of a kind; nil for a column that is empty, counts the rows, names the

@@ -21,7 +21,7 @@ package struct TableReader: Sendable {
         case total
         /// The row has a single text, or names who signs the table.
         case note
-        /// The row belongs to another table below the first.
+        /// The row is a header with other columns. The rows below it are refused.
         case otherTable
         /// The row is the example of an empty table that the program has written.
         case example
@@ -37,7 +37,8 @@ package struct TableReader: Sendable {
     /// Columns by card kind. All unknown kinds share one entry.
     private var columns: [String: CardColumns] = [:]
     private var isAtFirstRow = true
-    private var isInOtherTable = false
+    /// Line of the last header, if its columns differ from those of the first.
+    private var otherHeader: Int?
     /// The last card. The next row can continue it.
     private var lastCard: TableCard?
     /// True if `release()` has returned the last card.
@@ -62,24 +63,25 @@ package struct TableReader: Sendable {
         let filled = row.cells.compactMap { $0.isEmpty ? nil : $0.text }
         if isFirst, Self.isColumnCount(filled) { return [] }
         let width = head.headings.count
-        while row.cells.count > width, row.cells.last?.isEmpty == true { row.cells.removeLast() }
-        if leavesOutEmptyCells { while row.cells.count < width { row.cells.append(.empty) } }
-        // Printed tables repeat their header on each page, also between the rows of one card.
-        if filled == head.filled {
-            isInOtherTable = false
-            return row.isHidden || row.texts == head.headings ? [] : close() + [.leftOut(.note, line: row.line)]
+        if leavesOutEmptyCells {
+            while row.cells.count > width, row.cells.last?.isEmpty == true { row.cells.removeLast() }
+            while row.cells.count < width { row.cells.append(.empty) }
         }
-        if head.isHeader(filled) { isInOtherTable = true }
-        if isInOtherTable { return close() + [.leftOut(.otherTable, line: row.line)] }
-        let summary = summary(filled)
+        // Printed tables repeat their header on each page, also between the rows of one card.
+        if filled == head.filled || head.isHeader(filled) {
+            otherHeader = head.isRepeated(by: row) ? nil : row.line
+            return otherHeader == nil ? [] : close() + [.leftOut(.otherTable, line: row.line)]
+        }
+        if row.enclosesRows { return refuse(row, "CSV-CELLS", .enclosedRows(row)) }
+        let summary = summary(filled).flatMap { row.resemblesCard ? nil : $0 }
         if summary == nil, row.cells.count == width, let read = continueCard(with: row) { return read }
         // Every card has more than one value.
-        let reason = summary ?? (head.filled.count > 3 && filled.count == 1 ? .note : nil)
-        if let reason { return close() + [.leftOut(row.isHidden ? .hidden : reason, line: row.line)] }
-        guard row.cells.count == width else {
-            let refusal = Read.refused(row, code: "CSV-CELLS", .cells(row.cells.count, header: width))
-            return close() + [row.isHidden ? .leftOut(.hidden, line: row.line) : refusal]
+        if let reason = summary ?? (head.filled.count > 3 && filled.count == 1 ? .note : nil) {
+            if row.hasUnsplitRow(ofWidth: head.filled.count) { return refuse(row, "CSV-HEADER", .rowWithoutHeader) }
+            return close() + [.leftOut(row.isHidden ? .hidden : reason, line: row.line)]
         }
+        if let otherHeader { return refuse(row, "CSV-HEADER", .otherHeader(inLine: otherHeader)) }
+        guard row.cells.count == width else { return refuse(row, "CSV-CELLS", .cells(row.cells.count, header: width)) }
         let read = close() + unnamedCells(of: row)
         let kind = head.kindColumn.map { row.cells[$0].text } ?? kind ?? ""
         lastCard = TableCard(row, kind: kind, try columns(ofKind: kind), isOfText: !leavesOutEmptyCells)
@@ -100,6 +102,10 @@ package struct TableReader: Sendable {
         return release()
     }
 
+    private mutating func refuse(_ row: SheetRow, _ code: String, _ problem: FileProblem) -> [Read] {
+        close() + [row.isHidden ? .leftOut(.hidden, line: row.line) : .refused(row, code: code, problem)]
+    }
+
     /// Returns nil if the row does not belong to the card above it.
     private mutating func continueCard(with row: SheetRow) -> [Read]? {
         guard let line = lastCard?.line, lastCard?.add(row) == true else { return nil }
@@ -115,6 +121,35 @@ package struct TableReader: Sendable {
     /// Returns how many cells a row has less than the header; 0 in a workbook, which stores no empty cells.
     package func missingCells(in row: SheetRow) -> Int {
         leavesOutEmptyCells || row.line <= head.line ? 0 : max(0, head.headings.count - row.cells.count)
+    }
+
+    /// True if a row of a text has more cells than the header, and the extra cells are empty.
+    package func hasEmptySurplus(_ row: SheetRow) -> Bool {
+        !leavesOutEmptyCells && row.line > head.line && row.cells.count > head.headings.count
+            && row.cells[head.headings.count...].allSatisfy { Blanks.trimmed($0.text).isEmpty }
+    }
+
+    /// Returns a row without its empty surplus, or unchanged if a separator seems to have split a text.
+    package func trimmed(_ row: SheetRow) -> SheetRow {
+        var trimmed = row
+        trimmed.cells = Array(row.cells.prefix(head.headings.count))
+        return trimmed.hasSplitText ? row : trimmed
+    }
+
+    /// True if a short row can lack a cell in its middle unnoticed, because a free text accepts any shifted value.
+    package mutating func canHideShift(_ row: SheetRow) throws(FileProblem) -> Bool {
+        if row.enclosesCells(missingCells(in: row)) { return true }
+        let named = head.kindColumn.flatMap { $0 < row.cells.count ? Blanks.trimmed(row.cells[$0].text) : nil }
+        guard let last = row.cells.lastIndex(where: { !$0.isEmpty }) else { return false }
+        return try columns(ofKind: named ?? kind ?? "").all[last]?.isFreeText == true
+    }
+
+    /// True if a line without separators can be the rest of a free text in the last column of the line above.
+    package func canContinueLastCell(_ row: SheetRow) -> Bool {
+        guard row.cells.count == 1, let card = lastCard, row.line == card.lastLine + 1 else { return false }
+        let last = head.headings.count - 1
+        return !card.rows[0][last].isEmpty && card.columns.all[last]?.isFreeText == true
+            && !row.hasUnsplitRow(ofWidth: head.filled.count)
     }
 
     /// Headings of columns that are no field of a card.
@@ -164,7 +199,42 @@ package struct TableReader: Sendable {
     }
 }
 
+extension CardColumns.Column {
+    fileprivate var isFreeText: Bool { if case .text = field?.type { true } else { false } }
+}
+
 extension FileProblem {
+    fileprivate static func otherHeader(inLine line: Int) -> FileProblem {
+        FileProblem(
+            Labels(
+                en: "The row is not registered: its header in line \(line) differs from the first header.",
+                kk: "Жол тіркелмеді: оның \(line)-жолдағы баған атаулары алғашқы атаулардан өзгеше.",
+                ru: "Строка не зарегистрирована: её заголовок в строке \(line) отличается от первого."),
+            remedy: ownTable)
+    }
+
+    package static let rowWithoutHeader = FileProblem(
+        Labels(
+            en: "The row looks like a card, but no header names its columns. It is not registered.",
+            kk: "Жол карточкаға ұқсайды, бірақ бағандарының атауы жоқ. Ол тіркелмеді.",
+            ru: "Строка похожа на карточку, но у её столбцов нет заголовка. Она не зарегистрирована."),
+        remedy: ownTable)
+
+    private static let ownTable = Labels(
+        en: "Put each table with its header into a file or sheet of its own.",
+        kk: "Әр кестені баған атауларымен бірге жеке файлға не параққа салыңыз.",
+        ru: "Поместите каждую таблицу с её заголовком в отдельный файл или лист.")
+
+    fileprivate static func enclosedRows(_ row: SheetRow) -> FileProblem {
+        let lines = "\(row.line)–\(row.cells.reduce(row.line) { $0 + $1.text.count(where: \.isNewline) })"
+        return FileProblem(
+            Labels(
+                en: "Quotes join the lines \(lines), which look like separate rows. None of them is registered.",
+                kk: "Тырнақша бөлек жолдарға ұқсайтын \(lines) жолдарын біріктіріп тұр. Ешқайсысы тіркелмеді.",
+                ru: "Кавычки объединяют строки \(lines), похожие на отдельные. Ни одна не зарегистрирована."),
+            remedy: brokenRow(row.line, .openQuote).remedy)
+    }
+
     fileprivate static func lateRow(ofCard line: Int) -> FileProblem {
         FileProblem(
             Labels(

@@ -69,7 +69,7 @@ package struct SampleFile: CustomStringConvertible, Sendable {
         SampleFile(file: "latin-letter.csv", read: ["person.surname": "Cафронов"]),
         SampleFile(file: "article-columns.csv", kind: "CR-1", read: offence),
         SampleFile(file: "articles-in-one-cell.csv", kind: "CR-1", read: offence),
-        SampleFile(file: "quote-in-cell.csv", kind: "CR-1", accepted: 0, words: ["line 2", "quote"]),
+        SampleFile(file: "quote-in-cell.csv", kind: "CR-1", read: ["case_body": "ТОО \"Самұрық\""]),
         // Types of files.
         SampleFile(file: "array.json", kind: "auto", accepted: 2, read: person),
         SampleFile(file: "pretty.json", kind: "auto", read: person), SampleFile(file: "csv-named.txt", read: person),

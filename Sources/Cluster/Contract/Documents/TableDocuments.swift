@@ -12,8 +12,12 @@ package struct TableDocuments: Sendable {
     /// Headings of columns that the spreadsheet does not show. Their cells are not in the rows.
     var hiddenColumns: [String] = []
     private var hasNamedColumns = false
-    /// Row of a text with too few cells. The next row shows whether only empty ones are missing.
+    /// Row of a text with too few or too many cells. Its neighbours show whether only empty cells at its end differ.
     private var held: SheetRow?
+    /// Number of cells in the row before the held row.
+    private var previousWidth = 0
+    /// True after a card with exactly the header's width. The file then does not end each row with a separator.
+    private var hasExactRow = false
     /// True after a broken row, until a whole one follows.
     private var isBroken = false
 
@@ -26,11 +30,13 @@ package struct TableDocuments: Sendable {
     }
 
     package mutating func add(_ row: SheetRow, to batch: inout DocumentBatch) throws(FileProblem) {
-        if let short = held { try take(short: short, before: row, to: &batch) }
-        if reader.missingCells(in: row) > 0 {
+        try takeHeld(before: row, to: &batch)
+        if reader.missingCells(in: row) > 0 || reader.hasEmptySurplus(row) {
             held = row
+            if reader.hasEmptySurplus(row), row.cells.count == previousWidth { try takeHeld(before: nil, to: &batch) }
         } else {
-            isBroken = false
+            (isBroken, previousWidth) = (false, row.cells.count)
+            hasExactRow = hasExactRow || row.resemblesCard
             try take(row, to: &batch)
         }
     }
@@ -40,7 +46,7 @@ package struct TableDocuments: Sendable {
     /// - Parameter isCut: true if no line end follows the last row, so that the file can lack a part of it.
     package mutating func finish(isCut: Bool, to batch: inout DocumentBatch) throws(FileProblem) {
         isBroken = isBroken || isCut
-        if let short = held { try take(short: short, before: nil, to: &batch) }
+        try takeHeld(before: nil, to: &batch)
         release(to: &batch)
     }
 
@@ -49,19 +55,36 @@ package struct TableDocuments: Sendable {
         for read in reader.release() { take(read, to: &batch) }
     }
 
+    /// Some programs end every row with a separator. In a single row, an extra cell means that a text was split.
+    private mutating func takeHeld(before next: SheetRow?, to batch: inout DocumentBatch) throws(FileProblem) {
+        guard let row = held else { return }
+        let isAlone = row.cells.count != previousWidth && row.cells.count != next?.cells.count
+        (held, previousWidth) = (nil, row.cells.count)
+        guard reader.hasEmptySurplus(row) else {
+            return try take(short: row, isAlone: isAlone, before: next, to: &batch)
+        }
+        try take(isAlone || hasExactRow ? row : reader.trimmed(row), to: &batch)
+    }
+
     /// Spreadsheets drop the empty cells at the end of several rows alike. But a line end inside a cell breaks a row
     /// into two short ones, mostly of different lengths. Such rows stay short, so they are refused.
     private mutating func take(
-        short row: SheetRow, before next: SheetRow?, to batch: inout DocumentBatch
+        short row: SheetRow, isAlone: Bool, before next: SheetRow?, to batch: inout DocumentBatch
     ) throws(FileProblem) {
-        held = nil
         var row = row
         let missing = reader.missingCells(in: row)
         if let next, reader.missingCells(in: next) > 0 {
             let canBeHalves = row.cells.count == missing + 1
             isBroken = isBroken || next.cells.count != row.cells.count || canBeHalves
         }
-        if !isBroken { row.cells += Array(repeating: SheetCell(""), count: missing) }
+        let padding = Array(repeating: SheetCell(""), count: missing)
+        if reader.canContinueLastCell(row) {
+            // As a second value of the last column, the text refuses the card that it may belong to.
+            row.cells = padding + row.cells
+        } else if !isBroken {
+            let isDoubtful = isAlone ? try reader.canHideShift(row) : false
+            if !isDoubtful { row.cells += padding }
+        }
         try take(row, to: &batch)
     }
 
@@ -84,10 +107,7 @@ package struct TableDocuments: Sendable {
         case .leftOut(let reason, let line): batch.remarks.note(.rows(reason), at: place(line))
         case .unnamedCell(let column, let line): batch.remarks.note(.unnamedColumn(column), at: place(line))
         case .refused(let row, let code, let problem):
-            let answer = DocumentProblemAnswer(
-                code: code, field: "", message: problem.message[language], remedy: problem.remedy[language])
-            let cells = JSONValue.texts(row.texts).bytes()
-            batch.rejects.append(.init(source: place(row.line), problems: [answer], document: cells))
+            batch.rejects.append(.init(row, sheet: sheet, code: code, problem, language))
         }
     }
 
@@ -118,6 +138,16 @@ package struct TableDocuments: Sendable {
     }
 
     private func place(_ line: Int) -> FilePosition { FilePosition(sheet: sheet, line: line) }
+}
+
+extension DocumentBatch.Reject {
+    init(_ row: SheetRow, sheet: String?, code: String, _ problem: FileProblem, _ language: Language) {
+        let answer = DocumentProblemAnswer(
+            code: code, field: "", message: problem.message[language], remedy: problem.remedy[language])
+        self.init(
+            source: FilePosition(sheet: sheet, line: row.line), problems: [answer],
+            document: JSONValue.texts(row.texts).bytes())
+    }
 }
 
 extension TableCard {

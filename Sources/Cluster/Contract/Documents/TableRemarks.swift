@@ -44,6 +44,12 @@ package struct TableRemarks: Sendable {
 
     package var isEmpty: Bool { order.isEmpty }
 
+    /// Number of hidden rows, totals and notes that are left out.
+    package var skippedRows: Int {
+        found.filter { [.rows(.hidden), .rows(.total), .rows(.note)].contains($0.key.matter) }
+            .reduce(0) { $0 + $1.value.count }
+    }
+
     /// True if rows or columns are left out.
     package var haveOmissions: Bool {
         order.contains { remark in
@@ -152,9 +158,9 @@ package struct TableRemarks: Sendable {
                 ru: "Строки с примечаниями и подписями пропускаются: \(list).")
         case .otherTable:
             return Labels(
-                en: "Another table is left out. It has the rows \(list).",
-                kk: "Басқа кесте алынбайды. Оның жолдары: \(list).",
-                ru: "Другая таблица пропускается. Её строки: \(list).")
+                en: "Rows below a header with other columns are rejected. Such headers: \(list).",
+                kk: "Бағандары өзге кестенің жолдары қабылданбайды. Оның атаулар жолы: \(list).",
+                ru: "Строки под заголовком с другими столбцами отклоняются. Такие заголовки: \(list).")
         case .example:
             return Labels(
                 en: "The example is left out: row \(list).", kk: "Мысал алынбайды: \(list)-жол.",

@@ -7,6 +7,9 @@ package struct WorkbookDocuments: Sendable {
     private var place = (table: 0, row: 0)
     /// Names of skipped sheets: hidden ones, and those without a header that names fields.
     package private(set) var passedOver: [String] = []
+    /// Rows that look like cards, on visible sheets without a header.
+    private var headless: [(sheet: String, row: SheetRow)] = []
+    private let language: Language
 
     /// Number of rows in one batch.
     private static let rowsAtOnce = 500
@@ -23,6 +26,7 @@ package struct WorkbookDocuments: Sendable {
 
     /// - Throws: `FileProblem` if no visible sheet has a header.
     package init(_ workbook: Workbook, _ tables: DocumentReader.Tables, language: Language) throws(FileProblem) {
+        self.language = language
         let known = Headings(catalogue: tables.catalogue, kind: tables.kind)
         var firstRows: [SheetRow] = []
         for sheet in workbook.sheets where !sheet.rows.isEmpty || sheet.isHidden {
@@ -40,6 +44,9 @@ package struct WorkbookDocuments: Sendable {
             }
             guard let head else {
                 passedOver.append(sheet.name)
+                for row in sheet.rows where !sheet.isHidden && !row.isHidden && row.resemblesCard {
+                    headless.append((sheet.name, row))
+                }
                 continue
             }
             let reader = TableReader(head: head, kind: kind, leavesOutEmptyCells: true)
@@ -65,9 +72,18 @@ package struct WorkbookDocuments: Sendable {
         }
     }
 
+    private mutating func nextHeadless() -> DocumentBatch? {
+        var batch = DocumentBatch()
+        for (sheet, row) in headless.dropFirst(place.row).prefix(Self.rowsAtOnce) {
+            batch.rejects.append(.init(row, sheet: sheet, code: "CSV-HEADER", .rowWithoutHeader, language))
+        }
+        place.row += batch.rejects.count
+        return batch.rejects.isEmpty ? nil : batch
+    }
+
     /// Returns the documents of the next rows, or nil at the end.
     package mutating func next() throws(FileProblem) -> DocumentBatch? {
-        guard place.table < tables.count else { return nil }
+        guard place.table < tables.count else { return nextHeadless() }
         var batch = DocumentBatch()
         let sheet = tables[place.table].sheet
         let end = min(sheet.rows.count, place.row + Self.rowsAtOnce)
