@@ -76,6 +76,20 @@ need_tools() { # COMMAND[=PACKAGE]…
     if [ ${#missing[@]} -gt 0 ]; then install_packages "${missing[@]}"; fi
 }
 
+# Puts nginx on PATH. Debian's package is only unpacked, because its installation starts a server on port 80.
+need_nginx() {
+    local folder=$root/.build/nginx
+    export PATH=$PATH:/usr/sbin:$folder/usr/sbin
+    if command -v nginx >/dev/null; then return; fi
+    # This also fetches the lists of packages.
+    install_packages libpcre2-8-0 openssl
+    mkdir -p "$folder"
+    if ! (cd "$folder" && apt-get download -qq nginx && dpkg-deb -x nginx_*.deb . && nginx -v) >&2; then
+        say "could not unpack nginx: run 'apt-get install nginx' as root, then this command again."
+        exit 69
+    fi
+}
+
 # Runs a command. If TEST_CLOCK names a moment in the words of `date -d`, the clocks of the command and its children
 # show that moment at the start of the run, and go on from there. Clocks that measure durations stay unchanged.
 # Builds and installations stay outside, because they compare the clock with their files.

@@ -98,8 +98,8 @@ class Node:
         cluster.nodes.append(self)
         self.start()
 
-    def start(self):
-        command = [self.cluster.esep, "node", "start", "--data", self.directory]
+    def start(self, *options):
+        command = [self.cluster.esep, "node", "start", "--data", self.directory, *options]
         with open(self.log, "a") as log:
             self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, text=True)
         if not self.process.stdout.readline().startswith("ready"):

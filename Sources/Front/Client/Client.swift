@@ -94,6 +94,7 @@ package struct Client: Sendable {
         var configuration = HTTPClient.Configuration()
         configuration.timeout = .init(connect: .seconds(connectSeconds ?? place.connectSeconds))
         configuration.connectionPool.concurrentHTTP1ConnectionsPerHostSoftLimit = connections
+        configuration.connectionPool.idleTimeout = idleTimeout
         // Without a node, a socket on this machine refuses at once. `Restart` waits for a node that restarts.
         if case .directory = place { configuration.connectionPool.retryConnectionEstablishment = false }
         if case .network(_, let authority, let certificate) = place {
@@ -127,6 +128,7 @@ package struct Client: Sendable {
             tlsConfiguration: try tls(authority: authority, certificate: certificate),
             redirectConfiguration: .disallow, timeout: .init(connect: .seconds(probeSeconds - 2)))
         configuration.connectionPool.retryConnectionEstablishment = waitsForRestart
+        configuration.connectionPool.idleTimeout = idleTimeout
         let http = HTTPClient(eventLoopGroupProvider: .singleton, configuration: configuration)
         // Waiting for the shutdown would wait for the connection attempts to dead machines.
         defer { Task { try? await http.shutdown() } }
@@ -143,6 +145,8 @@ package struct Client: Sendable {
         return try await body(client)
     }
 
+    /// Shorter than a server's limit, so that no request starts on a connection that the server is closing.
+    private static let idleTimeout = TimeAmount.seconds(4)
     private static let probeSeconds: Int64 = 7
     /// Messages about skipped addresses that were printed. A command can connect many times.
     private static let reported = Mutex<Set<String>>([])
@@ -304,6 +308,7 @@ package struct Client: Sendable {
     }
 
     private static let hasWarned = Atomic(false)
+    private static let hasNamedLastDay = Atomic(false)
 
     /// Warns once, although a command can ask for many pages.
     private static func warn(of cause: String) {
@@ -314,7 +319,7 @@ package struct Client: Sendable {
                 + "`esep node status` there names them.")
     }
 
-    /// Starts an upload of documents. The answers arrive during the upload.
+    /// Starts an upload of documents. Without a proxy, the answers arrive during the upload.
     package func upload(
         kind: String?, control: String? = nil, isOnlyChecked: Bool = false, language: String? = nil,
         _ documents: some AsyncSequence<ByteBuffer, any Error> & Sendable
@@ -331,8 +336,12 @@ package struct Client: Sendable {
         request.headers = headers
         request.headers.add(name: "content-type", value: "application/x-ndjson")
         request.body = .stream(documents, length: .unknown)
-        return try await explaining(isRead: isOnlyChecked) {
-            try await node.startUpload(request, isOnlyChecked: isOnlyChecked)
+        do {
+            return try await node.startUpload(request, isOnlyChecked: isOnlyChecked)
+        } catch let lost as ConnectionFailure {
+            guard !isOnlyChecked, !lost.isUnsent else { throw lost.failure }
+            throw Failure(
+                lost.failure.sentence, remedy: "Documents without a result may be registered. A retry is safe.")
         }
     }
 
@@ -340,11 +349,19 @@ package struct Client: Sendable {
     {
         try await reaching {
             let response = try await http.execute(request, deadline: .distantFuture)
+            if [.badGateway, .gatewayTimeout].contains(response.status) { throw broken }
+            guard response.status != .payloadTooLarge else {
+                throw Failure(
+                    "The proxy at \(name) refused a request as too large. Its documents were not registered.",
+                    remedy: "Ask the operator to raise the limit for /v1/documents: in nginx, client_max_body_size.")
+            }
             guard response.status == .ok else {
                 try Self.check(response.status, Array(buffer: try await response.body.collect(upTo: Self.answerBytes)))
                 return response.body
             }
-            if !isOnlyChecked, let day = response.headers.first(name: OfficerAnswer.Token.lastDayField) {
+            if !isOnlyChecked, let day = response.headers.first(name: OfficerAnswer.Token.lastDayField),
+                !Self.hasNamedLastDay.exchange(true, ordering: .relaxed)
+            {
                 Console.complain(
                     "The last day of your token or certificate is \(day). Ask an operator for the next one.")
             }

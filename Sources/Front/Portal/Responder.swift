@@ -152,7 +152,7 @@ struct Responder: Sendable {
                     () async throws(ProblemAnswer) in _ = try await admitted(asked, request, context)
                 }
                 let body = try await request.plainBody(on: context.channel)
-                return await upload.respond(to: body).naming(lastDayOf: question.officer)
+                return await upload.respond(to: body, headers: request.headers).naming(lastDayOf: question.officer)
             }
             question.call.body = try await Self.collect(
                 request.plainBody(on: context.channel), limit: Limits.documentBytes, what: "The document")

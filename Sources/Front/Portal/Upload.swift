@@ -7,8 +7,8 @@ import NodeBase
 import ServiceLifecycle
 import Synchronization
 
-/// Handler for a stream of documents. One task reads documents and passes them to the node, and another task writes the
-/// answers at the same time.
+/// Handler for a stream of documents. Separate tasks pass documents to the node, collect the results, and write the
+/// response. So the upload continues while the client does not read.
 ///
 /// The intake's window limits the memory. If it is full, `send` waits, nothing more is read, and TCP slows the client
 /// down.
@@ -49,7 +49,20 @@ struct Upload {
         }
     }
 
-    func respond(to documents: RequestBody) async -> Response {
+    /// Returns the pause in a request's body after which the response begins anyway; nil if it begins at once.
+    ///
+    /// nginx stops forwarding a body when the response begins, so a request that can come from a proxy gets its
+    /// response after its body. But a client that pauses may be waiting for results.
+    private static func patience(for headers: HTTPFields) -> Duration? {
+        let marks = ["x-forwarded-for", "x-forwarded-host", "x-real-ip", "forwarded", "via"]
+        if headers.contains(where: { marks.contains($0.name.canonicalName) }) { return stallLimit }
+        return headers.contains(.contentLength) || headers[.connection] == "close" ? .seconds(2) : nil
+    }
+
+    /// Time without progress after which the upload stops waiting. The connection is still open then.
+    private static let stallLimit = Duration.seconds(Limits.idleSeconds * 3 / 4)
+
+    func respond(to documents: RequestBody, headers: HTTPFields) async -> Response {
         let intake: any Intake
         do {
             let counting: IntakeCounting = isOnlyChecked ? .only : control == nil ? .none : .beside
@@ -57,25 +70,40 @@ struct Upload {
         } catch {
             return Response(.problem(error.problem))
         }
+        let progress = Progress(language: language, numbersRepeats: numbersRepeats, directory: node.identity.directory)
+        // These tasks begin before the response and outlive this call. Both end by themselves if the connection closes.
+        let work = Task {
+            async let reading: Void = handIn(documents, to: intake, progress)
+            await takeOut(intake, progress)
+            await reading
+        }
+        let watchdog = Task { [channel] in
+            if await progress.isIdle(forSeconds: Limits.idleSeconds) { channel.close(promise: nil) }
+        }
+        if let patience = Self.patience(for: headers) { await progress.awaitRelease(orPauseOf: patience) }
         let body = ResponseBody { writer in
-            try await run(intake, documents, &writer)
+            defer { watchdog.cancel() }
+            var failure: (any Error)?
+            do { try await write(progress, to: &writer) } catch { failure = error }
+            work.cancel()
+            await work.value
+            if let failure { throw failure }
             try await writer.finish(nil)
         }
         return Response(status: .ok, headers: [.contentType: "application/x-ndjson"], body: body)
     }
 
-    private func run(
-        _ intake: any Intake, _ body: RequestBody, _ writer: inout any ResponseBodyWriter
-    ) async throws {
-        let progress = Progress(language: language, numbersRepeats: numbersRepeats)
-        try await withThrowingTaskGroup(of: Void.self) { tasks in
-            tasks.addTask { await handIn(body, to: intake, progress) }
-            tasks.addTask { [channel] in
-                if await progress.isIdle(forSeconds: Limits.idleSeconds) { channel.close(promise: nil) }
+    private func write(_ progress: Progress, to writer: inout any ResponseBodyWriter) async throws {
+        for await _ in progress.spool.arrivals {
+            while var block = try progress.spool.take().map({ ByteBuffer(bytes: $0) }) {
+                // Small writes let the watchdog see the progress of a slow connection.
+                while block.readableBytes > 0, let piece = block.readSlice(length: min(block.readableBytes, 16_384)) {
+                    try await writer.write(piece)
+                    progress.step()
+                }
             }
-            try await takeOut(intake, progress, &writer)
-            tasks.cancelAll()
         }
+        try Task.checkCancellation()
     }
 
     /// Reads the upload to its end. If the upload breaks off, the complete lines are still processed and answered.
@@ -95,33 +123,60 @@ struct Upload {
             progress.stop(.invalid("The upload ended early.", remedy: "Send the documents without an answer again."))
         }
         await intake.finish()
+        progress.release()
     }
 
     private func read(_ body: RequestBody, into intake: any Intake, _ progress: Progress) async throws {
         var splitter = LineSplitter(limit: Limits.documentBytes)
         var checked = ContinuousClock.now
         for try await piece in body {
-            if ContinuousClock.now - checked >= .seconds(Limits.streamRightSeconds) {
-                try await requireRight()
-                checked = .now
-            }
-            guard let batch = splitter.add([UInt8](piece.readableBytesView)) else {
-                progress.step()
+            progress.setWaiting(false)
+            defer { progress.setWaiting(true) }
+            guard !progress.isStopped else {
+                // Many clients read their results only after they have sent the rest, so it is discarded for a while.
+                if ContinuousClock.now - checked > Self.stallLimit { return }
                 continue
             }
-            progress.plan(batch.plan, nextLine: splitter.nextLine)
-            if !batch.lines.lines.isEmpty { try await intake.send(batch.lines) }
+            do {
+                try await awaitRoom(progress)
+                if ContinuousClock.now - checked >= .seconds(Limits.streamRightSeconds) {
+                    checked = .now
+                    try await requireRight()
+                }
+                guard let batch = splitter.add([UInt8](piece.readableBytesView)) else { continue }
+                progress.plan(batch.plan, nextLine: splitter.nextLine)
+                if !batch.lines.lines.isEmpty { try await intake.send(batch.lines) }
+            } catch {
+                guard let problem = (error as? NodeError)?.problem ?? error as? ProblemAnswer else { throw error }
+                progress.stop(problem)
+                checked = .now
+                await intake.finish()
+            }
         }
         // After a cancellation the last line can be incomplete, so it is not processed.
         try Task.checkCancellation()
-        guard let batch = splitter.finish() else { return }
+        guard !progress.isStopped, let batch = splitter.finish() else { return }
         progress.plan(batch.plan, nextLine: splitter.nextLine)
         if !batch.lines.lines.isEmpty { try await intake.send(batch.lines) }
     }
 
-    private func takeOut(
-        _ intake: any Intake, _ progress: Progress, _ writer: inout any ResponseBodyWriter
-    ) async throws {
+    /// Waits while the spool is full. Throws if the client does not read meanwhile.
+    private func awaitRoom(_ progress: Progress) async throws {
+        var (steps, since) = (progress.steps, ContinuousClock.now)
+        while progress.spool.isFull {
+            progress.release()
+            try await Task.sleep(for: .milliseconds(20))
+            if progress.steps != steps { (steps, since) = (progress.steps, .now) }
+            guard ContinuousClock.now - since < Self.stallLimit else {
+                throw ProblemAnswer.invalid(
+                    "The node has no room for more unread results.",
+                    remedy: "Send the documents without an answer again.")
+            }
+        }
+    }
+
+    private func takeOut(_ intake: any Intake, _ progress: Progress) async {
+        defer { progress.spool.finish() }
         var output: [UInt8] = []
         do {
             while let outcomes = try await intake.next() {
@@ -130,9 +185,9 @@ struct Upload {
                 output.removeAll(keepingCapacity: true)
                 let copies = node.condition.copies
                 for outcome in outcomes { progress.answer(outcome, copies: copies, to: &output) }
-                try await writer.write(ByteBuffer(bytes: output))
+                progress.spool.append(output)
             }
-        } catch let error as NodeError {
+        } catch {
             progress.stop(error.problem)
         }
         output.removeAll(keepingCapacity: true)
@@ -140,11 +195,11 @@ struct Upload {
         if let totals = await intake.totals() {
             progress.answer(totals, control, isOnlyChecked: isOnlyChecked, to: &output)
         }
-        if !output.isEmpty { try await writer.write(ByteBuffer(bytes: output)) }
+        progress.spool.append(output)
     }
 }
 
-/// State that the two tasks of an upload share: the line number of each result, and the reason for an early end.
+/// State that the tasks of an upload share: the line number of each result, and the reason for an early end.
 private final class Progress: Sendable {
     private struct State {
         var plan: [LineSplitter.Planned] = []
@@ -152,6 +207,8 @@ private final class Progress: Sendable {
         /// First line that was not passed to the node.
         var nextLine = 1
         var steps = 0
+        /// Start of the wait for the next piece of the body; nil while a piece is processed.
+        var waitingSince: ContinuousClock.Instant? = .now
         var stopped: ProblemAnswer?
         /// Number of lines refused before they reached the node, and number of stored documents.
         var refused = 0
@@ -161,8 +218,12 @@ private final class Progress: Sendable {
     private let state = Mutex(State())
     private let language: Language
     private let numbersRepeats: Bool
+    /// Stream without elements that ends when the response may begin.
+    private let hold = AsyncStream<Void>.makeStream()
+    let spool: ResponseSpool
 
-    init(language: Language, numbersRepeats: Bool) {
+    init(language: Language, numbersRepeats: Bool, directory: String) {
+        spool = ResponseSpool(directory: directory)
         self.language = language
         self.numbersRepeats = numbersRepeats
     }
@@ -173,6 +234,30 @@ private final class Progress: Sendable {
             state.nextLine = nextLine
             state.steps += 1
         }
+    }
+
+    var steps: Int { state.withLock { $0.steps } }
+    var isStopped: Bool { state.withLock { $0.stopped != nil } }
+
+    func setWaiting(_ isWaiting: Bool) {
+        state.withLock { state in
+            state.waitingSince = isWaiting ? .now : nil
+            state.steps += 1
+        }
+    }
+
+    /// Lets the response begin.
+    func release() { hold.continuation.finish() }
+
+    func awaitRelease(orPauseOf pause: Duration) async {
+        let timer = Task {
+            while state.withLock({ ContinuousClock.now - ($0.waitingSince ?? .now) }) < pause {
+                do { try await Task.sleep(for: .milliseconds(250)) } catch { return }
+            }
+            release()
+        }
+        for await _ in hold.stream {}
+        timer.cancel()
     }
 
     func step() {
@@ -271,31 +356,5 @@ extension SubmissionOutcome {
         case .registered, .repeated: true
         case .refused, .sound: false
         }
-    }
-}
-
-extension Problem {
-    /// Creates the problem V014: the control totals differ from the content.
-    ///
-    /// - Parameter stored: number of documents of the batch that were stored; nil if the batch was only checked.
-    fileprivate init(controlTotals differences: [String], stored: Int?) {
-        let found = differences.joined(separator: "; ")
-        let (en, kk, ru) =
-            stored.map {
-                (
-                    "\($0) documents of the batch are registered", "топтаманың \($0) құжаты нөмірімен тіркелген",
-                    "\($0) из пакета зарегистрированы под своими номерами"
-                )
-            } ?? ("nothing of the batch is stored", "топтамадан ештеңе сақталмады", "из пакета ничего не сохранено")
-        self.init(
-            code: "V014", path: "",
-            message: Labels(
-                en: "the control totals differ from the content: \(found); \(en)",
-                kk: "бақылау қорытындылары мазмұнға сәйкес емес: \(found); \(kk)",
-                ru: "контрольные итоги расходятся с содержанием: \(found); \(ru)"),
-            remedy: Labels(
-                en: "count again, or send the missing documents; registered ones count as repeats",
-                kk: "қайта санаңыз не жетіспейтін бөлігін жіберіңіз: тіркелгені қайталау болып саналады",
-                ru: "пересчитайте или передайте недостающее: зарегистрированное вернётся как повтор"))
     }
 }

@@ -1,29 +1,34 @@
 import Foundation
 
-/// Line on stderr that shows the progress of a long command. It is not shown if stderr is no terminal.
+/// Line on stderr that shows the progress of a long command. By default it is not shown if stderr is no terminal.
 package struct ProgressBar {
     private let isShown = Console.isTerminal(STDERR_FILENO)
     package var total: UInt64?
     private let unit: String
+    private let isLogged: Bool
     private let begin = ContinuousClock.now
     private var drawn: ContinuousClock.Instant?
 
-    /// - Parameter total: the value of `done` at the end; nil if it is unknown.
-    package init(total: UInt64?, unit: String) {
+    /// - Parameters:
+    ///   - total: the value of `done` at the end; nil if it is unknown.
+    ///   - isLogged: true to print a line every ten seconds if stderr is no terminal.
+    package init(total: UInt64?, unit: String, isLogged: Bool = false) {
+        self.isLogged = isLogged
         self.total = total
         self.unit = unit
     }
 
     /// Updates the line, at most ten times a second.
     package mutating func update(done: UInt64, count: UInt64) {
-        guard isShown else { return }
+        guard isShown || isLogged else { return }
         let now = ContinuousClock.now
+        guard isShown || now - (drawn ?? begin) >= .seconds(10) else { return }
         if let drawn, now - drawn < .milliseconds(100) { return }
         drawn = now
         let seconds = Double((now - begin).components.seconds) + Double((now - begin).components.attoseconds) / 1e18
         let rate = seconds > 0 ? UInt64(Double(count) / seconds) : 0
         let text = Self.line(done: done, total: total, count: count, unit: unit, rate: rate)
-        Console.write(Array("\r\u{1B}[K\(text)".utf8), to: STDERR_FILENO)
+        Console.write(Array((isShown ? "\r\u{1B}[K\(text)" : text + "\n").utf8), to: STDERR_FILENO)
     }
 
     package func finish() {

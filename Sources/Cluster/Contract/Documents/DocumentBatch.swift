@@ -8,6 +8,8 @@ package struct DocumentBatch: Sendable {
         /// Range of each document in `bytes`, and its place in the file.
         package var lines: [(range: Range<Int>, source: FilePosition)] = []
 
+        package init() {}
+
         package mutating func add(_ line: ArraySlice<UInt8>, source: FilePosition) {
             let start = bytes.count
             bytes.append(contentsOf: line)

@@ -34,6 +34,8 @@ struct DocumentFile {
     }
 
     var isStream: Bool { size == nil }
+    /// Number of bytes that are read piece by piece; nil for a stream or a workbook.
+    var textSize: UInt64? { kind == .zip ? nil : size }
     private var kind: FileKind { isStream ? .text : FileKind(head: head) }
 
     /// True if the file can be a table. Only tables need the catalogue.

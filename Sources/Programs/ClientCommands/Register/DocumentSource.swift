@@ -2,6 +2,7 @@ import Contract
 import Foundation
 import Law
 import NIOCore
+import Synchronization
 
 /// Open source of documents: text with its parser, or a workbook.
 enum DocumentInput: Sendable {
@@ -34,6 +35,13 @@ enum DocumentInput: Sendable {
         }
     }
 
+    /// Returns true if `next` would still block after this time.
+    func pauses(milliseconds: Int32) -> Bool {
+        guard case .text(let descriptor, _) = self else { return false }
+        var wanted = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
+        return poll(&wanted, 1, milliseconds) <= 0
+    }
+
     private static func piece(of descriptor: Int32) throws -> [UInt8] {
         var failure: Int32 = 0
         let piece = [UInt8](unsafeUninitializedCapacity: pieceBytes) { room, count in
@@ -56,37 +64,111 @@ enum DocumentInput: Sendable {
     }
 }
 
-/// Request body of an upload. It reads the next documents only when the connection can send them.
-struct DocumentSource: AsyncSequence, Sendable {
-    let input: DocumentInput
+/// Divider of the input into request bodies. Each iteration yields one body, and reads the next documents only when
+/// the connection can send them. No request stays open while the input pauses, so no network timeout applies to a pipe.
+final class DocumentSource: AsyncSequence, Sendable {
+    /// Limits that end a request.
+    struct Bounds {
+        var bytes: Int
+        var pauseMilliseconds: Int32 = 200
+        /// A proxy can hold back a request until its end, so a slow producer gets its numbers after this time.
+        var age: Duration? = .seconds(5)
+
+        static let socket = Bounds(bytes: 64 << 20)
+        /// The default limit of nginx.
+        static let network = Bounds(bytes: 1 << 20)
+
+        /// A check compares only the documents of one request. The lines of a stream stay in memory until it ends.
+        static func check(ofStream isStream: Bool) -> Bounds {
+            Bounds(bytes: isStream ? 256 << 20 : .max, pauseMilliseconds: 30_000, age: nil)
+        }
+    }
+
+    struct Counts {
+        var requests = 0
+        var lines = 0
+        /// Number of the last sent line that is not blank.
+        var lastDocument = 0
+    }
+
+    private struct State {
+        var input: DocumentInput
+        var counts = Counts()
+        var chunk = DocumentBatch.Chunk()
+        /// Position in `chunk` of the first line that is not sent yet.
+        var unsent = 0
+        var requestBytes = 0
+        var requestStart = ContinuousClock.now
+    }
+
+    private let state: Mutex<State>
+    private let bounds: Bounds
     let sent: SentLines
 
-    func makeAsyncIterator() -> Iterator { Iterator(input: input, sent: sent) }
+    init(input: DocumentInput, sent: SentLines, bounds: Bounds) {
+        state = Mutex(State(input: input))
+        self.sent = sent
+        self.bounds = bounds
+    }
 
-    struct Iterator: AsyncIteratorProtocol {
-        private var input: DocumentInput
-        private let sent: SentLines
+    var counts: Counts { state.withLock { $0.counts } }
 
-        fileprivate init(input: DocumentInput, sent: SentLines) {
-            self.input = input
-            self.sent = sent
+    /// Waits for the first line of the next request. Returns false at the end, and after a read error, which is in
+    /// `SentLines.failure`. An empty input gives one request, so that the node still checks the caller and the totals.
+    func beginRequest() throws -> Bool {
+        try state.withLock { state in
+            guard try fill(&state, isInRequest: false) || state.counts.requests == 0 else { return false }
+            state.counts.requests += 1
+            state.requestBytes = 0
+            state.requestStart = .now
+            return true
         }
+    }
 
-        /// Returns the next lines, or nil at the end and after a read error, which is in `SentLines.failure`.
-        mutating func next() async throws -> ByteBuffer? {
-            while sent.failure == nil {
-                do {
-                    guard let batch = try input.next({ sent.read(bytes: $0) }) else { return nil }
-                    for reject in batch.rejects { sent.reject(reject) }
-                    sent.note(batch.remarks)
-                    guard !batch.chunk.lines.isEmpty else { continue }
-                    sent.add(batch.chunk)
-                    return ByteBuffer(bytes: batch.chunk.bytes)
-                } catch let problem as FileProblem {
-                    sent.fail(problem)
+    /// Reads until there is a line to send. Returns false if the input or the request ends first.
+    private func fill(_ state: inout State, isInRequest: Bool) throws -> Bool {
+        while state.unsent == state.chunk.lines.count {
+            if isInRequest {
+                if let age = bounds.age, ContinuousClock.now - state.requestStart > age { return false }
+                if state.input.pauses(milliseconds: bounds.pauseMilliseconds) { return false }
+            }
+            do {
+                guard let batch = try state.input.next({ sent.read(bytes: $0) }) else { return false }
+                sent.add(batch)
+                state.chunk = batch.chunk
+                state.unsent = 0
+            } catch let problem as FileProblem {
+                sent.fail(problem)
+                return false
+            }
+        }
+        return true
+    }
+
+    private func nextPiece() throws -> ByteBuffer? {
+        try state.withLock { state -> ByteBuffer? in
+            guard try fill(&state, isInRequest: true) else { return nil }
+            let start = state.chunk.lines[state.unsent].range.lowerBound
+            var end = start
+            for (range, _) in state.chunk.lines[state.unsent...] {
+                guard state.requestBytes == 0 || range.count < bounds.bytes - state.requestBytes else { break }
+                end = range.upperBound + 1
+                state.requestBytes += range.count + 1
+                state.unsent += 1
+                state.counts.lines += 1
+                if state.chunk.bytes[range].contains(where: { $0 > 0x20 && $0 < 0x80 }) {
+                    state.counts.lastDocument = state.counts.lines
                 }
             }
-            return nil
+            return end > start ? ByteBuffer(bytes: state.chunk.bytes[start..<end]) : nil
         }
+    }
+
+    func makeAsyncIterator() -> Iterator { Iterator(source: self) }
+
+    struct Iterator: AsyncIteratorProtocol {
+        let source: DocumentSource
+
+        func next() async throws -> ByteBuffer? { try source.nextPiece() }
     }
 }

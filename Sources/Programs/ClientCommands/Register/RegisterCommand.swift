@@ -40,12 +40,12 @@ package struct RegisterCommand: NodeCommand {
             registered, and a difference is reported at the end.
 
             With --check, nothing is registered and no node is needed. An agency can use this to correct its cards \
-            before it submits them. The check uses the built-in catalogue, or that of the node that you name.
+            before it submits them. If you name a territory's node, it also compares the cards with its records.
 
               esep register --check --kind CR-1 --file march.xlsx
 
             Exit status: 0 all documents registered, 2 some rejected, 1 ended early (acknowledged documents are \
-            registered).
+            registered). With --json, "skipped_rows" counts the hidden rows, totals and notes, if there are any.
             """)
 
     @Option(help: "The card kind of all documents, or auto if each names its own in form_code.") var kind: String
@@ -97,7 +97,7 @@ package struct RegisterCommand: NodeCommand {
         var tables = try await tables(of: opened)
         var input = try opened.documents(tables, language: words)
         if !opened.isStream {
-            let findings = try check(input)
+            let findings = try check(input, size: opened.textSize)
             try opened.rewind()
             if !findings.isEmpty {
                 tables?.findings = findings
@@ -112,26 +112,38 @@ package struct RegisterCommand: NodeCommand {
             }
         }
         let rejectFile = rejects ?? (file == "-" ? "stdin" : file) + ".rejected.ndjson"
-        if isOnlyChecked {
+        if isOnlyChecked, try await !nodeChecks() {
             var check = CardCheck(
                 try await catalogue(), rejects: RejectFile(rejectFile, followsLinks: rejects != nil))
             try check.run(input, kind: only, language: words)
             if opened.isStream { report(check.remarks) }
-            if json { Console.say(check.json) } else { Console.say(check.text(in: words)) }
+            if json { Console.say(check.json.with(check.remarks)) } else { Console.say(check.text(in: words)) }
             if check.rejected > 0 { throw ExitCode(2) }
             return
         }
         let sent = SentLines()
         var run = RegisterRun(
             sent: sent, rejects: RejectFile(rejectFile, followsLinks: rejects != nil), receipts: numbers,
-            progress: ProgressBar(total: opened.size, unit: "documents"))
+            progress: ProgressBar(total: opened.textSize, unit: "documents", isLogged: true))
+        run.isOnlyChecked = isOnlyChecked
+        let second = isOnlyChecked && !opened.isStream ? try DocumentFile(path: file) : nil
+        defer { second?.close() }
+        if let second { run.replay = second.textSize == nil ? input : try second.documents(tables, language: words) }
+        let source = DocumentSource(
+            input: input, sent: second == nil ? sent : SentLines(areKept: false),
+            bounds: isOnlyChecked ? .check(ofStream: opened.isStream) : bounds)
+        try await send(source, &run, totals, isStream: opened.isStream)
+    }
+
+    private func send(_ source: DocumentSource, _ run: inout RegisterRun, _ totals: ControlTotals?, isStream: Bool)
+        async throws
+    {
+        let sent = source.sent
         try await run.start()
         var failure: Failure?
         do {
             failure = try await connection.withClient { client in
-                let source = DocumentSource(input: input, sent: sent)
-                return try await run.take(
-                    try await client.upload(kind: only, control: totals?.text, language: wording.parameter, source))
+                try await run.send(source, by: client, kind: only, control: totals?.text, language: wording.parameter)
             }
         } catch let problem as ProblemAnswer {
             failure = Failure(ProblemText.text(problem, in: words))
@@ -140,22 +152,49 @@ package struct RegisterCommand: NodeCommand {
         }
         try run.finish(isComplete: failure == nil && sent.failure == nil)
         // The remarks about a file are printed before the first card is sent. A stream can be read only once.
-        if opened.isStream { report(sent.remarks) }
-        report(run)
-        if let failure { throw failure }
+        if isStream { report(sent.remarks) }
+        report(run, sent.remarks)
+        if isOnlyChecked, source.counts.requests > 1 { Console.complain(RegisterWords.checkedInParts[words]) }
+        if var failure {
+            if !isOnlyChecked, run.accepted + run.duplicates > 0, !failure.remedy.contains(run.repetition) {
+                failure.remedy += " " + run.repetition
+            }
+            throw failure
+        }
         if let problem = sent.failure {
             let registered = Labels(
                 en: "Acknowledged documents are registered.", kk: "Расталғаны күшінде.",
                 ru: "Подтверждённое остаётся в силе.")
             throw Failure(problem.message[words], remedy: "\(problem.remedy[words]) \(registered[words])")
         }
-        if let problem = run.totals?.problem {
-            throw Failure("\(problem.code): \(problem.message).", remedy: problem.remedy)
-        }
+        if let totals, let counted = run.totals { try compare(counted, with: totals, stored: Int(counted.stored)) }
         if run.rejected > 0 { throw ExitCode(2) }
     }
 
+    private var bounds: DocumentSource.Bounds { connection.data == nil ? .network : .socket }
+
+    /// Throws V014 if the counted totals differ from the declared ones.
+    private func compare(_ counted: BatchTotalsAnswer, with totals: ControlTotals, stored: Int?) throws {
+        let differences = counted.differences(from: totals)
+        guard !differences.isEmpty else { return }
+        let problem = Problem(controlTotals: differences, stored: stored)
+        throw Failure("\(problem.code): \(problem.message[words]).", remedy: problem.remedy[words])
+    }
+
     // MARK: Before anything is sent
+
+    /// Returns true if the user has named a node that accepts documents from this user.
+    private func nodeChecks() async throws -> Bool {
+        guard connection.data != nil || connection.explicit.address != nil else { return false }
+        do {
+            let empty = DocumentSource(input: .end, sent: SentLines(), bounds: bounds)
+            _ = try await connection.withClient { try await count(empty, by: $0) }
+            return true
+        } catch let problem as ProblemAnswer where problem.status < 500 {
+            Console.complain("\(RegisterWords.onlyCatalogue[words]) \(ProblemText.text(problem, in: words))")
+            return false
+        }
+    }
 
     /// Throws for a card kind that no edition has, instead of rejecting each document.
     private func checkKind() async throws {
@@ -172,10 +211,19 @@ package struct RegisterCommand: NodeCommand {
     /// a program can export a file every day, and some days have no cards.
     ///
     /// - Returns: the findings with which a table must be read again.
-    private func check(_ input: DocumentInput) throws -> FileCheck.Findings {
+    private func check(_ input: DocumentInput, size: UInt64?) throws -> FileCheck.Findings {
         var rest = input
         var check = FileCheck()
-        while let batch = try rest.next({ _ in }) { try check.add(batch) }
+        var progress = ProgressBar(total: size, unit: "documents read", isLogged: true)
+        var (bytes, count): (UInt64, UInt64) = (0, 0)
+        do {
+            defer { progress.finish() }
+            while let batch = try rest.next({ bytes += UInt64($0) }) {
+                try check.add(batch)
+                count += UInt64(batch.chunk.lines.count)
+                progress.update(done: bytes, count: count)
+            }
+        }
         try check.finish()
         report(check.remarks)
         let problem = FileProblem.noCards
@@ -226,43 +274,47 @@ package struct RegisterCommand: NodeCommand {
 
     /// Lets the node check and count the whole file without storing it. Throws if the totals differ.
     private func checkTotals(_ input: DocumentInput, _ totals: ControlTotals) async throws {
-        let source = DocumentSource(input: input, sent: SentLines(areKept: false))
-        let answers = try await connection.withClient { client in
-            let body = try await client.upload(
-                kind: only, control: totals.text, isOnlyChecked: true, language: wording.parameter, source)
+        let source = DocumentSource(input: input, sent: SentLines(areKept: false), bounds: bounds)
+        try compare(try await connection.withClient { try await count(source, by: $0) }, with: totals, stored: nil)
+    }
+
+    private func count(_ source: DocumentSource, by client: Client) async throws -> BatchTotalsAnswer {
+        var sum = BatchTotalsAnswer(documents: 0, persons: 0, amount: 0, stored: 0)
+        var progress = ProgressBar(total: nil, unit: "documents counted", isLogged: true)
+        defer { progress.finish() }
+        while try source.beginRequest() {
             var last: [UInt8] = []
-            for try await piece in body {
+            for try await piece in try await client.upload(kind: only, isOnlyChecked: true, source) {
                 last += piece.readableBytesView
                 // Only the last line is needed, so earlier lines are removed.
-                let ends = last.indices.filter { last[$0] == UInt8(ascii: "\n") }
-                if ends.count > 2 { last.removeSubrange(...ends[ends.count - 3]) }
+                if let end = last.dropLast().lastIndex(of: UInt8(ascii: "\n")) { last.removeSubrange(...end) }
             }
-            return last.split(separator: UInt8(ascii: "\n")).map { Array($0) }
+            guard case .totals(let counted)? = try? DocumentAnswer(line: Array(last.dropLast())) else {
+                throw Failure(
+                    "The node did not finish counting the documents. Nothing was registered.",
+                    remedy: "Check the node's log.")
+            }
+            sum = sum.adding(counted)
+            progress.update(done: 0, count: sum.documents)
         }
-        guard let line = answers.last, case .totals(let counted) = try DocumentAnswer(line: line) else {
-            throw Failure(
-                "The node did not finish counting the documents. Nothing was registered.",
-                remedy: "Check the node's log.")
-        }
-        if let problem = counted.problem {
-            throw Failure("\(problem.code): \(problem.message).", remedy: problem.remedy)
-        }
+        return sum
     }
 
     // MARK: Summary
 
-    private func report(_ run: RegisterRun) {
+    private func report(_ run: RegisterRun, _ remarks: TableRemarks) {
         if let kept = run.rejects.kept { Console.complain(RegisterWords.kept(kept)[words]) }
-        guard !json else { return Console.say(run.json) }
+        guard !json else { return Console.say(run.json.with(remarks)) }
         var table = Table(.text(RegisterWords.accepted[words]), .number(DisplayText.grouped(run.accepted)))
         table.add(RegisterWords.duplicates[words], DisplayText.grouped(run.duplicates))
         table.add(RegisterWords.rejected[words], DisplayText.grouped(run.rejected))
         table.add(RegisterWords.seconds[words], run.secondsText)
         Console.say(table.text)
+        if isOnlyChecked { Console.say(RegisterWords.onlyChecked[words]) }
         if let first = run.first, let last = run.last { Console.say("\(first) … \(last)") }
         if let count = run.withOneCopy, count > 0 { Console.say(RegisterWords.oneCopy(count)[words]) }
         if run.warned > 0 {
-            Console.say(RegisterWords.warned(run.warned)[words])
+            if !isOnlyChecked { Console.say(RegisterWords.warned(run.warned)[words]) }
             Console.say(run.warnings.text)
         }
         if let trouble = run.receipts?.trouble {
@@ -274,6 +326,14 @@ package struct RegisterCommand: NodeCommand {
             Console.say(run.reasons.text)
             Console.say(RegisterWords.rejects(run.rejects.path)[words])
         }
+    }
+}
+
+extension JSONValue {
+    /// Returns this summary with the number of skipped rows, if there are any.
+    fileprivate func with(_ remarks: TableRemarks) -> JSONValue {
+        guard remarks.skippedRows > 0, case .object(let members) = self else { return self }
+        return .object(members + [Member("skipped_rows", .count(UInt64(remarks.skippedRows)))])
     }
 }
 

@@ -1,3 +1,4 @@
+import Client
 import Contract
 import Foundation
 import Law
@@ -5,7 +6,7 @@ import NIOCore
 import Sheets
 import Terminal
 
-/// Run of `register`: reads the answers as they arrive, counts them and writes the files of rejects and receipts.
+/// Run of `register`: sends the requests, counts their results, and writes the files of rejects and receipts.
 struct RegisterRun {
     private let sent: SentLines
     private(set) var rejects: RejectFile
@@ -30,6 +31,15 @@ struct RegisterRun {
     private(set) var totals: BatchTotalsAnswer?
     /// Number of the last answered line.
     private var answered = 0
+    /// Number of lines in earlier requests. The node counts the lines of each request from 1.
+    private var offset = 0
+    /// Number of responses that have ended with totals.
+    private var countedRequests = 0
+    private var refusedByNode: UInt64 = 0
+    /// True if the node stores nothing. A valid document without warnings then gets no result.
+    var isOnlyChecked = false
+    /// Second reader of the file, which fills `sent` as results arrive. A request can thus be larger than the memory.
+    var replay = DocumentInput.end
 
     init(sent: SentLines, rejects: RejectFile, receipts: NumberFile?, progress: ProgressBar) {
         self.sent = sent
@@ -43,10 +53,52 @@ struct RegisterRun {
         try receipts?.start()
     }
 
-    /// Reads all answers.
+    /// Sends the whole input, one request after another.
+    ///
+    /// - Returns: the reason if the run ended early; otherwise nil.
+    mutating func send(
+        _ source: DocumentSource, by client: Client, kind: String?, control: String?, language: String?
+    ) async throws -> Failure? {
+        while try source.beginRequest() {
+            offset = source.counts.lines
+            let answers = try await client.upload(
+                kind: kind, control: control, isOnlyChecked: isOnlyChecked, language: language, source)
+            if let failure = try await take(answers) { return failure }
+            // A proxy can end a truncated response as if it were complete.
+            let counts = source.counts
+            guard isOnlyChecked || answered >= counts.lastDocument,
+                countedRequests == counts.requests || control == nil && !isOnlyChecked
+            else { return connectionEnded }
+            if isOnlyChecked { _ = sent.source(of: min(counts.lines, sent.lineCount)) }
+        }
+        try catchUp(to: .max)
+        if isOnlyChecked, let all = totals?.documents { accepted = all - min(all, duplicates + refusedByNode) }
+        return nil
+    }
+
+    private mutating func catchUp(to line: Int) throws {
+        while sent.lineCount < line, let batch = try replay.next({ [sent] in sent.read(bytes: $0) }) {
+            _ = sent.source(of: sent.lineCount)
+            sent.add(batch)
+            try takeLocalRejects()
+        }
+    }
+
+    private var connectionEnded: Failure {
+        Failure("The connection to the node ended after the answer to line \(lastLine).", remedy: repetition)
+    }
+
+    /// Remedy after an early end.
+    var repetition: String {
+        isOnlyChecked
+            ? "Nothing was registered. Run the same command again."
+            : "Acknowledged documents are registered. Run the same command again: they count as duplicates."
+    }
+
+    /// Reads the results of one request.
     ///
     /// - Returns: the reason if the stream ended early; otherwise nil.
-    mutating func take(_ answers: some AsyncSequence<ByteBuffer, any Error>) async throws -> Failure? {
+    private mutating func take(_ answers: some AsyncSequence<ByteBuffer, any Error>) async throws -> Failure? {
         var carry: [UInt8] = []
         do {
             for try await piece in answers {
@@ -55,7 +107,7 @@ struct RegisterRun {
                 if let failure = try takeLines(carry[...last]) { return failure }
                 carry.removeSubrange(...last)
                 try takeLocalRejects()
-                interruption.update(registered: accepted + duplicates)
+                if !isOnlyChecked { interruption.update(registered: accepted + duplicates) }
                 progress.update(done: sent.bytesRead, count: accepted + duplicates + rejected)
             }
         } catch let failure as Failure {
@@ -63,10 +115,7 @@ struct RegisterRun {
         } catch let error as ContractError {
             throw error
         } catch {
-            return Failure(
-                "The connection to the node ended after the answer to line \(lastLine).",
-                remedy:
-                    "Acknowledged documents are registered. Run the same command again: they count as duplicates.")
+            return connectionEnded
         }
         return nil
     }
@@ -78,7 +127,7 @@ struct RegisterRun {
             switch try DocumentAnswer(line: Array(line)) {
             case .registered(let position, let number, let found, let copies):
                 count(copies)
-                answered = position
+                answered = offset + position
                 accepted += 1
                 if !found.isEmpty {
                     warned += 1
@@ -86,22 +135,27 @@ struct RegisterRun {
                 }
                 first = first ?? number
                 last = number
-                acknowledged += receipt(line, position)
+                acknowledged += receipt(line, answered)
             case .repeated(let position, _, let copies):
                 count(copies)
-                answered = position
+                answered = offset + position
                 duplicates += 1
-                acknowledged += receipt(line, position)
+                acknowledged += receipt(line, answered)
             case .refused(let position, let problems):
-                answered = position
-                let origin = sent.line(position)
-                try reject(at: origin?.source ?? FilePosition(line: position), problems, origin?.document ?? [])
-            case .sound(let position, _):
-                answered = position
+                answered = offset + position
+                refusedByNode += 1
+                try catchUp(to: answered)
+                let origin = sent.line(answered)
+                try reject(at: origin?.source ?? FilePosition(line: answered), problems, origin?.document ?? [])
+            case .sound(let position, let found):
+                if !found.isEmpty { warned += 1 }
+                warnings.add(found)
+                answered = offset + position
             case .totals(let counted):
-                totals = counted
+                totals = counted.adding(totals)
+                countedRequests += 1
             case .stopped(let position, let problem):
-                answered = position - 1
+                answered = offset + position - 1
                 stopped = problem
             }
         }
@@ -113,7 +167,7 @@ struct RegisterRun {
         return stopped.map { problem in
             Failure(
                 "The node stopped accepting documents after line \(lastLine): \(problem.detail)",
-                remedy: "\(problem.remedy) Acknowledged documents are registered. Run the same command again.")
+                remedy: "\(problem.remedy) \(repetition)")
         }
     }
 
@@ -127,6 +181,8 @@ struct RegisterRun {
     /// Returns the answer of the node as a line of the receipts. There `line` counts the sent documents. In a table the
     /// header is not sent, so the members `row` and `sheet` name the row, by the same count as the file of rejects.
     private func receipt(_ answer: ArraySlice<UInt8>, _ position: Int) -> [UInt8] {
+        var answer = answer
+        if offset > 0 { answer = Array("{\"line\":\(position)".utf8)[...] + answer.drop { $0 != UInt8(ascii: ",") } }
         guard let source = sent.source(of: position), source != FilePosition(line: position),
             answer.last == UInt8(ascii: "}")
         else { return answer + [UInt8(ascii: "\n")] }
@@ -171,5 +227,14 @@ struct RegisterRun {
             "accepted": .count(accepted), "rejected": .count(rejected), "duplicates": .count(duplicates),
             "first": .text(first), "last": .text(last), "seconds": .number(secondsText), "warned": .count(warned),
         ]).with(copies: withOneCopy.map { $0 > 0 ? 1 : 2 })
+    }
+}
+
+extension BatchTotalsAnswer {
+    /// Returns the totals of two requests. The node's problem is dropped, because it concerns only a part of the input.
+    func adding(_ other: BatchTotalsAnswer?) -> BatchTotalsAnswer {
+        BatchTotalsAnswer(
+            documents: documents + (other?.documents ?? 0), persons: persons + (other?.persons ?? 0),
+            amount: amount &+ (other?.amount ?? 0), stored: stored + (other?.stored ?? 0))
     }
 }

@@ -13,6 +13,16 @@ enum RegisterWords {
         kk: "Құжаттар тек тексерілді. Ешқайсысы тіркелген жоқ.",
         ru: "Документы только проверены. Ни один не зарегистрирован.")
 
+    static let onlyCatalogue = Labels(
+        en: "The documents are checked against the catalogue only, because the node would not register them:",
+        kk: "Құжаттар тек каталог бойынша тексеріледі, өйткені торап оларды тіркемес еді:",
+        ru: "Документы проверяются только по каталогу, так как узел не стал бы их регистрировать:")
+
+    static let checkedInParts = Labels(
+        en: "The stream was checked in parts, which were not compared with each other. For a full check, give a file.",
+        kk: "Ағын бөліктермен тексерілді, олар өзара салыстырылмады. Толық тексеру үшін файл беріңіз.",
+        ru: "Поток проверен по частям, которые не сверялись между собой. Для полной проверки передайте файл.")
+
     static func warned(_ count: UInt64) -> Labels {
         let count = DisplayText.grouped(count)
         return Labels(

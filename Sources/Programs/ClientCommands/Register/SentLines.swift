@@ -5,7 +5,7 @@ import Synchronization
 
 /// Lines that were sent and not answered yet. They are kept so that a rejected document can be written to the reject
 /// file. The task that reads the input and the task that reads the answers share them. Their number is limited by the
-/// node's window, not by the size of the file.
+/// size of a request, not by the size of the file.
 package final class SentLines: Sendable {
     private struct State {
         var chunks: [(first: Int, chunk: DocumentBatch.Chunk)] = []
@@ -36,16 +36,22 @@ package final class SentLines: Sendable {
         }
     }
 
+    func add(_ batch: DocumentBatch) {
+        for reject in batch.rejects { self.reject(reject) }
+        note(batch.remarks)
+        if !batch.chunk.lines.isEmpty { add(batch.chunk) }
+    }
+
     package func read(bytes: Int) {
         state.withLock { $0.bytesRead += UInt64(bytes) }
     }
 
-    package func reject(_ reject: DocumentBatch.Reject) {
+    private func reject(_ reject: DocumentBatch.Reject) {
         guard areKept else { return }
         state.withLock { $0.rejects.append(reject) }
     }
 
-    package func note(_ remarks: TableRemarks) {
+    private func note(_ remarks: TableRemarks) {
         state.withLock { $0.remarks.add(remarks) }
     }
 
@@ -54,6 +60,7 @@ package final class SentLines: Sendable {
         state.withLock { $0.failure = $0.failure ?? problem }
     }
 
+    var lineCount: Int { state.withLock { $0.nextLine - 1 } }
     package var bytesRead: UInt64 { state.withLock { $0.bytesRead } }
     package var remarks: TableRemarks { state.withLock { $0.remarks } }
     package var failure: FileProblem? { state.withLock { $0.failure } }
