@@ -116,6 +116,16 @@ import esep
                 ServerCertificateAnswer(certificate: "CERTIFICATE", key: "KEY", authority: "", days: 403).json,
                 "KEY\nCERTIFICATE"
             ),
+            .registerSender: (
+                SenderAnswer(
+                    code: "OLD", name: "", certificates: [], owes: [], territory: "", before: "2026-01-01", act: "1",
+                    date: "", basis: ""
+                ).json, "before 2026-01-01, open"
+            ),
+            .closeSender: (
+                SenderCloseAnswer(sender: "OLD", closed: .init(date: "", territories: [], cards: 7, completeFrom: nil))
+                    .json, "with 7 cards"
+            ),
             .rekeyBundles: (BundlesAnswer(epoch: 3, openFrom: 2, staged: []).json, "epoch 3"),
             .enactEdition: (
                 EditionAnswer(from: "2027-01-01", kinds: 1, rules: 1, act: "1", date: "").json, "2027-01-01"

@@ -333,7 +333,8 @@ struct CentreJudge: CentreDuty {
 
     private func isOfEarlierRegister(_ came: Judging.Came) -> Bool {
         let day = came.edition.kind(came.record.kind)?.documentDay(in: came.record.values)
-        return law.nation.senders.earlierDay(day, of: came.record.sender) != nil
+        let accepted = Day(milliseconds: came.record.acceptedMilliseconds)
+        return law.nation.senders.earlierDay(day, of: came.record.sender, accepted: accepted) != nil
     }
 
     private func finding(of test: NationalTest, about came: Judging.Came) throws -> Law.Finding? {

@@ -67,7 +67,8 @@ package enum AccessTable {
         listCollections     -         N          N       -         -   N       -        -
         changeCollections   -         N          N       -         -   -       -        -
         listSenders         N         N          -       -         -   N       N        -
-        registerSender      -         Na         -       -         -   -       -        -
+        registerSender      -         Na?        -       -         -   -       -        -
+        closeSender         -         Na?        -       -         -   -       -        -
         revokeSender        -         Na         -       -         -   -       -        -
         listMissing         -         N          N       -         -   N       -        -
         listTerritories     -         N          N       -         -   N       N        -

@@ -60,6 +60,8 @@ package struct Drafter {
         /// compare it with them.
         case draft(Draft, CheckedDocument?, warnings: [Problem])
         case refused([Problem])
+        /// Refusal of a new card. If the card is already stored, the response is its number.
+        case refusedUnlessRepeated(CheckedDocument, Problem)
         /// The keyring could not reserve a key number for a block. Nothing was stored.
         case failed(StorageError)
 
@@ -190,9 +192,11 @@ package struct Drafter {
             ])
         }
         let values = shown.shownValues
-        let card = opening == nil ? WholeCard(document, after: record.documents) : nil
-        let stated = card?.difference ?? document
-        var document = stated.resolvingLists(in: shown).completed(correcting: values)
+        let dated = document.datingArticles(correcting: values)
+        if !dated.problems.isEmpty { return .refused(dated.problems) }
+        let card = opening == nil ? WholeCard(dated.document, after: record.documents) : nil
+        let stated = card?.difference ?? dated.document
+        var document = stated.resolvingLists(in: shown).completed(correcting: values, confirmed: stated.wholeLists)
         if let card {
             // A stated value does not follow a changed article.
             document.changes.removeAll { card.repeated.contains($0.field) }
@@ -275,6 +279,11 @@ package struct Drafter {
         _ document: CheckedDocument, act: DocumentAct, target: RecordID?, writes: some Collection<Write>,
         values: Values
     ) -> Drafted {
+        var warnings = document.warnings
+        if act == .register, let problem = senders.loadProblem(of: document) {
+            guard problem.severity == .warning else { return .refusedUnlessRepeated(document, problem) }
+            warnings.append(problem)
+        }
         let identity = Self.identity(sender: document.sender, document: document.document)
         let content = Digest.of(document.canonical)
         // Blocks are bound to the identity of their document, because the record of a correction becomes known only in
@@ -299,7 +308,7 @@ package struct Drafter {
             edition: document.edition.from, sender: document.sender, document: document.document, writes: clear,
             blocks: blocks, tokens: tokens)
         let isReferring = act == .register && territory != nil && document.isReferring
-        return .draft(draft, isReferring ? document : nil, warnings: document.warnings)
+        return .draft(draft, isReferring ? document : nil, warnings: warnings)
     }
 
     /// Returns true if the signature of the sender was verified. A document without a valid one is refused if the

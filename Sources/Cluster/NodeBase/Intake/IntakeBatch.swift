@@ -84,6 +84,7 @@ package struct IntakeBatch {
             drafts.append(draft)
         case .refused(let problems):
             if let document { add(try store.outcome(ofRefused: document, problems)) } else { add(.refused(problems)) }
+        case .refusedUnlessRepeated(let card, let problem): add(try store.outcome(ofRefused: card, [problem]))
         case .failed(let error): throw NodeError(error)
         }
     }

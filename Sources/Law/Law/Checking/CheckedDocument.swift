@@ -42,6 +42,8 @@ package struct CheckedDocument: Sendable {
     /// `changes`.
     package var valuesByField: Values
     package var changes: [FieldChange]
+    /// Articles that were written without the prefix of a Code.
+    var bareArticles: [Value] = []
     package var warnings: [Problem]
     /// The document as canonical JSON without its `signature`: members sorted by bytes, no white space, no escape that
     /// JSON does not require. Its hash identifies repeated documents, and the sender signs these bytes.

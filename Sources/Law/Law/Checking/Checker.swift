@@ -129,14 +129,15 @@ package struct Checker {
         let (values, judged) = document.judge(reading, canonical: canonical)
         if judged.contains(where: { $0.severity == .error }) { return .refused(judged) }
         let envelope = document.plan.envelope
-        return .accepted(
-            CheckedDocument(
-                edition: document.edition, kind: document.plan.kind, act: document.act,
-                document: values.text(envelope.documentID) ?? "", sender: values.text(envelope.sender) ?? "",
-                supersedes: values.text(envelope.supersedes),
-                documentDay: document.documentDay, eventDay: values.day(envelope.eventDay),
-                region: values.text(envelope.region) ?? "", values: values, changes: reading.changes,
-                warnings: judged, canonical: canonical, received: document.context.latest))
+        var checked = CheckedDocument(
+            edition: document.edition, kind: document.plan.kind, act: document.act,
+            document: values.text(envelope.documentID) ?? "", sender: values.text(envelope.sender) ?? "",
+            supersedes: values.text(envelope.supersedes),
+            documentDay: document.documentDay, eventDay: values.day(envelope.eventDay),
+            region: values.text(envelope.region) ?? "", values: values, changes: reading.changes,
+            warnings: judged, canonical: canonical, received: document.context.latest)
+        checked.bareArticles = reading.bareArticles
+        return .accepted(checked)
     }
 
     private func refuse(_ code: String, path: String = "", offset: Int? = nil, _ edition: Edition? = nil)

@@ -10,7 +10,7 @@ struct DocumentCheck {
     /// fields, rules of the catalogue, rules in code.
     func judge(_ reading: DocumentReader, canonical: [UInt8]) -> (values: Values, problems: [Problem]) {
         var problems = reading.found.map { edition.problem($0, on: documentDay) }
-        let stated = computed(Values(reading.values))
+        let stated = computed(datedValues(of: reading, &problems))
         let values = act == .new ? plan.kind.filled(stated, in: edition) : stated
         // Rules see the values that a correction sets, together with its envelope. Values that it does not touch were
         // checked with earlier documents.

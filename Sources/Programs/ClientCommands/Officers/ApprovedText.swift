@@ -22,6 +22,10 @@ enum ApprovedText {
         case Operation.changeOfficer.id: return OfficerText.text(try OfficerSecretsAnswer(json: answer))
         case Operation.changeOfficers.id: return PasswordSlips(try OfficerListAnswer(json: answer)).text
         case Operation.changeConfig.id: return ConfigText.text(try ConfigAnswer(json: answer))
+        case Operation.registerSender.id:
+            let sender = try SenderAnswer(json: answer)
+            return "\(sender.code): legacy register \(LoadText.state(of: sender))"
+        case Operation.closeSender.id: return LoadText.text(try SenderCloseAnswer(json: answer))
         case Operation.changeBody.id:
             return BodyOptions.text(try BodyAnswer(json: answer), successor: text("successor", request))
         case Operation.changeMembers.id:

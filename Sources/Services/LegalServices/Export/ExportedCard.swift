@@ -12,7 +12,7 @@ struct ExportedCard {
     let rendering: Rendering
 
     func json() throws(NodeError) -> JSONValue {
-        let current = record.computedValues
+        let current = record.kind.datingArticles(record.computedValues, in: record.edition, isAboutPerson: false)
         // Corrections have their own id, date and official, which the history shows.
         let original = Values(
             (opening.entry.writes + opening.openedWrites).compactMap { write in

@@ -52,6 +52,7 @@ package struct ConvictionCertificate {
         if let subject { try Self.requireNone(persons.blocks(besides: subject.number)) }
         let edition = law.catalogue.edition(on: SystemClock.today)
         let inForce = try Self.convictions(of: found, among: named, in: edition)
+        if inForce.isEmpty { try requireCompleteVerdicts(about: found.subjects + named.subjects) }
         let conflicts = inForce.flatMap(\.conflicts) + [found, named].flatMap { Self.conflicts(in: $0, edition) }
         let convictions = try conflicts.notice(in: language) + lines(inForce, edition, language)
 
@@ -128,6 +129,15 @@ package struct ConvictionCertificate {
         var party = PartyIdentity(slot: 1, isEntity: false)
         party.name = PartyIdentity.Name(surname: names[0], name: names.count > 1 ? names[1] : "", patronymic: "")
         return party
+    }
+
+    private func requireCompleteVerdicts(about subjects: [SubjectAnswer]) throws(NodeError) {
+        let persons = subjects.flatMap { [$0.subject] + $0.perhaps.map(\.subject) }.compactMap { UInt64($0) }
+        let verdict = try NodeError.translated(disclosure.persons.store.incompleteVerdict(about: persons))
+        guard let number = verdict.map({ ConfirmedNumber($0).text }) else { return }
+        throw NodeError(
+            .conflict, "The old verdict \(number) about this person or a namesake is incomplete. Nothing was shown.",
+            remedy: "Ask the court for the values that finding D021 names, and correct the record.")
     }
 
     private static func requireNone(_ blocks: [RestrictionAnswer]) throws(NodeError) {
