@@ -47,10 +47,13 @@ extension ProcessTests {
             personal plan --iin 850707100017 --basis b --purpose p [--json]
             personal status [1]
             personal status [--limit 5]
+            query CR-1 [--by territory --period 2026]
             reconciliation list [--territory KZ-75 --limit 5]
             record history 2026/00000001 [--basis b --purpose p]
             record list [--territory KZ-75 --kind CR-1 --limit 5]
             record paper 2026/00000001 [--basis b --purpose p]
+            record search --iin 850707100017 --basis b --purpose p [--json]
+            record unsent [--json]
             record show 2026/00000001 [--basis b --purpose p]
             report due [--from 2026-01-01 --to 2026-03-31]
             report list [--json]
@@ -79,7 +82,7 @@ extension ProcessTests {
             "personal release",
             "personal unblock", "product build", "record cancel", "record correct", "record join", "record transfer",
             "register", "report place", "sender register", "sender revoke", "sign-in", "sign-out", "territory add",
-            "territory reseat", "territory retire",
+            "territory reseat", "territory retire", "node report", "record export", "sender close",
         ]
 
         /// Returns the names of all commands below this one that can ask a node at an address.

@@ -52,13 +52,13 @@ extension ProcessTests {
             // Run the commands of the message, with values for the words in capitals.
             let token = try leader.done(["cluster", "token", "--role", "centre"]).output.split(separator: "\n")[0]
             let commands = said.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
-                .filter { $0.hasPrefix("esep ") && !$0.contains("cluster token") }.suffix(4)
+                .filter { $0.hasPrefix("esep ") && !$0.contains("cluster token") }.suffix(3)
                 .map {
                     $0.replacingOccurrences(of: "TOKEN", with: String(token))
                         .replacingOccurrences(of: "DIRECTORY-OF-A-NODE-THAT-RUNS", with: leader.directory)
                         .split(separator: " ").dropFirst().map(String.init)
                 }
-            #expect(commands.count == 4, "\(said)")
+            #expect(commands.count == 3, "\(said)")
             var new: Seat?
             for words in commands {
                 if words.prefix(2) == ["node", "start"], let directory = words.last {

@@ -394,9 +394,9 @@ extension ProcessTests {
             let keys = try SurvivingKeys(of: group.nodes + [office.seat])
             let control = try keys.tried(onRecordWith: office.living, at: group.nodes[0])
             #expect(control.blocks > 0 && control.opened == control.blocks, "\(control)")
-            // The office has looked for the destroyed person and for the living one.
+            // The office has looked for both persons. Each officer was also shown the plan of the destruction.
             let looks = try keys.tried(onLooks: "personal.plan", at: group.nodes[0])
-            #expect(looks.blocks == 2 && looks.opened == 1, "\(looks)")
+            #expect(looks.blocks == 4 && looks.opened == 1, "\(looks)")
             for record in office.records {
                 let (blocks, opened) = try keys.tried(onRecordWith: record, at: group.nodes[0])
                 // Blocks of others in the record stay readable.

@@ -138,6 +138,8 @@ extension ProcessTests {
             _ = try house.backUp(centre)
             _ = try centre.done(["officer", "disable", "dismissed"] + Self.act)
             _ = try add("new", at: centre)
+            let report = ["1-M", "--period", String(Today.text(daysAgo: 40).prefix(7))]
+            _ = try centre.done(["report", "place"] + report + Self.act + ["--note", "before the loss"])
             _ = try centre.done(["officer", "reset", "leaked"] + Self.act)
             try untilTrue("the office has the decisions") { office.log.contains("in force: officer.reset") }
             let restored = try house.isLostAndRestored(centre)
@@ -147,6 +149,9 @@ extension ProcessTests {
                 try warnings(of: restored).contains("disabled: leaked, new.")
             }
             #expect(try zip(logins, passwords).map { try signsIn($0, $1, at: office) } == [false, false, true])
+            try untilTrue("the filed report is back") {
+                try restored.run(["report", "run", "--json"] + report).output.contains("before the loss")
+            }
             _ = try restored.done(["officer", "disable", "new"] + Self.act)
             let next = try #require(try restored.json(["officer", "reset", "leaked"] + Self.act)["password"].text)
             #expect(try !warnings(of: restored).contains("disabled"))

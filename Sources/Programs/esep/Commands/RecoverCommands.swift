@@ -212,7 +212,11 @@ struct RecoverApply: Command {
             Console.say("The old files are in \(order.copy). Delete them when the centre has all its nodes again.")
         }
         Console.say("Next: esep node start --data \(options.data[0]). Then let other nodes join with a token:")
-        Console.say("  esep cluster token --role centre; esep node join; esep centre member add and promote")
+        Console.say("  esep cluster token --role centre; esep node join; esep node start; esep centre member promote")
+        Console.say(
+            "Territories return the signed decisions. `esep cluster check` lists those that cannot be restored.")
+        Console.say("Lost joins, closed seats, transfers and identity decisions do not return. Repeat them.")
+        Console.say("First check `esep territory list`, and close the seats of stolen nodes again.")
     }
 
     private func prepare() async throws {
