@@ -62,6 +62,17 @@ package enum People {
         return drawAdult(in: circle, &random)
     }
 
+    /// Returns the person, or an older adult in place of an unborn child or of an adult who is under 18 on `day`. From
+    /// 2018 on, every person fits.
+    static func fitting(_ number: Int, on day: Day) -> Int {
+        func fits(_ number: Int) -> Bool {
+            let born = person(number).born
+            return born <= day && (number >= adults || born.wholeYears(to: day) >= 18)
+        }
+        if Int(day.number) >= firstChildDay + childDays || fits(number) { return number }
+        return (1...100).map { (number + $0) % adults }.first(where: fits) ?? number
+    }
+
     /// Returns the age group of a person, as days of birth, and the rank of the person in the group.
     private static func birth(of number: Int) -> (rank: Int, first: Int, days: Int) {
         if number < adults { return (number, firstAdultDay, adultDays) }

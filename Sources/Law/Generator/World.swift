@@ -173,6 +173,8 @@ struct World: Sendable {
         }
         if life.theme == .search, random.happens(250) { suspects = [People.drawChild(&random)] }
         if let ages = life.ages { suspects = [People.draw(aged: ages, on: occurred, in: settings.circle, &random)] }
+        suspects = suspects.map { People.fitting($0, on: occurred) }
+            .reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
         var victims: [LifeState.Victim] = []
         let isRoad = life.theme == .accident || life.theme == .roadCrime
         if isRoad {
@@ -213,7 +215,8 @@ struct World: Sendable {
 
     private func drawVictim(on day: Day, _ random: inout SeededRandom) -> LifeState.Victim {
         let isChild = random.happens(90)
-        let number = isChild ? People.drawChild(&random) : People.drawAdult(in: settings.circle, &random)
+        let drawn = isChild ? People.drawChild(&random) : People.drawAdult(in: settings.circle, &random)
+        let number = People.fitting(drawn, on: day)
         let born = People.person(number).born
         let isDead = !deadInjuries.isEmpty && random.happens(130)
         let injuries = isDead || livingInjuries.isEmpty ? deadInjuries : livingInjuries
