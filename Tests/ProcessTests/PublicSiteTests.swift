@@ -16,7 +16,7 @@ extension ProcessTests {
             ("KZ-75", "2025-05-07", ["188 1", "293 2"], 1), ("KZ-75", "2025-03-06", ["296 1"], 1),
             // No act covers October.
             ("KZ-75", "2025-10-06", ["188 1"], 2),
-            // The territory has joined later, so its periods without a card are unknown.
+            // The load of this territory begins here, so its earlier periods are unknown.
             ("KZ-62", "2025-07-01", ["188 1"], 1),
         ]
 
@@ -87,7 +87,8 @@ extension ProcessTests {
             #expect(try desk.letter(placed, "en").contains("(form 1-M, 01.01.2024–31.12.2024)"))
 
             // The address keeps its figure after a late card, and a form that is not named has its counts, too.
-            let cards = try Self.cards(of: "KZ-75", fines: 0, from: "KZ-75-KUI", desk)
+            _ = try centre.done(["sender", "register", "FORGOTTEN", "--before", "2026-01-01"] + Acts.grounds)
+            let cards = try Self.cards(of: "KZ-75", fines: 0, from: "FORGOTTEN", desk)
             var late = try #require(
                 JSONSerialization.jsonObject(with: Data(cards.prefix { $0 != 10 })) as? [String: Any])
             late.merge(["doc_id": "late", "case_no": "257500031199999"]) { $1 }
@@ -128,7 +129,8 @@ extension ProcessTests {
                 #expect(result.status == 0, "\(result)")
                 try desk.seat.waitForEmptyBacklog()
                 let count = offences.filter { $0.territory == territory }.reduce(fines) { $0 + $1.3 }
-                let coverage = ["--territory", territory, "--cards", "\(count)", "--complete-from", "2024-01-01"]
+                let first = territory == "KZ-75" ? "2024-01-01" : "2025-07-01"
+                let coverage = ["--territory", territory, "--cards", "\(count)", "--complete-from", first]
                 _ = try cluster.centre.done(["sender", "close", sender] + coverage + Acts.grounds)
                 return desk
             }
