@@ -47,7 +47,10 @@ struct LegacyCardTests {
             "person.birth_place.region": "Тургайская область",
         ]
         #expect(try problems("CT-1", changes) == ["D023 person.birth_place.region"])
-        #expect(try problems("CT-1", changes, isOld: false).count == 4)
+        for (path, value) in changes {
+            let found = try problems("CT-1", [path: value], isOld: false)
+            #expect(found.contains { $0.hasPrefix("!") && $0.hasSuffix(path) }, "\(path)")
+        }
     }
 
     @Test func printedNumbersBecomeIDsInReferences() {

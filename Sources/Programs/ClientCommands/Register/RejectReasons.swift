@@ -1,4 +1,5 @@
 package import Contract
+import Law
 import Terminal
 
 /// Counts of the reasons for rejected documents. The most frequent reasons are shown first.
@@ -6,6 +7,9 @@ package struct RejectReasons {
     private struct Reason: Hashable {
         var code: String
         var field: String
+
+        /// Warnings that can leave a register wrong come first. Thousands of harmless gaps would hide them.
+        var rank: Int { [Edition.legacyReferenceCode, Edition.registerGapCode].firstIndex(of: code) ?? 2 }
     }
 
     private var found: [Reason: (count: UInt64, example: DocumentProblemAnswer)] = [:]
@@ -27,7 +31,8 @@ package struct RejectReasons {
     /// Text with the most frequent reasons, each with the message for its first document; empty if there are none.
     package var text: String {
         let ordered = found.sorted {
-            ($1.value.count, $0.key.code, $0.key.field) < ($0.value.count, $1.key.code, $1.key.field)
+            ($0.key.rank, $1.value.count, $0.key.code, $0.key.field)
+                < ($1.key.rank, $0.value.count, $1.key.code, $1.key.field)
         }
         var lines = ordered.prefix(Self.shown).flatMap { reason, found in
             let field = reason.field.isEmpty ? "" : " \(reason.field)"
