@@ -12,6 +12,15 @@ import Testing
     }
 
     static let elsewhere: [String: Elsewhere] = [
+        "D020": .init(
+            fires: "LegacyCardTests.onlyAnOldCardMayLackAValue",
+            quiet: "LegacyCardTests.essentialGapsAndContradictionsAreRejected"),
+        "D021": .init(
+            fires: "LegacyCardTests.aGapThatARegisterReadsHasItsOwnWarning",
+            quiet: "LegacyCardTests.onlyAnOldCardMayLackAValue"),
+        "D023": .init(
+            fires: "LegacyCardTests.onlyAnOldCardMayHaveFormerPlacesPenaltiesAndLongNumbers",
+            quiet: "LegacyCardTests.onlyAnOldCardMayLackAValue"),
         "V004": .init(
             fires: "TerritoryTests.aRepeatWithinOneTurnIsSeen",
             quiet: "TerritoryTests.aRepeatedDocumentGetsTheSameNumber"),
