@@ -40,7 +40,8 @@ struct ExportTests {
         let number = try #require(export(first).records.first?["number"])
         var writer = try ExportWriter(first.service.recordQueries, after: nil, limit: 1)
         let cursor = try writer.page().next
-        try await first.register(cards: [example("WN-2", first, ["start_ref": number])])
+        let ending = try example("WN-2", first, ["start_ref": number, "region": .string("KZ-39"), "settlement": .null])
+        try await first.register(cards: [ending])
         let continued = try export(first, after: cursor)
         #expect(continued.records.count == 2 && continued.totals.records == 3 && continued.totals.arrivedMeanwhile == 1)
         #expect(throws: NodeError.self) { _ = try export(second, after: cursor) }
