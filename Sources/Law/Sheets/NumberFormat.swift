@@ -70,8 +70,8 @@ struct NumberFormat: Sendable {
     }
 
     func cell(text: String) -> SheetCell {
-        // The format `;;;` hides a text.
-        if textSection?.pieces.isEmpty == true, !text.isEmpty { return SheetCell(text, .unreadable) }
+        // An empty fourth section, as in `;;;`, hides a text.
+        if sections.count == 4, sections[3].pieces.isEmpty, !text.isEmpty { return SheetCell(text, .unreadable) }
         guard let textSection, textSection.pieces.count > 1, !text.isEmpty,
             textSection.pieces.count(where: { $0 == .text }) == 1
         else { return SheetCell(text) }
