@@ -26,9 +26,9 @@ enum RegisterWords {
     static func warned(_ count: UInt64) -> Labels {
         let count = DisplayText.grouped(count)
         return Labels(
-            en: "\(count) accepted with a warning. At the centre, `esep finding list` shows them:",
-            kk: "\(count) карточка ескертумен қабылданды; орталықта оларды `esep finding list` көрсетеді:",
-            ru: "Принято с предупреждением: \(count); в центре их показывает `esep finding list`:")
+            en: "\(count) accepted with a warning. The receipts list all warnings:",
+            kk: "\(count) карточка ескертумен қабылданды; барлық ескерту түбіртектерде бар:",
+            ru: "Принято с предупреждением: \(count); все предупреждения есть в квитанциях:")
     }
 
     static func oneCopy(_ count: UInt64) -> Labels {
