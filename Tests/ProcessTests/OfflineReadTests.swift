@@ -181,7 +181,7 @@ extension ProcessTests {
             #expect(try second.done(["record", "list", "--case", "1"]).errors.contains("INCOMPLETE"))
             let card = try #require(try TestFile.lines(file).last)
             let response = try RawHTTP.exchange(socket: second.socket, "POST", "/v1/documents", body: card).json
-            #expect(response["warnings"].list.contains { $0["code"].text == "D020" })
+            #expect(response["warnings"].list.contains { $0["code"].text == "D010" })
             try cluster.centre.start()
             try untilTrue("the node is complete") { try second.done(["record", "list"]).errors.isEmpty }
             #expect(try second.records().count == 400)

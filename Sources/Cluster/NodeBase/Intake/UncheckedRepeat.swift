@@ -8,7 +8,7 @@ extension Problem {
     /// Warning on a document that a node registers while it is being rebuilt.
     static let uncheckedRepeat: Problem = {
         var problem = Problem(
-            code: "D020", path: "doc_id",
+            code: "D010", path: "doc_id",
             message: Labels(
                 en: "this node has not yet received all records, so the document may already have another number",
                 kk: "бұл торап барлық жазбаны әлі алған жоқ, сондықтан құжаттың басқа нөмірі болуы мүмкін",
