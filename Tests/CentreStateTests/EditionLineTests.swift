@@ -263,9 +263,10 @@ extension CentreFixture {
         #expect(try loss.decideAgain() == [])
         // This report comes unasked, as after `node adopt`.
         let earlier = TestAuthority.decided(.earlierRegister(sender: "KUI", until: Day(20_000)))
-        try loss.report([edition.decision, earlier, TestAuthority.decided(.setting(.requiresOfficers, isOn: true))])
+        let setting = TestAuthority.decided(.setting(.requiresOfficers, isOn: true))
+        try loss.report([edition.decision, earlier, setting])
         #expect(try !loss.isBatchApplied())
-        #expect(try loss.decideAgain() == ["edition.enacted", "sender.earlier"])
+        #expect(try loss.decideAgain() == ["edition.enacted", "sender.earlier", setting.matter.action])
         #expect(try loss.isBatchApplied())
         #expect(try loss.decideAgain() == [] && loss.gaps() == [])
     }

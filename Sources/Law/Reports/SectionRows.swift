@@ -43,7 +43,9 @@ struct SectionRows: Sendable {
             case .outline(let outline):
                 let set = kind.field(outline.path.field)
                 let field = outline.path.member.map { number in set?.members.first { $0.number == number } } ?? set
-                add(outline, codes: field?.codeList.flatMap(edition.codeList)?.codes ?? [])
+                // The form has no rows for articles of a former Code, so they count in the row for the rest.
+                let list = field?.codeList.flatMap(edition.codeList)
+                add(outline, codes: list.map { list in list.codes.filter { !list.isFormer($0.code) } } ?? [])
             }
         }
     }

@@ -136,7 +136,8 @@ extension Edition {
     fileprivate func keepsCodes(in other: Edition) -> Bool {
         codeLists.allSatisfy { list in
             if list.name == "indicator" { return true }
-            guard let later = other.codeList(list.name), later.isOpen == list.isOpen, later.former == list.former
+            guard let later = other.codeList(list.name), later.isOpen == list.isOpen,
+                later.former?.prefix == list.former?.prefix, later.former?.to == list.former?.to
             else { return false }
             let known = later.codes.filter { list.isOpen || !$0.attributes.isEmpty || list.code($0.code) != nil }
             return known.map(\.withoutTexts) == list.codes.map(\.withoutTexts)
