@@ -46,7 +46,7 @@ struct SectionTests {
         let table = try Self.table([])
         let codes = table.rows.map(\.code)
         let articles = try #require(try PeriodTests.edition.get().codeList("article")).codes.map(\.code)
-        #expect(codes.filter { $0.hasPrefix("CC-") }.sorted() == articles.sorted())
+        #expect(codes.filter { $0.hasPrefix("CC-") }.sorted() == articles.filter { !$0.hasPrefix("CC97-") }.sorted())
         #expect(
             codes.prefix(10) == [
                 "ALL", "MISD", "CRIME", "MINOR", "MEDIUM", "GRAVE", "ESPGRAVE", "UNRATED", "chapter 1", "CC-99",
