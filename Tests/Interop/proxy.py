@@ -16,7 +16,7 @@ MANUAL = pathlib.Path(__file__).parents[2] / "ops/docs/operating/security.md"
 @contextlib.contextmanager
 def nginx(node, locations=None):
     """Yields the proxy's URL. The default configuration is the one in the manual."""
-    locations = locations or re.search(r"For nginx:\s+```(.*?)```", MANUAL.read_text(), re.S)[1]
+    locations = locations or re.search(r"For nginx:\s+```(.*?)```", MANUAL.read_text(), re.DOTALL)[1]
     port = free_port()
 
     def listens():

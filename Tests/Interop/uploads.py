@@ -86,7 +86,7 @@ def a_pipe_that_pauses_keeps_no_request_open(cluster, url):
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, text=True) as process:
         for count, card in enumerate(cluster.generate("KZ-75", 3, 2, "AD-1").splitlines(), 1):
             print(card, file=process.stdin, flush=True)
-            wait_until("the card has a number", lambda: receipts.exists() and len(lines_of(receipts)) == count)
+            wait_until("the card has a number", lambda n=count: receipts.exists() and len(lines_of(receipts)) == n)
     assert process.returncode == 0 and lines_of(receipts) == [1, 2, 3]
 
 
