@@ -35,7 +35,7 @@ package struct ClosedLoadAnswer: PlainAnswer {
 
 /// Reconciliation of a closed load.
 package struct SenderCloseAnswer: PlainAnswer, DescribedValue {
-    package static let schema = Schema("SenderClosed", Self.self)
+    package static let schema = Schema("LoadSummary", Self.self)
 
     package struct Count: PlainAnswer {
         package var kind: String
