@@ -148,7 +148,12 @@ class Stage:
         """Registers new inspection acts. Returns the numbers of one that waits, and of one that was refused."""
         acts = lambda: [one["provisional"] for one in self.records("IN-1")]
         before = set(acts())
-        self.territory.register(self.cluster.generate(PLACE, 4, seed=next(self.seeds), kind="IN-1"))
+        cards = map(json.loads, self.cluster.generate(PLACE, 4, seed=next(self.seeds), kind="IN-1").splitlines())
+        # An act that states its own registration waits for no decision.
+        decided = ("regist", "refusal", "delivered_at", "receipt_mark")
+        self.territory.register("".join(
+            json.dumps({name: value for name, value in card.items() if not name.startswith(decided)}) + "\n"
+            for card in cards))
         waits, refused, *_ = [one for one in acts() if one not in before]
         self.cluster.run("desk", "take", refused, "decision=REFUSED", "reasons=IA-03", "norm_kk=94-V", "norm_ru=94-V",
                          "--kind", "IN-5", "--data", self.territory.directory)
