@@ -43,7 +43,7 @@ extension DocumentReader {
                 found[place] = BrokenRule(code: Edition.formerPlaceCode, path: path)
             }
         }
-        // All cards with `б/н` would be of one case, so such a text counts as a missing number.
+        // Treat `б/н` as a missing number, because it would join unrelated cards into one case.
         for (field, path) in plan.caseNumbers where field.member == nil {
             guard let place = values.firstIndex(where: { $0.field == field.field }),
                 case .text(let text) = values[place].value, !WrittenNumbers.isNumber(text)

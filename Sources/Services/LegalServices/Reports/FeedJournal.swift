@@ -2,7 +2,7 @@ import Admin
 import NodeBase
 import Synchronization
 
-/// Journal lines about feeds and exports. Their rows can single a person out, so no page leaves without a line.
+/// Audit log entries for feeds and exports. Their rows can identify a person, so an entry must cover each page.
 ///
 /// A feed has hundreds of pages. Its first page always gets a line, which covers the later pages for an hour. A program
 /// that leaves the first page out, or asks another node, gets a line at its first page there.
