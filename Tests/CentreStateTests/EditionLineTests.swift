@@ -370,6 +370,38 @@ extension CentreFixture {
         #expect(sender?.closedLoad == load && sender?.earlierUntil == load.until)
     }
 
+    @Test func lostApprovalsReturnSoThatNoRequestCanBeApprovedTwice() throws {
+        let loss = try Loss(of: EditionDraft(3, 2))
+        try loss.centre.raise(to: .sixth)
+        let asked = (1...3).map { (number: UInt32) in
+            ApprovalStep.asked(
+                Approval(
+                    number: number, operation: "issueToken", role: "operator", officer: "officer:a",
+                    request: [UInt8](repeating: 1, count: 16), until: Day(30_000)))
+        }
+        let steps = asked + [.given(number: 1), .withdrawn(number: 2)]
+        let lost = steps.map { TestAuthority.decided(.approval($0)) }
+        try loss.report(lost)
+        #expect(try loss.decideAgain() == lost.map(\.matter.action))
+        #expect(try loss.decideAgain() == [])
+        let (officer, approvals) = (lost[0].act.officer, loss.centre.store.lawInForce.current.approvals)
+        #expect(approvals.list.map(\.state) == [.given(by: officer), .withdrawn(by: officer), .waiting])
+    }
+
+    @Test func aClosedOfficeReturnsWithASuccessorThatTheCentreHasLostToo() throws {
+        let loss = try Loss(of: EditionDraft(3, 2))
+        try loss.centre.raise(to: .sixth)
+        try loss.report([
+            TestAuthority.decided(.succession(closed: "KZ-39", successor: "KZ-62")),
+            TestAuthority.decided(.officeClosed(territory: "KZ-39", successor: "KZ-62")),
+        ])
+        #expect(try loss.decideAgain() == ["territory.succeeded", "closure.office"])
+        #expect(try loss.decideAgain() == [])
+        #expect(loss.centre.store.lawInForce.current.successions.successor(of: "KZ-39") == "KZ-62")
+        let closed = try loss.centre.store.bodies().filter { $0.closedBy != nil }
+        #expect(closed.map { [$0.code, $0.successor] } == [["KZ-39", "KZ-62"]])
+    }
+
     @Test func aDecisionAfterTheLossOverridesALostOne() throws {
         let loss = try Loss(of: EditionDraft(3, 2))
         try loss.centre.decide(TestAuthority.decided(.earlierRegister(sender: "KUI", until: Day(20_001))))

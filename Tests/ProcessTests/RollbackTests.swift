@@ -109,7 +109,11 @@ extension ProcessTests {
             try stick.trip(office, centre)
             let given = try numbers(at: [office])
             try reset([centre])
-            let refused = try centre.run(["bundle", "import", try stick.export(office)])
+            let bundle = try stick.export(office)
+            let tried = try centre.run(["bundle", "import", bundle, "--dry-run"])
+            #expect(tried.status != 0 && tried.errors.contains(Self.warning), "\(tried)")
+            #expect(try !warnings(of: centre).contains(Self.warning))
+            let refused = try centre.run(["bundle", "import", bundle])
             #expect(refused.status != 0 && refused.errors.contains(Self.warning), "\(refused)")
             centre.kill()
             try centre.start()
@@ -128,6 +132,36 @@ extension ProcessTests {
             try untilTrue("the dismissal is back") { centre.log.contains("had lost: officer.disabled") }
             try untilTrue("the numbers are back") { (try? numbers(at: [centre])) == given }
             #expect(given.count == 6)
+        }
+
+        @Test func aRestoredCentreServesNoClerkBeforeAReportAndClosesAStolenSeatAgain() throws {
+            let house = try BackupHouse()
+            let (centre, office) = (house.cluster.centre, house.seat)
+            let stolen = try house.cluster.join("KZ-10")
+            let password = try add("clerk", at: centre)
+            stolen.stop()
+            _ = try house.backUp(centre)
+            _ = try centre.done(["territory", "reseat", "KZ-10"] + Self.act)
+            try untilTrue("the office has the closure") { office.log.contains("in force: closure.seat") }
+            office.stop()
+            let restored = try house.isLostAndRestored(centre)
+            try RestoreHouse.isTakenForMoved(restored)
+            try restored.start()
+            let sessions = try TemporaryFolder()
+            defer { withExtendedLifetime(sessions) {} }
+            let (data, environment) = (["--data", restored.directory], ["XDG_RUNTIME_DIR": sessions.url.path])
+            _ = try Program.run(
+                ["sign-in", "clerk", "--password", "-"] + data, input: Array((password + "\n").utf8),
+                environment: environment)
+            let refused = try Program.run(["record", "list"] + data, environment: environment)
+            #expect(refused.status != 0 && refused.errors.contains("cannot verify user accounts"), "\(refused)")
+            try office.start()
+            try untilTrue("the clerk is served", tries: 600) {
+                try Program.run(["record", "list"] + data, environment: environment).status == 0
+            }
+            #expect(restored.log.contains("had lost: closure.seat"))
+            try stolen.start()
+            try untilTrue("the stolen node is refused") { stolen.log.contains("another node by act 7") }
         }
 
         @Test func aRestoreKeepsRevokedPasswordsOutAndNamesTheOfficersWhoNeedNewOnes() throws {

@@ -201,6 +201,8 @@ enum Samples {
             ),
             ("decision-certificate-renewed", .certificateRenewed(node: "kz-75-1", key: "0a1b")),
             ("decision-earlier-register", .earlierRegister(sender: "KUI", until: Day(20_454))),
+            ("decision-seat-closed", .seatClosed(ClosedSeat(territory: "KZ-39", author: 2, key: [7], reason: "r"))),
+            ("decision-office-closed", .officeClosed(territory: "KZ-39", successor: "KZ-10")),
             ("decision-load-opened", .loadOpened(sender: "KUI")),
             (
                 "decision-load-closed",

@@ -45,6 +45,9 @@ package struct Decision: Hashable, Sendable {
         case setting(Setting, isOn: Bool)
         /// Lets another territory register late documents from the region of a closed body.
         case succession(closed: String, successor: String)
+        case seatClosed(ClosedSeat)
+        /// Signed copy of the closure of an office. The successor is empty if there is none.
+        case officeClosed(territory: String, successor: String)
         /// Adds an officer, or changes one.
         case officer(OfficerChange)
         /// Says which person an officer is, by a keyed hash of the IIN. Two logins of one person have the same mark.
@@ -76,6 +79,8 @@ package struct Decision: Hashable, Sendable {
             case .loadClosed: "load.closed"
             case .reportPlaced: "report.placed"
             case .setting(let setting, _): setting.action
+            case .seatClosed: "closure.seat"
+            case .officeClosed: "closure.office"
             case .succession: "territory.succeeded"
             case .officer(let change): "officer." + change.verb.rawValue
             case .officerPerson: "officer.identified"

@@ -72,12 +72,13 @@ extension PersonalRegister.Matter {
 }
 
 extension Decision.Matter {
-    /// True if stored cards would be unreadable without the decision, counted in another month, or shown although they
-    /// are blocked. A new authority has signed the decisions after it. Below level 6, only these return after a loss.
+    /// True if stored cards would be unreadable without the decision, counted in another month, shown although they
+    /// are blocked, or sent to a closed node. A new authority has signed the decisions after it.
+    /// Below level 6, only these return after a loss.
     package var isNeededByCards: Bool {
         switch self {
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
-            .loadOpened, .loadClosed, .authorityReplaced:
+            .loadOpened, .loadClosed, .authorityReplaced, .seatClosed, .officeClosed:
             true
         default: false
         }

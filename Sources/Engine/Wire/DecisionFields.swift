@@ -31,7 +31,7 @@ extension Decision.Matter {
         case .succession, .unknown: Level(number: 2)
         case .officer, .approval, .personal: .third
         case .officerPerson, .officerCertificate, .authorityReplaced, .certificateRenewed, .earlierRegister: .fourth
-        case .loadOpened, .loadClosed: .sixth
+        case .loadOpened, .loadClosed, .seatClosed, .officeClosed: .sixth
         }
     }
 }
@@ -97,6 +97,8 @@ extension Decision.Matter {
         case .officerCertificate(let login, let until): (17, NameUntil(name: login, until: until).encodedFields)
         case .loadOpened(let sender): (18, OneText(text: sender).encodedFields)
         case .loadClosed(let load): (19, load.encodedFields)
+        case .seatClosed(let seat): (22, seat.encodedFields)
+        case .officeClosed(let code, let successor): (23, TwoTexts(first: code, second: successor).encodedFields)
         case .unknown(let kind, let bytes): (kind, bytes)
         }
     }
@@ -136,6 +138,10 @@ extension Decision.Matter {
             self = .officerCertificate(login: officer.name, until: officer.until)
         case 18: self = .loadOpened(sender: (try read() as OneText).text)
         case 19: self = .loadClosed(try read())
+        case 22: self = .seatClosed(try read())
+        case 23:
+            let texts: TwoTexts = try read()
+            self = .officeClosed(territory: texts.first, successor: texts.second)
         default:
             guard let setting = Setting(rawValue: kind) else {
                 self = .unknown(kind: kind, bytes: bytes)
@@ -144,6 +150,17 @@ extension Decision.Matter {
             let choice: Choice = try read()
             self = .setting(setting, isOn: choice.number == 1)
         }
+    }
+}
+
+extension ClosedSeat: StrictMessage {
+    static var blank: Self { Self(territory: "", author: 0, key: [], reason: "") }
+
+    mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
+        try coder.value(1, &territory, "territory")
+        try coder.value(2, &author, "author")
+        try coder.value(3, &key, "key")
+        try coder.value(4, &reason, "reason")
     }
 }
 

@@ -45,6 +45,25 @@ extension Answering {
         return Admitted(question: question, grant: grant)
     }
 
+    /// Refuses an officer whose dismissal the centre can have lost. Access to a machine of the centre vouches for an
+    /// operator, who must complete the recovery.
+    func requireCurrentOfficer(of question: Question, isForwarded: Bool) throws(ProblemAnswer) {
+        let operation = question.call.operation
+        guard let officer = question.officer, AccessTable.grant(of: operation, for: nil) == nil,
+            !Self.openDuringRecovery.contains(operation)
+        else { return }
+        // A follower has checked its own socket before it forwards the request.
+        let isLocal = isForwarded ? question.call.caller.territory == nil : question.isOperator
+        if officer.role == .operator, isLocal { return }
+        do throws(NodeError) { try node.requireCurrentOfficers() } catch { throw error.problem }
+    }
+
+    /// Monitoring, and the exchange of bundles that brings the lost decisions back.
+    private static let openDuringRecovery: Set<Contract.Operation> = [
+        .showStatus, .showNode, .checkCluster, .listMembers, .listTerritories, .listBundles, .importBundle,
+        .receiptOfBundle,
+    ]
+
     /// Stores the request and throws its number if a second officer must agree first. Only the centre's leader calls
     /// this, before it does anything.
     func requireSecondOfficer(for admitted: Admitted) async throws(ProblemAnswer) {

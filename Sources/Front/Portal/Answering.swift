@@ -35,6 +35,7 @@ package struct Answering: Sendable {
         let question = admitted.question
         let row = question.row
         do throws(ProblemAnswer) {
+            try requireCurrentOfficer(of: question, isForwarded: isForwarded)
             if question.call.operation == .listApprovals, let number = question.call.query["describe"] {
                 return try await describeRequest(number, for: question)
             }
@@ -55,6 +56,8 @@ package struct Answering: Sendable {
             if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
             if row.scope == .centre, isTerritory, !isHeld { return try await forward(question) }
+            // A starting node can have applied its recovery during the wait for a leader.
+            try requireCurrentOfficer(of: question, isForwarded: isForwarded)
             try await requireSecondOfficer(for: admitted)
             return try await answerHere(question)
         } catch {

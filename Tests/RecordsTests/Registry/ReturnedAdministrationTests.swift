@@ -75,4 +75,12 @@ struct ReturnedAdministrationTests {
         #expect(restore(kept: all, lost: [all[1]]).areRequired)
         #expect(!restore(kept: Array(all.prefix(2)), lost: [all[0]]).areRequired)
     }
+
+    @Test func aClosureCoversEverySeatWithTheKeyOfItsNode() {
+        let closed = ClosedSeat(territory: "KZ-75", author: 2, key: [1], reason: "")
+        #expect(closed.covers(AuthorNumber(2), of: "KZ-75", key: nil))
+        #expect(closed.covers(AuthorNumber(9), of: "KZ-75", key: [1]))
+        #expect(!closed.covers(AuthorNumber(3), of: "KZ-75", key: [2]))
+        #expect(!closed.covers(AuthorNumber(2), of: "KZ-10", key: [2]))
+    }
 }

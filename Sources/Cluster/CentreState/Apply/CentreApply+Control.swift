@@ -3,6 +3,7 @@ import Records
 import Roles
 import Storage
 import StoreBase
+import Wire
 
 /// Applies control entries.
 extension CentreApply {
@@ -46,6 +47,8 @@ extension CentreApply {
             return outcome
         case .recovered(let recovery):
             try takeRecovery(recovery, at: at)
+            // A lost entry can have spent or ended any join token.
+            if level >= .sixth { try RegistryRows(connection).endUnusedTokens() }
         case .bundleEpoch(let epoch):
             return try decisions.begin(epoch, at: at, index: index)
         case .territory(let act):

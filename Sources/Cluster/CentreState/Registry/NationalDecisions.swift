@@ -35,6 +35,7 @@ struct NationalDecisions: CentreDuty {
             try PersonalWork(apply: apply).take(act, index: index)
             try RestrictionWork(apply: apply).take(act)
         }
+        try apply.registryActs.repeatClosure(in: decision, at: at, index: index)
         try apply.sendToAll(entry: at)
         return .recorded(at: at, index: index)
     }

@@ -146,6 +146,29 @@ struct RegistryActs: CentreDuty {
         return .recorded(at: at, index: index)
     }
 
+    /// Repeats a closure that the centre has lost. The signed copy of a closure that is in force changes nothing.
+    func repeatClosure(in decision: Decision, at: LogAddress, index: LogIndex) throws {
+        guard apply.level >= .sixth else { return }
+        if case .seatClosed(let closed) = decision.matter {
+            let open = try CentreSeats(connection: connection).all().filter {
+                $0.isInUse && closed.covers($0.author, of: $0.territory, key: $0.key?.bytes)
+            }
+            let closure = SeatClosure(closed.reason) ?? .node(territory: closed.territory, act: decision.act.number)
+            try closeAuthors(of: closed.territory, only: open.map(\.author), because: closure)
+        }
+        guard case .officeClosed(let territory, let named) = decision.matter else { return }
+        let registry = try apply.registry()
+        guard !registry.isClosed(territory) else { return }
+        let heir = registry.isClosed(named) ? registry.heir(of: named) : named
+        let successor = heir == territory ? "" : heir
+        // The opening of either office can be lost, too.
+        for code in [territory, successor] where !code.isEmpty && !registry.isKnown(code) {
+            try rows.save(TerritoryBody(code: code, name: "", closedBy: nil, successor: "", handed: nil))
+        }
+        let act = TerritoryAct(verb: .retired, territory: territory, successor: successor, act: decision.act)
+        _ = try take(act, at: at, index: index)
+    }
+
     /// Ends the sessions of a territory's nodes. The centre also rejects their batches that are not applied yet.
     private func closeAuthors(
         of territory: String, only: [AuthorNumber]? = nil, because closure: SeatClosure

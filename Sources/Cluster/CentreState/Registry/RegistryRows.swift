@@ -88,6 +88,8 @@ struct RegistryRows {
         try end.run(territory)
     }
 
+    func endUnusedTokens() throws { try connection.execute("UPDATE token SET expires = 0 WHERE used_by IS NULL") }
+
     /// Stores the token or secret of a new seat as used, so that a repeated request gets the same answer.
     func insertUsedToken(
         _ hash: [UInt8], territory: String, milliseconds: UInt64, by author: AuthorNumber

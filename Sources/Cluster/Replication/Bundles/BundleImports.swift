@@ -87,7 +87,7 @@ package struct BundleImports {
             frontier: seat.frontier)
         // The command checks all files before it imports the first, so their order does not matter for this evidence.
         let checkpoint = said.flatMap { CarriedRequests($0.uplink).hello?.checkpoint } ?? []
-        if try await rollbacks.isRolledBack(checkpoint, from: seat.name) { throw .rolledBack }
+        if try await rollbacks.isRolledBack(checkpoint, from: seat.name, isDryRun: isCheck) { throw .rolledBack }
         if isCheck { return view }
         var caller = caller
         let what = entries == nil ? "messages" : "entries \(first) to \(last)"

@@ -38,7 +38,9 @@ package struct RollbackWatch: Sendable {
     }
 
     /// Returns true if a rollback is known, or if this checkpoint proves one. The proof is then committed.
-    func isRolledBack(_ shown: [UInt8], from name: String) async throws(NodeError) -> Bool {
+    ///
+    /// - Parameter isDryRun: true to throw in place of committing a new proof.
+    func isRolledBack(_ shown: [UInt8], from name: String, isDryRun: Bool = false) async throws(NodeError) -> Bool {
         let store = node.store
         // A new leader can lack committed entries in its store: those of the checkpoint, a rollback or a recovery.
         if node.published.openTerm == nil { try await catchUp() }
@@ -47,6 +49,12 @@ package struct RollbackWatch: Sendable {
         // A deposed leader lacks the entries of its successor.
         try await catchUp()
         guard let entry = try NodeError.translated(checkpoints.evidence(in: shown, from: name)) else { return false }
+        if isDryRun {
+            throw NodeError(
+                NodeError.rolledBack.code,
+                "This bundle proves that the centre was reset to an older state. Nothing was changed.",
+                remedy: NodeError.rolledBack.remedy, field: "checkpoint")
+        }
         logger.critical("\(name) has proved that \(Rollback.reason)")
         // If the entry is not committed, the next hello of the refused node proposes it again.
         if store.levelInForce.current >= .sixth { _ = await node.act([.control(entry)]).value() }

@@ -7,6 +7,7 @@ package import Records
 package import Roles
 import Storage
 import Synchronization
+import Wire
 
 /// Commits the acts of this node of the centre. An answer that names persons needs three steps
 /// (design, "National query"): read applied state, commit an access entry that names the subjects, then answer.
@@ -104,6 +105,27 @@ package struct CentreActs {
             remedy: """
                 Connect a territory or exchange bundles with it, then repeat the query. `esep cluster status` names \
                 the territories. If none can come back: `esep centre recover go-on`.
+                """)
+    }
+
+    /// Throws while a reset or recovered centre can have officers who were dismissed after its last entry.
+    package func requireCurrentOfficers() throws(NodeError) {
+        let store = node.store
+        guard store.levelInForce.current >= .sixth else { return }
+        guard try NodeError.translated(store.rollback()) == nil else { throw .rolledBack }
+        guard node.knownLostActs.withLock({ $0 }) != false else { return }
+        let examined = node.published.openTerm == nil ? Int.max : node.examinedLostActs.withLock { $0 }
+        let isAwaiting = try NodeError.translating { () throws(StorageError) in
+            if try store.seats().awaitsFirstReport { return true }
+            return try store.returnedActCount() > examined
+        }
+        guard isAwaiting else { return }
+        throw NodeError(
+            .starting,
+            "The centre has lost data, and cannot verify user accounts until a territory reports. Nothing was done.",
+            remedy: """
+                Operators can work with --data on a machine of the centre. Connect a territory or exchange bundles \
+                with it, then repeat the query. If none can come back: `esep centre recover go-on`.
                 """)
     }
 

@@ -64,6 +64,8 @@ package actor CentreNode: TurnTaking {
 
     /// Value of `awaitsLostActs`. Nil until it is needed: the entry about a recovery is applied after the start.
     package nonisolated let knownLostActs = Mutex<Bool?>(nil)
+    /// Number of returned decisions that the last finished `ReturnRound` has examined.
+    package nonisolated let examinedLostActs = Mutex(0)
     /// Lost decisions that have not come back as they were.
     package nonisolated let unrestored = Mutex<[UnrestoredDecision]>([])
     /// Checkpoint that covers all downlink items that were read so far.

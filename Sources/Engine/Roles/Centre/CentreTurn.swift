@@ -221,6 +221,30 @@ package struct CentreSeat: Hashable, Sendable {
 }
 
 extension [CentreSeat] {
+    /// True from a recovery until the first report of a territory, unless operators have ended the wait.
+    package var awaitsFirstReport: Bool {
+        // A closed seat keeps its report of an earlier recovery.
+        let recoveries = compactMap(\.gathering)
+        let last = recoveries.map(\.generation).max()
+        return contains(where: \.isAwaited) && !recoveries.contains { $0.generation == last && $0.told != nil }
+    }
+
+    /// Seats whose nodes have lost access. A node that continues under a new seat with the same key has not.
+    package var closures: [ClosedSeat] {
+        let open = filter(\.isInUse)
+        return compactMap { seat in
+            // The key of a new seat reaches the log after the seat does.
+            let mayContinue = open.contains {
+                $0.territory == seat.territory && ($0.key == nil ? seat.closed.isEmpty : $0.key == seat.key)
+            }
+            guard !seat.isInUse, !mayContinue else { return nil }
+            let replaced = SeatClosure.node(territory: seat.territory, act: "a replacement").sentence
+            return ClosedSeat(
+                territory: seat.territory, author: seat.author.number, key: seat.key?.bytes ?? [],
+                reason: seat.closed.isEmpty ? replaced : seat.closed)
+        }
+    }
+
     /// Seats that lists show and reports wait for: all that are in use, and the newest one of a territory that has none
     /// in use. Sorted by territory, and there the newest first.
     package var watched: [CentreSeat] {

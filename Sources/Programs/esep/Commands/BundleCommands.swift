@@ -184,6 +184,15 @@ struct BundleImportCommand: Command {
             .run(json: json)
     }
 
+    private func send(_ frame: [UInt8], _ client: Client, isCheck: Bool) async throws -> [UInt8] {
+        do {
+            return try await client.bytes(.importBundle, query: isCheck ? [("check", "only")] : [], body: frame)
+        } catch let problem as ProblemAnswer where problem.field == "checkpoint" && !dryRun {
+            // The frame proves a reset of the centre. Only an import records the proof, and is then refused.
+            return try await client.bytes(.importBundle, query: [], body: frame)
+        }
+    }
+
     /// Sends all frames of all files to the node and returns its answers.
     private func pass(_ client: Client, isCheck: Bool) async throws -> [BundleImportAnswer] {
         var answers: [BundleImportAnswer] = []
@@ -195,8 +204,7 @@ struct BundleImportCommand: Command {
                 let at = file.position
                 do {
                     guard let frame = try file.next() else { break }
-                    let query: [(String, String?)] = isCheck ? [("check", "only")] : []
-                    let bytes = try await client.bytes(.importBundle, query: query, body: frame)
+                    let bytes = try await send(frame, client, isCheck: isCheck)
                     let answer = try BundleImportAnswer(bytes: bytes)
                     answers.append(answer)
                     if answer.restarts { try await awaitRestart(client) }

@@ -215,8 +215,9 @@ struct RecoverApply: Command {
         Console.say("  esep cluster token --role centre; esep node join; esep node start; esep centre member promote")
         Console.say(
             "Territories return the signed decisions. `esep cluster check` lists those that cannot be restored.")
-        Console.say("Lost joins, closed seats, transfers and identity decisions do not return. Repeat them.")
-        Console.say("First check `esep territory list`, and close the seats of stolen nodes again.")
+        Console.say("Lost joins, bundle keys, transfers and identity decisions do not return. Repeat them.")
+        Console.say("Until a territory reports, only operators with --data can work, and closed seats are open again.")
+        Console.say("Block stolen nodes in the firewall until `esep territory list` shows their seats as closed.")
     }
 
     private func prepare() async throws {

@@ -8,7 +8,7 @@ struct RecoverGoOn: Command {
     static let configuration = CommandConfiguration(
         commandName: "go-on", abstract: "Stop waiting for territories to report their state after a recovery.",
         discussion: """
-            A recovered centre serves person queries only after the first territory has reported its state, and \
+            A recovered centre serves users and person queries only after the first territory has reported, and \
             accepts no entries from bundles of a territory that has not reported. This command ends both waits. \
             Documents in such bundles get new confirmed numbers. The operation is audited.
 

@@ -250,6 +250,25 @@ package struct BodyOperations {
         }
     }
 
+    /// Signs a copy of each closure, so that territories can return it after a restore of the centre.
+    private func signClosures() async throws {
+        guard store.levelInForce.current >= .sixth, node.published.openTerm != nil else { return }
+        // The law is read last, so that a closure that returns at this moment is not signed twice.
+        let (bodies, seats) = (try store.bodies(), try store.seats())
+        let (signed, officer) = (law.current.closures, Caller(officer: name))
+        for body in bodies where !signed.offices.contains(body.code) {
+            guard let closing = body.closingAct else { continue }
+            let date = min(closing.date, SystemClock.today)
+            let act = ActRequest(number: closing.number, date: date, basis: "closing of \(body.code)")
+            try await decisions.decide([.officeClosed(territory: body.code, successor: body.successor)], act, officer)
+        }
+        for seat in seats.closures where signed.seats[seat.territory]?.contains(seat.author) != true {
+            let act = ActRequest(
+                number: "author \(seat.author)", date: SystemClock.today, basis: "closed seat of \(seat.territory)")
+            try await decisions.decide([.seatClosed(seat)], act, officer)
+        }
+    }
+
     /// Disables the officers of closed bodies. This includes bodies that an earlier release closed.
     private func disableOfficers() async throws {
         let closed = try store.bodies().filter { $0.closedBy != nil }
@@ -277,6 +296,7 @@ package struct BodyOperations {
         try await disableOfficers()
         // The successor must know of the succession first. Before that it registers nothing of the closed region.
         try await decideSuccessors()
+        try await signClosures()
         for body in try store.bodies() where body.handed != nil {
             guard let closing = body.closingAct else { continue }
             let words = Decision.Act(

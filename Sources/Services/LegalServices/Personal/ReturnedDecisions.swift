@@ -43,6 +43,7 @@ package struct ReturnedDecisions {
                 let count = try store.returnedActCount()
                 let round = count > settled ? try await decideAgain(&reported) : .complete
                 if round == .complete { settled = count }
+                if round != .notLeading { node.examinedLostActs.withLock { $0 = count } }
                 if round != .notLeading, isReported { node.knownLostActs.withLock { $0 = false } }
                 try await Task.sleep(for: round == .failed ? Self.failurePause : Self.returnPause)
             } catch is CancellationError {
@@ -106,7 +107,6 @@ package struct ReturnedDecisions {
     /// reported, or no territory is awaited.
     private func isReported() throws(StorageError) -> Bool {
         guard node.knownLostActs.withLock({ $0 ?? true }) else { return true }
-        let seats = try store.seats()
-        return !seats.contains(where: \.isAwaited) || seats.contains { $0.gathering?.told != nil }
+        return try !store.seats().awaitsFirstReport
     }
 }

@@ -104,6 +104,8 @@ extension TerritoryService {
     /// Does nothing: only the centre stores requests for a second officer.
     func requireSecondOfficer(for call: ServiceCall, role: OfficerRole) async throws(NodeError) {}
 
+    func requireCurrentOfficers() throws(NodeError) {}
+
     func asksLeader() async -> Bool { false }
 
     /// Does nothing: only the centre answers forwarded queries.
