@@ -11,17 +11,21 @@ make_work() {
     mkfifo "$work/pause"
 }
 
-# Prints a free port below the range that the kernel uses for outgoing connections. Another process can still take the
-# port before the node does. The node then reports "address in use", and the run fails.
+# Prints a free port below the range that the kernel uses for outgoing connections. A link to this script's process
+# reserves the port against other calls and scripts. The link dangles once the script has ended.
 free_port() {
-    local port
-    while :; do
+    local port reserved=${TMPDIR:-/tmp}/esep-ports.$UID
+    mkdir -p "$reserved"
+    find "$reserved" -xtype l -delete 2>/dev/null || true
+    for _ in {1..200}; do
         port=$((20000 + RANDOM % 12000))
-        if ! (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+        if { ln -sT "/proc/$$" "$reserved/$port" && ! (exec 3<>"/dev/tcp/127.0.0.1/$port"); } 2>/dev/null; then
             printf '%s' "$port"
             return
         fi
     done
+    echo "cannot reserve a port in $reserved" >&2
+    return 1
 }
 
 # start_node NAME: runs the node in $work/NAME and returns once it has printed "ready". If the node ends before, the

@@ -16,12 +16,16 @@ import urllib.request
 TODAY = (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=5)).date()
 ACT = {"act": "17-o", "date": str(TODAY), "basis": "test"}
 NATIONAL = ["supervisor", "analyst", "requester", "dpo", "auditor", "operator"]
+RESERVATIONS = []
 
 
 def free_port():
-    with socket.socket() as one:
-        one.bind(("127.0.0.1", 0))
-        return one.getsockname()[1]
+    """Reserves a port until this process ends. A server can still bind the port with SO_REUSEADDR."""
+    reservation = socket.socket()
+    reservation.bind(("127.0.0.1", 0))
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    RESERVATIONS.append(reservation)
+    return reservation.getsockname()[1]
 
 
 def one_time_code(address, moment=None):

@@ -1,19 +1,38 @@
 import Foundation
 import Glibc
+import Synchronization
 
 /// TCP ports for nodes under test.
 package enum Ports {
-    /// Returns a free port below the range that the kernel uses for outgoing connections. While a node is down, another
-    /// connection could take a port of that range.
+    /// Sockets that reserve the most recent ports, oldest first.
+    private static let reservations = Mutex<[Int32]>([])
+    /// Keeps the process well below the usual limit of 1,024 open files.
+    private static let reservationLimit = 256
+
+    /// Returns a port that stays reserved before its node starts and while the node is down.
+    ///
+    /// A socket stays bound to the port without listening, so the kernel assigns the port to no other socket. A server
+    /// can still bind it with `SO_REUSEADDR`.
     package static func free() throws -> Int {
-        for _ in 0..<200 {
-            let port = Int.random(in: 20_000..<32_000)
-            if let socket = try? Listener(port: port) {
-                socket.close()
-                return port
+        let descriptor = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        var address = loopback(0)
+        var size = socklen_t(MemoryLayout<sockaddr_in>.size)
+        let isBound = withUnsafeMutablePointer(to: &address) {
+            $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
+                bind(descriptor, $0, size) == 0 && getsockname(descriptor, $0, &size) == 0
             }
         }
-        throw Child.Failure(description: "no free port found")
+        guard isBound else {
+            defer { close(descriptor) }
+            throw Child.Failure(description: "no free port found: \(String(cString: strerror(errno)))")
+        }
+        var yes: Int32 = 1
+        setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &yes, socklen_t(MemoryLayout<Int32>.size))
+        reservations.withLock { sockets in
+            sockets.append(descriptor)
+            if sockets.count > reservationLimit { close(sockets.removeFirst()) }
+        }
+        return Int(in_port_t(bigEndian: address.sin_port))
     }
 }
 
