@@ -11,6 +11,8 @@ package struct Demo {
     private let stage: Stage
     /// Card generator of each territory. The first territory also serves the web UI.
     private let generators: [DocumentGenerator]
+    /// Signed totals of each territory, in the order of `generators`.
+    private let figures: [DemoFigures]
     private let first: Day
     private let today: Day
     private let isInterrupted = OfflineBench.Flag()
@@ -35,6 +37,9 @@ package struct Demo {
             // Each sender costs signed decisions that every node applies.
             settings.usesFirstBodiesOnly = true
             return try DocumentGenerator(catalogue: catalogue, settings: settings)
+        }
+        figures = try generators.map {
+            try DemoFigures(catalogue: catalogue, territory: $0.settings.territory, today: today)
         }
         self.first = first
         self.today = today
@@ -62,7 +67,7 @@ package struct Demo {
     }
 
     private func prepare() async throws -> DemoWelcome {
-        let cards = generators.reduce(0) { $0 + $1.count }
+        let cards = generators.reduce(0) { $0 + $1.count } + figures.reduce(0) { $0 + $1.cards.count }
         Console.say("Starting a cluster with \(cards) synthetic cards. Ctrl-C cancels.")
         stage.servesNetwork = true
         let centre = try stage.centre()
@@ -78,12 +83,12 @@ package struct Demo {
         }
         var nodes: [StageNode] = []
         var counts: [String: UInt64] = [:]
-        for generator in generators {
+        for (generator, totals) in zip(generators, figures) {
             try checkInterrupt()
             BenchRun.showStep("loading \(generator.settings.territory), \(nodes.count + 1) of \(generators.count)")
             stage.servesNetwork = nodes.isEmpty
             let node = try stage.territory(generator.settings.territory, of: centre)
-            counts.merge(try await node.withClient { try await load(generator, $0) }, uniquingKeysWith: +)
+            counts.merge(try await node.withClient { try await load(generator, totals, $0) }, uniquingKeysWith: +)
             nodes.append(node)
         }
         for node in nodes {
@@ -113,6 +118,10 @@ package struct Demo {
 
     /// Declares the cards as imports from legacy registers. Otherwise reports would count every card today.
     private func registerSenders(_ client: Client) async throws {
+        for request in figures.flatMap(\.registrations) {
+            try checkInterrupt()
+            _ = try await client.bytes(.registerSender, body: request.bytes)
+        }
         for code in generators.flatMap(\.firstBodies) {
             try checkInterrupt()
             let request = SenderRegisterRequest(code: code, before: today.text, act: act)
@@ -133,10 +142,13 @@ package struct Demo {
     }
 
     /// Registers the cards, and returns how many of each sender are dated before today.
-    private func load(_ generator: DocumentGenerator, _ client: Client) async throws -> [String: UInt64] {
+    private func load(
+        _ generator: DocumentGenerator, _ totals: DemoFigures, _ client: Client
+    ) async throws -> [String: UInt64] {
         var generator = generator
         var bytes: [UInt8] = []
         for _ in 0..<generator.count { _ = generator.next(into: &bytes) }
+        for card in totals.cards { bytes += card + [UInt8(ascii: "\n")] }
         let file = stage.path("cards.ndjson")
         try Data(bytes).write(to: URL(fileURLWithPath: file))
         // A territory would mark the cards of an unknown sender as late. Decisions arrive in order.
@@ -145,7 +157,7 @@ package struct Demo {
             let senders: [SenderAnswer] = try await client.list(.listSenders)
             return senders.contains { $0.code == last && $0.before != nil }
         }
-        _ = try await Load.stream(file, count: generator.count, to: client)
+        _ = try await Load.stream(file, count: generator.count + totals.cards.count, to: client)
         try FileManager.default.removeItem(atPath: file)
         var counts: [String: UInt64] = [:]
         for line in bytes.split(separator: UInt8(ascii: "\n")) {
