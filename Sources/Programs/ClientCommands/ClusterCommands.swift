@@ -240,11 +240,11 @@ package struct Span: ExpressibleByArgument, Hashable, Sendable {
     package var defaultValueDescription: String { text }
 }
 
-/// Returns a text with the bytes before and after compression.
+/// Returns a text with the bytes of both directions together, before and after compression.
 package func lineText(raw: UInt64, sent: UInt64) -> String {
-    guard sent > 0 else { return "nothing sent yet" }
+    guard sent > 0 else { return "none yet" }
     // On a quiet line, handshakes and keep-alives outweigh the messages.
-    guard raw > sent else { return "\(DisplayText.bytes(sent)) sent" }
+    guard raw > sent else { return "\(DisplayText.bytes(sent)) sent and received" }
     let ratio = (Double(raw) / Double(sent) * 10).rounded() / 10
-    return "\(DisplayText.bytes(raw)) packed into \(DisplayText.bytes(sent)), \(ratio) : 1"
+    return "\(DisplayText.bytes(raw)) packed into \(DisplayText.bytes(sent)) sent and received, \(ratio) : 1"
 }
