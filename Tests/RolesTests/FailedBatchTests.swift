@@ -6,22 +6,24 @@ import Uplink
 import Vault
 import Wire
 
-/// Three voters whose appliers can fail or hang. Voter 1 leads at first. Sets contain places in `benches`.
+/// Voters whose appliers can fail or hang. Voter 1 leads at first. Sets contain places in `benches`.
 private struct Voters {
     var benches: [CentreBench]
     /// Voters that fail at every batch.
     var buggy: Set<Int>
     var hanging: Set<Int> = []
     var absent: Set<Int> = []
+    var closed: [Session] = []
 
-    init(buggy: Set<Int> = [], level: Level = .newest) throws {
+    init(count: UInt64 = 3, buggy: Set<Int> = [], level: Level = .newest) throws {
         self.buggy = buggy
-        benches = try [1, 2, 3].map { try CentreBench(replica: $0, voters: [1, 2, 3], level: level, highest: level) }
+        let ids = (1...count).map { ReplicaID($0) }
+        benches = try ids.map { try CentreBench(replica: $0, voters: ids, level: level, highest: level) }
         for _ in 0..<50 {
             benches[0].give(.tick)
             deliver()
         }
-        benches[0].give(.greeted(2, level), .greeted(3, level))
+        benches[0].give(ids.dropFirst().map { CentreInput.greeted($0, level) })
         for place in benches.indices { benches[place].appliesAtOnce = false }
     }
 
@@ -83,6 +85,7 @@ private struct Voters {
             for place in present {
                 let effects = benches[place].immediateEffects
                 benches[place].immediateEffects = []
+                for case .close(let session, _) in effects { closed.append(session) }
                 for case .sendPeer(let message) in effects where !absent.contains(Int(message.to.number) - 1) {
                     benches[Int(message.to.number) - 1].give(.peer(message))
                 }
@@ -108,6 +111,35 @@ private struct Voters {
         voters.sendBatch(on: Session(3), to: 1)
         voters.run(ticks: 10)
         #expect(voters.frontiers == [1, 1, 1])
+    }
+
+    @Test(arguments: [false, true]) func theSameLeaderRetriesEveryHourAndWhenAnUpgradeIsFinalised(isUpgraded: Bool)
+        throws
+    {
+        var voters = try Voters(count: 1, buggy: [0])
+        for session in [Session(1), Session(2)] {
+            voters.sendBatch(on: session)
+            voters.run(ticks: 15)
+            #expect(voters.rejecting == [0] && voters.frontiers == [0])
+            if !isUpgraded {
+                let ticksPerHour = 3_600 * 20
+                for _ in 0..<ticksPerHour - 20 { voters.benches[0].give(.tick) }
+                voters.run(ticks: 1)
+            }
+            #expect(!voters.closed.contains(session))
+            if isUpgraded {
+                // The store reports its level with the next applied entry.
+                voters.benches[0].level = Level(number: voters.benches[0].level.number + 1)
+                let access = AccessEntry(officer: "root", action: "person.find", subjects: [7], position: 1, block: nil)
+                voters.benches[0].give(.submit(Ticket(1), [.access(access)]))
+            }
+            voters.run(ticks: 20)
+            #expect(voters.closed.contains(session), "the territory resends its log when it reconnects")
+        }
+        voters.buggy = []
+        voters.sendBatch(on: Session(3))
+        voters.run(ticks: 10)
+        #expect(voters.frontiers == [1])
     }
 
     @Test(arguments: [0, 2]) func theOnlyVoterThatFailsStops(place: Int) throws {
