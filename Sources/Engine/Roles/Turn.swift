@@ -120,6 +120,10 @@ package enum Unavailability: Hashable, Sendable {
     case starting
     /// The search index is not complete yet, so the node cannot tell if a document repeats another one.
     case indexing
+    /// The centre is overloaded or is changing its leader.
+    case busy
+    /// The centre assigns no number until the territories have resent the entries that it lost.
+    case recoveringNumbers
     /// The entry may be stored or not, for example because the leader changed. The text gives the reason.
     case indefinite(String)
 }

@@ -146,6 +146,15 @@ extension OwnOutcome {
             the centre has lost data, and nothing was done. It assigns no new number until all territories have sent \
             the lost entries again: see `esep cluster status`
             """)
+
+    /// Temporary state of the group that caused a refusal; nil for any other outcome.
+    package var unavailability: Unavailability? {
+        if self == .numbersMissing { return .recoveringNumbers }
+        return switch self {
+        case .refused("not-now", _), .refused("not-leader", _): .busy
+        default: nil
+        }
+    }
 }
 
 extension CentreTurn {

@@ -191,7 +191,8 @@ extension SubmitOutcome {
         switch outcome {
         case .document(let at, let provisional, _): self = .registered(at: at, number: provisional)
         case .refused(OwnOutcome.diskFull, _): self = .unavailable(.diskFull)
-        case .refused(let code, _): self = .refused(code: code, field: "")
+        case .refused(let code, _):
+            self = outcome.unavailability.map { .unavailable($0) } ?? .refused(code: code, field: "")
         case .indefinite(let reason): self = .unavailable(.indefinite(reason))
         case .recorded, .seated: preconditionFailure("a document was answered as an act of another kind")
         }
