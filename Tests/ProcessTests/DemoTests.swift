@@ -26,7 +26,7 @@ extension ProcessTests {
             let results = try commands.map { try Program.run($0) }
             #expect(results.allSatisfy { $0.status == 0 }, "\(results)")
             #expect(results[2].output.matches(of: /\n\d{4}-\d\d +[1-9]/).count > 12, "cards count in their own months")
-            let totals = try Program.run(["query", "RF-1", "--by", "figure"] + commands[0].suffix(2))
+            let totals = try Program.run(["query", "RF-1", "--by", "figure", "--json"] + commands[0].suffix(2))
             #expect(["OL-REC", "G-REC", "PS-CHECK"].allSatisfy { totals.output.contains($0) }, "\(totals)")
 
             let addresses = text.matches(of: /http:..127\.0\.0\.1:(\d+)/)
