@@ -235,6 +235,13 @@ struct ArticleTests {
         #expect(words("articles.code", of: late) == ["CC97-177"])
     }
 
+    @Test(arguments: ["CR-2", "CT-1"])
+    mutating func anAmbiguousArticleWarnsAndGivesNoMark(kind: String) throws {
+        let checked = try accepted(old(kind, "255/1", decided: "2016-06-06"))
+        #expect(checked.ambiguousArticle != nil && checked.warnings.contains { $0.code == "V214" })
+        #expect(words("marks", of: checked) == [] && words("severity", of: checked) == [])
+    }
+
     @Test mutating func thePresentCodeMarksAnEarlierOffenceOnlyIfItsEditionIsStated() throws {
         let verdict = try old("CT-1", "CC-255/1", decided: "2016-06-06")
         let unconfirmed = try accepted(verdict)

@@ -134,8 +134,8 @@ import Testing
         #expect(calendar.workingDays(after: start, through: start.adding(days: -3)) == 0)
     }
 
-    @Test(arguments: ["REG", "REFUSED"])
-    func thePublicCheckShowsTheDecisionThatAnActStates(decision: String) throws {
+    @Test(arguments: [("REG", false, "UNCONFIRMED"), ("REG", true, "REG"), ("REFUSED", false, "REFUSED")])
+    func aStatedRegistrationIsValidOnlyOnAMigratedAct(decision: String, isMigrated: Bool, code: String) throws {
         let edition = try Desk().catalogue.newest
         let kind = try #require(edition.kind("IN-1"))
         let field = try #require(kind.field(path: "registration_decision"))
@@ -144,6 +144,8 @@ import Testing
             accepted: edition.from, order: .init(isSuspect: false, stamp: 1, address: 1))
         let proceeding = edition.proceedings.first { $0.code == "INSPECTION" }
         let state = try #require(proceeding?.state(of: act, after: [], in: edition))
-        #expect(state.isClosed && state.heading(among: [act], on: edition.from, in: edition)?.heading.code == decision)
+        let heading = state.heading(among: [act], on: edition.from, in: edition, isMigrated: isMigrated)?.heading
+        #expect(heading?.code == code && heading?.isValid == isMigrated)
+        #expect(state.isClosed == (decision == "REFUSED") && (state.until == nil) == state.isClosed)
     }
 }

@@ -26,6 +26,20 @@ struct LegacyCardTests {
         }
     }
 
+    @Test(arguments: [("CR-4", "official"), ("CR-4", "handed_by.person"), ("CR-4", "sheets"), ("CR-5", "official")])
+    func anOldCaseFileMayLackAValue(kind: String, path: String) throws {
+        #expect(try problems(kind, [path: nil]) == ["D020 " + path])
+    }
+
+    @Test func anOldCardNeedsTheValuesThatDecideItsProceeding() throws {
+        #expect(try problems("IN-5", ["decision": nil]).contains("!V009 decision"))
+        #expect(try problems("IN-6", ["matter": nil]).contains("!V009 matter"))
+    }
+
+    @Test func aPlanFromBefore2014IsAccepted() throws {
+        #expect(try problems("PL-1", ["year": "2009"]).allSatisfy { !$0.hasPrefix("!") })
+    }
+
     @Test func aGapThatARegisterReadsHasItsOwnWarning() throws {
         #expect(try problems("CT-1", ["court.in_force": nil]) == ["D021 court.in_force"])
         #expect(try problems("CT-1", ["case_no": "б/н"]) == ["D021 case_no"])

@@ -73,6 +73,15 @@ struct PublicFactsTests {
         #expect(answer.cards.last?.facts.map(\.value) == ["17-Н", "10.06.2026", "1"])
     }
 
+    @Test mutating func anAgencyCannotRegisterItsOwnInspection() throws {
+        let claim = #""registration_decision":"REG","registration_no":"14","registered_on":"2026-05-04","act_date""#
+        let name = try cards.addExample("IN-1", on: Self.day, [(#""act_date""#, claim)])
+        let heading = try #require(try facts(of: name)?.heading)
+        #expect(heading.code == "UNCONFIRMED" && !heading.isValid)
+        try cards.step(to: "REG", in: name, on: Self.day)
+        #expect(try facts(of: name)?.heading?.isValid == true)
+    }
+
     @Test mutating func aBINConfirmsTheFirmAndTheNumberOfAPersonIsNeverCompared() throws {
         let name = try registered()
         #expect(try facts(of: name)?.firm == nil)

@@ -46,6 +46,23 @@ struct LoadClosingTests {
         }
     }
 
+    @Test func anAmbiguousArticleIsRejectedOnlyAfterTheSetting() async throws {
+        let nodes = try await JoinedNodes()
+        func submit(_ id: String) async throws -> [String] {
+            let old = try card(id, nodes).replacing(/("(?:event_date|act_from|act_to)": ?")2019/) { "\($0.1)2012" }
+            return try await codes(old.replacing("CC-", with: "").replacing(/, ?"edition": ?"[^"]*"/, with: ""), nodes)
+        }
+        let first = try await submit("a")
+        #expect(first.first == "registered" && first.contains("V010"))
+        try await nodes.service.decisions.decide(
+            [.setting(.requiresArticlePrefix, isOn: true)], try ActRequest(act), caller)
+        try await nodes.centre.until("the territory knows the setting") {
+            nodes.node.law.current.isOn(.requiresArticlePrefix)
+        }
+        #expect(try await submit("b") == ["V010"])
+        #expect(try await submit("a") == ["repeated"])
+    }
+
     @Test func aLoadClosesOnlyWithTheCountOfItsSource() async throws {
         let nodes = try await JoinedNodes()
         let loads = nodes.service.decisions.loads
@@ -55,6 +72,9 @@ struct LoadClosingTests {
         try await nodes.register(cards: [try card("a", nodes)])
         let hidden = try card("b", nodes).replacing(/"registered_at": ?"2019/, with: #""registered_at":"2020"#)
         #expect(try await codes(hidden, nodes) == ["D031"])
+        let moved = try card("a2", nodes).replacing(/"registered_at": ?"2019/, with: #""registered_at":"2020"#)
+            .replacing(/"kind": ?"NEW"/, with: #""kind":"COR","supersedes":"a","correction_reason":"ERR""#)
+        #expect(try await codes(moved, nodes) == ["D031"])
         let later = try await codes(try card("c", nodes).replacing("2019-", with: "2020-"), nodes)
         #expect(later.first == "registered" && later.contains("D032"))
         #expect(loads.warnings.count == 1 && nodes.service.law.current.senders.openLoads == [sender])

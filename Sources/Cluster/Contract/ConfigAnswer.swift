@@ -12,6 +12,8 @@ package struct ConfigAnswer: PlainAnswer, DescribedValue {
     package var requiresOfficers: Bool
     /// True if opening and closing the load of a legacy register needs a second supervisor.
     @OptionalMember package var requiresLoadApproval: Bool = false
+    /// True if an article that can belong to either of two Codes is rejected.
+    @OptionalMember package var requiresArticlePrefix: Bool = false
 
     package init(takesUnregisteredSenders: Bool, answersLooksWithoutBasis: Bool, requiresOfficers: Bool = false) {
         self.takesUnregisteredSenders = takesUnregisteredSenders
@@ -28,13 +30,15 @@ package struct ConfigRequest: PlainRequest, DescribedValue {
     @OptionalMember package var answersLooksWithoutBasis: Bool?
     @OptionalMember package var requiresOfficers: Bool?
     @OptionalMember package var requiresLoadApproval: Bool?
+    @OptionalMember package var requiresArticlePrefix: Bool?
     package var act: ActFields
 
     package init(
         takesUnregisteredSenders: Bool? = nil, answersLooksWithoutBasis: Bool? = nil, requiresOfficers: Bool? = nil,
-        requiresLoadApproval: Bool? = nil, act: ActFields
+        requiresLoadApproval: Bool? = nil, requiresArticlePrefix: Bool? = nil, act: ActFields
     ) {
         self.requiresLoadApproval = requiresLoadApproval
+        self.requiresArticlePrefix = requiresArticlePrefix
         self.takesUnregisteredSenders = takesUnregisteredSenders
         self.answersLooksWithoutBasis = answersLooksWithoutBasis
         self.requiresOfficers = requiresOfficers
@@ -56,6 +60,7 @@ extension ConfigAnswer {
             takesUnregisteredSenders: isOn(.takesUnregisteredSenders),
             answersLooksWithoutBasis: isOn(.answersLooksWithoutBasis), requiresOfficers: isOn(.requiresOfficers))
         requiresLoadApproval = isOn(.requiresLoadApproval)
+        requiresArticlePrefix = isOn(.requiresArticlePrefix)
     }
 }
 
@@ -65,6 +70,7 @@ extension ConfigRequest {
         let changes: [Setting: Bool?] = [
             .takesUnregisteredSenders: takesUnregisteredSenders, .answersLooksWithoutBasis: answersLooksWithoutBasis,
             .requiresOfficers: requiresOfficers, .requiresLoadApproval: requiresLoadApproval,
+            .requiresArticlePrefix: requiresArticlePrefix,
         ]
         return changes.compactMapValues(\.self)
     }

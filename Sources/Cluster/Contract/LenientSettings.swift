@@ -19,6 +19,8 @@ extension Setting {
             (false, "Personal data can be read without a basis", "--looks-without-basis refuse")
         case .requiresLoadApproval:
             (true, "One supervisor alone can open and close a legacy register", "--load-approval required")
+        case .requiresArticlePrefix:
+            (true, "Articles that can belong to either of two Codes are accepted", "--article-prefix required")
         case .requiresOfficers:
             (
                 true, "Officers are optional, so the system account of a node can do everything alone",

@@ -188,6 +188,7 @@ package struct NationLaw: Sendable {
         case .answersLooksWithoutBasis: answersLooksWithoutBasis
         case .requiresOfficers: officers.areRequired
         case .requiresLoadApproval: senders.requiresLoadApproval
+        case .requiresArticlePrefix: senders.requiresArticlePrefix
         }
     }
 

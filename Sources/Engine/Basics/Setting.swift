@@ -9,6 +9,8 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
     case requiresOfficers = 10
     /// Opening and closing the load of a legacy register needs a second supervisor.
     case requiresLoadApproval = 20
+    /// A card must name the Code of an article if its dates allow both the former and the present Code.
+    case requiresArticlePrefix = 21
 
     /// Name of the decision in the journal.
     package var action: String {
@@ -17,6 +19,7 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
         case .answersLooksWithoutBasis: "looks.basis"
         case .requiresOfficers: "officers.required"
         case .requiresLoadApproval: "loads.approval"
+        case .requiresArticlePrefix: "articles.prefix"
         }
     }
 
@@ -25,7 +28,7 @@ package enum Setting: UInt32, Hashable, Sendable, CaseIterable {
         switch self {
         case .takesUnregisteredSenders, .answersLooksWithoutBasis: 2
         case .requiresOfficers: 3
-        case .requiresLoadApproval: 6
+        case .requiresLoadApproval, .requiresArticlePrefix: 6
         }
     }
 }

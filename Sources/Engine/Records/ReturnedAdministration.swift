@@ -107,7 +107,7 @@ extension Decision.Matter {
     package var isStrictSetting: Bool {
         guard case .setting(let setting, let isOn) = self else { return false }
         switch setting {
-        case .requiresOfficers, .requiresLoadApproval: return isOn
+        case .requiresOfficers, .requiresLoadApproval, .requiresArticlePrefix: return isOn
         case .takesUnregisteredSenders, .answersLooksWithoutBasis: return !isOn
         }
     }

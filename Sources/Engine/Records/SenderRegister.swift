@@ -42,6 +42,7 @@ package struct SenderRegister: Hashable, Sendable {
     /// Number of decisions about earlier registers.
     package private(set) var earlierRegisters = 0
     package private(set) var requiresLoadApproval = false
+    package private(set) var requiresArticlePrefix = false
 
     package init() {}
 
@@ -137,6 +138,7 @@ package struct SenderRegister: Hashable, Sendable {
             earlierRegisters += 1
         case .setting(.takesUnregisteredSenders, let isOn): takesUnregistered = isOn
         case .setting(.requiresLoadApproval, let isOn): requiresLoadApproval = isOn
+        case .setting(.requiresArticlePrefix, let isOn): requiresArticlePrefix = isOn
         default: return
         }
     }

@@ -59,6 +59,8 @@ struct ClusterConfig: NodeCommand {
     var officers: Officers?
     @Option(help: "Whether opening and closing a legacy register needs a second supervisor: required or optional.")
     var loadApproval: Officers?
+    @Option(help: "Whether an article that can belong to two Codes needs its prefix: required or optional.")
+    var articlePrefix: Officers?
     @Option(help: "The territory's code.") var territory: String?
     @Option(help: "Limit in bytes per second, such as 16K. The minimum is 1K.") var bandwidth: ByteSize?
     @Option(help: "Hours of the day (UTC+5) in which data is sent: 20:00-06:00.") var hours: DayHours?
@@ -77,6 +79,7 @@ struct ClusterConfig: NodeCommand {
         try DayOption.check([("--date", date)])
         let changesRules =
             unregisteredSenders != nil || looksWithoutBasis != nil || officers != nil || loadApproval != nil
+            || articlePrefix != nil
         guard territory == nil || !changesRules else {
             throw ValidationError("Change a territory's bandwidth limit in a separate command, without other settings.")
         }
@@ -94,7 +97,7 @@ struct ClusterConfig: NodeCommand {
             throw ValidationError(
                 """
                 Name the setting to change: --unregistered-senders, --looks-without-basis, --officers, \
-                --load-approval or --territory.
+                --load-approval, --article-prefix or --territory.
                 """)
         }
     }
@@ -126,7 +129,8 @@ struct ClusterConfig: NodeCommand {
                         takesUnregisteredSenders: unregisteredSenders.map { $0 == .take },
                         answersLooksWithoutBasis: looksWithoutBasis.map { $0 == .answer },
                         requiresOfficers: officers.map { $0 == .required },
-                        requiresLoadApproval: loadApproval.map { $0 == .required }, act: fields))
+                        requiresLoadApproval: loadApproval.map { $0 == .required },
+                        requiresArticlePrefix: articlePrefix.map { $0 == .required }, act: fields))
             } else {
                 config = try await client.ask(.showConfig)
             }
@@ -153,6 +157,7 @@ enum ConfigText {
         looks without a basis: \(config.answersLooksWithoutBasis ? "answered" : "refused")
         officers: \(config.requiresOfficers ? "required" : "optional")
         approval of loads: \(config.requiresLoadApproval ? "required" : "optional")
+        prefix of ambiguous articles: \(config.requiresArticlePrefix ? "required" : "optional")
         """
     }
 }

@@ -149,7 +149,7 @@ class Stage:
         acts = lambda: [one["provisional"] for one in self.records("IN-1")]
         before = set(acts())
         cards = map(json.loads, self.cluster.generate(PLACE, 4, seed=next(self.seeds), kind="IN-1").splitlines())
-        # An act that states its own registration waits for no decision.
+        # Generated acts state a decision, and the scenarios need acts in the state FILED.
         decided = ("regist", "refusal", "delivered_at", "receipt_mark")
         self.territory.register("".join(
             json.dumps({name: value for name, value in card.items() if not name.startswith(decided)}) + "\n"

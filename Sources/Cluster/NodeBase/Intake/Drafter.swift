@@ -193,16 +193,19 @@ package struct Drafter {
         }
         let values = shown.shownValues
         let dated = document.datingArticles(correcting: values)
-        if !dated.problems.isEmpty { return .refused(dated.problems) }
+        let misdated = dated.problems.filter { $0.severity == .error }
+        if !misdated.isEmpty { return .refused(misdated) }
         let card = opening == nil ? WholeCard(dated.document, after: record.documents) : nil
         let stated = card?.difference ?? dated.document
         var document = stated.resolvingLists(in: shown).completed(correcting: values, confirmed: stated.wholeLists)
+        document.warnings += dated.problems
         if let card {
             // A stated value does not follow a changed article.
             document.changes.removeAll { card.repeated.contains($0.field) }
             document.warnings += card.warnings(against: shown)
         }
         if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
+        if let problem = senders.loadProblem(of: document, correcting: record) { return .refused([problem]) }
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =
@@ -283,6 +286,10 @@ package struct Drafter {
         if act == .register, let problem = senders.loadProblem(of: document) {
             guard problem.severity == .warning else { return .refusedUnlessRepeated(document, problem) }
             warnings.append(problem)
+        }
+        if senders.senders.requiresArticlePrefix, var problem = document.ambiguousArticle {
+            problem.severity = .error
+            return act == .register ? .refusedUnlessRepeated(document, problem) : .refused([problem])
         }
         let identity = Self.identity(sender: document.sender, document: document.document)
         let content = Digest.of(document.canonical)

@@ -15,6 +15,23 @@ extension SenderChecking {
         else { return nil }
         return .registeredAfterLoad(until.text, path: field.path)
     }
+
+    /// Returns the error for a correction that moves the registration of a legacy card past the cutover day.
+    func loadProblem(of correction: CheckedDocument, correcting record: ShownRecord) -> Problem? {
+        // The author of the correction can be an officer, so the opening document identifies the register.
+        guard let opening = record.documents.first(where: \.entry.act.opens),
+            let until = senders.sender(opening.entry.sender)?.earlierUntil,
+            let field = correction.kind.field(path: "registered_at")
+        else { return nil }
+        let before = Values(record.view.shownValues)
+        let day = correction.kind.documentDay(in: before)
+        let accepted = Day(milliseconds: opening.stamp.milliseconds)
+        guard senders.earlierDay(day, of: opening.entry.sender, accepted: accepted) != nil,
+            let registered = Values(correction.applied(to: before.all)).dayOrTime(field.number),
+            registered >= until, registered != before.dayOrTime(field.number)
+        else { return nil }
+        return .registeredAfterLoad(until.text, path: field.path)
+    }
 }
 
 extension Problem {

@@ -16,6 +16,7 @@ struct ClusterSettings: Page {
                 takesUnregisteredSenders: Self.flag(Self.senders, visit),
                 answersLooksWithoutBasis: Self.flag(Self.looks, visit),
                 requiresOfficers: Self.flag(Self.officers, visit), requiresLoadApproval: Self.flag(Self.loads, visit),
+                requiresArticlePrefix: Self.flag(Self.articles, visit),
                 act: try ActRows.act(visit))
             let _: ConfigAnswer = try await visit.node.ask(.changeConfig, body: request)
             return .redirect(visit.link(path))
@@ -63,6 +64,7 @@ struct ClusterSettings: Page {
         [
             (senders, config.takesUnregisteredSenders), (looks, config.answersLooksWithoutBasis),
             (officers, config.requiresOfficers), (loads, config.requiresLoadApproval),
+            (articles, config.requiresArticlePrefix),
         ]
     }
 
@@ -70,6 +72,7 @@ struct ClusterSettings: Page {
     private static let looks = "answers_looks_without_basis"
     private static let officers = "requires_officers"
     private static let loads = "requires_load_approval"
+    private static let articles = "requires_article_prefix"
     static let title = Labels(en: "Settings", kk: "Баптаулар", ru: "Настройки")
     private static let meaning = Labels(
         en: "Access rules that apply on all nodes.", kk: "Барлық торапта қолданылатын рұқсат тәртібі.",

@@ -197,6 +197,8 @@ package struct Proceeding: Hashable, Sendable {
     /// True if the opening card is a claim or a consent of a person about their own data. A block of these data leaves
     /// the card readable: officers must decide on a claim and answer the person, and a consent is evidence.
     package var isAboutOwnData: Bool
+    /// True if the opening card grants no right, so that a legacy register may leave its values out.
+    package var acceptsGaps = false
     /// Nil if the proceeding gives no figures.
     package var site: Site?
     /// Field of the opening card with the code of the sender whose program fetches the letters. Nil if none can.

@@ -34,6 +34,7 @@ struct ArticleDating {
                 kk: "\(prefix) және құжаттағы нөмірді жазыңыз (\(law.kk)) немесе күндерді тексеріңіз",
                 ru: "напишите \(prefix) и номер из документа (\(law.ru)) или проверьте даты")
         } else {
+            problem.severity = .warning
             problem.message = Labels(
                 en: "the offence was before \(day), so article \(number) can belong to either of two Codes",
                 kk: "әрекет \(day) дейін жасалған, сондықтан \(number)-бап екі кодекстің біріне жатуы мүмкін",
@@ -62,8 +63,11 @@ extension DocumentCheck {
 }
 
 extension CheckedDocument {
-    /// Returns the correction with its articles in the Code that the record's dates allow, and the reasons to refuse
-    /// it. A correction that only repeats a stored article is never refused.
+    /// The warning about an article that can belong to either Code. `Setting.requiresArticlePrefix` makes it an error.
+    package var ambiguousArticle: Problem? { warnings.first { $0.code == "V010" && $0.path == "articles.code" } }
+
+    /// Returns the correction with its articles in the Code that the record's dates allow, and their errors and
+    /// warnings. A correction that only repeats a stored article is never refused.
     package func datingArticles(correcting before: [FieldValue]) -> (document: CheckedDocument, problems: [Problem]) {
         guard let set = kind.citationPath?.set, changes.contains(where: { $0.field == set }) else { return (self, []) }
         var dating = ArticleDating(kind: kind, edition: edition, card: Values(applied(to: before)), bare: bareArticles)

@@ -73,18 +73,10 @@ extension DocumentCheck {
 
     /// Replaces the errors about missing values by one warning for each field.
     func acceptingGaps(_ problems: [Problem], in values: Values) -> [Problem] {
-        let code = plan.kind.code
-        // Such cards grant rights or state figures. A missing limit would widen them.
-        if plan.kind.isOwed || edition.isStep(code) { return problems }
-        if edition.opensProceeding(code),
-            !edition.accountTypes.contains(where: { $0.rules.contains { $0.kind == code } })
-        {
-            return problems
-        }
         var paths = edition.registerGaps(in: values, kind: plan.kind, received: context.latest)
         var result = paths.map { edition.problem(Edition.registerGapCode, path: $0) }
         for problem in problems {
-            if problem.severity != .error || !isGap(problem, values) {
+            if problem.severity != .error || !isGap(problem, values) || !kindAllows(gap: problem) {
                 result.append(problem)
             } else if !paths.contains(problem.path) {
                 paths.append(problem.path)
@@ -92,6 +84,17 @@ extension DocumentCheck {
             }
         }
         return result
+    }
+
+    /// Cards that grant rights or state figures may lack only the official. A missing limit would widen a right.
+    private func kindAllows(gap: Problem) -> Bool {
+        let (code, field) = (plan.kind.code, plan.kind.field(path: gap.path))
+        if field?.role == .official { return true }
+        if plan.kind.isOwed || edition.isStep(code) { return false }
+        guard let proceeding = edition.proceeding(openedBy: code) else { return true }
+        // Without the values that select its first state, the card would open no proceeding.
+        return proceeding.acceptsGaps
+            && !proceeding.steps.contains { $0.kind == code && $0.condition.fields.contains { $0 == field?.number } }
     }
 
     private func isGap(_ problem: Problem, _ values: Values) -> Bool {

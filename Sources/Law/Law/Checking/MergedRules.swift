@@ -76,7 +76,7 @@ extension CheckedDocument {
     }
 
     /// Returns the values of a record after this correction.
-    func applied(to before: [FieldValue]) -> [FieldValue] {
+    package func applied(to before: [FieldValue]) -> [FieldValue] {
         var after = before
         for change in changes {
             switch change {

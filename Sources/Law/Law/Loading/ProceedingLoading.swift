@@ -28,7 +28,7 @@ struct ProceedingLoader {
             publication: try file.member("publishes").map { cell throws(CatalogueDefect) in
                 try publication(cell, own, steps)
             }, openCards: try openCards(of: file), headings: try headings(of: file),
-            isAboutOwnData: file.flag("own_data"),
+            isAboutOwnData: file.flag("own_data"), acceptsGaps: file.flag("gaps"),
             site: try file.member("site").map { cell throws(CatalogueDefect) in try site(cell) },
             box: try file.member("box").map { cell throws(CatalogueDefect) in
                 _ = try own.field(cell)

@@ -58,7 +58,7 @@ extension ProceedingLoader {
             headings.append(
                 Proceeding.Heading(
                     code: try cell.text("code"), labels: try cell.labels("labels"), isValid: cell.flag("valid"),
-                    test: test))
+                    test: test, isMigrated: cell.member("migrated").map { _ in cell.flag("migrated") }))
         }
         return headings
     }

@@ -15,17 +15,21 @@ extension Proceeding {
         /// True if the paper with the number of the proceeding is in force.
         package var isValid: Bool
         package var test: Test
+        /// Limits the heading to migrated opening cards, or to the others. Nil for both.
+        package var isMigrated: Bool?
     }
 }
 
 extension ProceedingState {
     /// Returns the first heading that holds, with the day from which it holds. Nil if none does.
     ///
-    /// - Parameter cards: the proceeding's `openCards`, in any order.
+    /// - Parameters:
+    ///   - cards: the proceeding's `openCards`, in any order.
+    ///   - isMigrated: true if the opening card is an uncorrected card of a closed load.
     package func heading(
-        among cards: [ProceedingCard], on today: Day, in edition: Edition
+        among cards: [ProceedingCard], on today: Day, in edition: Edition, isMigrated: Bool = false
     ) -> (heading: Proceeding.Heading, since: Day)? {
-        for heading in proceeding.headings {
+        for heading in proceeding.headings where heading.isMigrated != !isMigrated {
             if let since = firstDay(of: heading.test, cards, today, edition) { return (heading, since) }
         }
         return nil

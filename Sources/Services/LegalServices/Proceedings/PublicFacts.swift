@@ -23,7 +23,7 @@ extension ProceedingStore {
                     name: $0.record.kind.labels[language], day: $0.card.accepted.text,
                     facts: $0.record.publishedFacts($0.rule.shown, in: language))
             })
-        answer.heading = Self.heading(of: found, among: cards, on: today, in: language)
+        answer.heading = heading(of: found, among: cards, on: today, in: language)
         answer.takesBin = state.proceeding.openCards.contains { $0.confirmed != nil }
         if let bin {
             let known = cards.compactMap { open in open.rule.confirmed.flatMap { open.card.values.text($0) } }
@@ -36,14 +36,21 @@ extension ProceedingStore {
     package func heading(
         of found: FoundProceeding, on today: Day, in language: Language
     ) throws(NodeError) -> HeadingAnswer? {
-        let heading = Self.heading(of: found, among: try openCards(of: found), on: today, in: language)
+        let heading = self.heading(of: found, among: try openCards(of: found), on: today, in: language)
         return heading?.code == found.state.state.code ? nil : heading
     }
 
-    private static func heading(
+    private func heading(
         of found: FoundProceeding, among cards: [PublicCard], on today: Day, in language: Language
     ) -> HeadingAnswer? {
-        found.state.heading(among: cards.map(\.card), on: today, in: found.edition).map { heading, since in
+        // A supervisor has reconciled a closed load with its source. A correction can turn its card into another act.
+        let isMigrated =
+            found.state.opening.imported != nil
+            && found.opening.documents.allSatisfy {
+                $0.entry.act.opens && senderRegister.sender($0.entry.sender)?.closedLoad != nil
+            }
+        let first = found.state.heading(among: cards.map(\.card), on: today, in: found.edition, isMigrated: isMigrated)
+        return first.map { heading, since in
             HeadingAnswer(
                 code: heading.code, name: heading.labels[language], since: since.text, isValid: heading.isValid)
         }
