@@ -4,6 +4,8 @@ import Sheets
 import TestSupport
 import Testing
 
+@testable import ClientCommands
+
 /// Tests that a row is either sent as the table shows it, or rejected.
 @Suite struct RowShapeTests {
     private static let catalogue = Result { try Catalogue.embedded() }
@@ -68,5 +70,12 @@ import Testing
         built.sheets = [row(["doc_id", "official"]) + row(["a", "x"]), card + row(["Checked"])]
             .map { "<sheetData>\($0)</sheetData>" }
         #expect(try outcome(built.bytes) == "2 1:CSV-HEADER")
+    }
+
+    @Test func theSummaryCountsHiddenRowsAndSheets() {
+        var remarks = TableRemarks()
+        #expect(JSONValue.object([]).with(remarks, skippedSheets: 0).line == "{}")
+        remarks.note(.rows(.hidden), at: FilePosition(line: 2))
+        #expect(JSONValue.object([]).with(remarks, skippedSheets: 2).line == #"{"skipped_rows":1,"skipped_sheets":2}"#)
     }
 }

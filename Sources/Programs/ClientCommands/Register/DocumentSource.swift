@@ -3,6 +3,7 @@ import Foundation
 import Law
 import NIOCore
 import Synchronization
+import Terminal
 
 /// Open source of documents: text with its parser, or a workbook.
 enum DocumentInput: Sendable {
@@ -91,8 +92,9 @@ final class DocumentSource: AsyncSequence, Sendable {
         var lastDocument = 0
     }
 
-    private struct State {
+    private struct State: Sendable {
         var input: DocumentInput
+        var progress: ProgressBar?
         var counts = Counts()
         var chunk = DocumentBatch.Chunk()
         /// Position in `chunk` of the first line that is not sent yet.
@@ -105,13 +107,16 @@ final class DocumentSource: AsyncSequence, Sendable {
     private let bounds: Bounds
     let sent: SentLines
 
-    init(input: DocumentInput, sent: SentLines, bounds: Bounds) {
-        state = Mutex(State(input: input))
+    /// - Parameter progress: bar that follows the sent lines. A check needs it, because valid documents get no result.
+    init(input: DocumentInput, sent: SentLines, bounds: Bounds, progress: ProgressBar? = nil) {
+        state = Mutex(State(input: input, progress: progress))
         self.sent = sent
         self.bounds = bounds
     }
 
     var counts: Counts { state.withLock { $0.counts } }
+
+    func finishProgress() { state.withLock { $0.progress }?.finish() }
 
     /// Waits for the first line of the next request. Returns false at the end, and after a read error, which is in
     /// `SentLines.failure`. An empty input gives one request, so that the node still checks the caller and the totals.
@@ -160,6 +165,8 @@ final class DocumentSource: AsyncSequence, Sendable {
                     state.counts.lastDocument = state.counts.lines
                 }
             }
+            let count = UInt64(state.counts.lines)
+            state.progress?.update(done: sent.bytesRead, count: count)
             return end > start ? ByteBuffer(bytes: state.chunk.bytes[start..<end]) : nil
         }
     }

@@ -44,8 +44,9 @@ package struct RegisterCommand: NodeCommand {
 
               esep register --check --kind CR-1 --file march.xlsx
 
-            Exit status: 0 all documents registered, 2 some rejected, 1 ended early (acknowledged documents are \
-            registered). With --json, "skipped_rows" counts the hidden rows, totals and notes, if there are any.
+            Exit status: 0 all visible documents registered, 2 some rejected, 1 ended early (acknowledged documents \
+            are registered). With --json, "skipped_rows" counts the hidden rows, totals and notes, and \
+            "skipped_sheets" the sheets that are hidden or have no header. Each appears only if it is not zero.
             """)
 
     @Option(help: "The card kind of all documents, or auto if each names its own in form_code.") var kind: String
@@ -96,6 +97,7 @@ package struct RegisterCommand: NodeCommand {
         try await checkKind()
         var tables = try await tables(of: opened)
         var input = try opened.documents(tables, language: words)
+        var skippedSheets: [String] = []
         if !opened.isStream {
             let findings = try check(input, size: opened.textSize)
             try opened.rewind()
@@ -105,7 +107,8 @@ package struct RegisterCommand: NodeCommand {
                 input = .end
                 input = try opened.documents(tables, language: words)
             }
-            if case .workbook(let documents) = input { reportSkippedSheets(documents) }
+            if case .workbook(let documents) = input { skippedSheets = documents.passedOver }
+            reportSkippedSheets(skippedSheets)
             if let totals {
                 try await checkTotals(input, totals)
                 try opened.rewind()
@@ -117,21 +120,25 @@ package struct RegisterCommand: NodeCommand {
                 try await catalogue(), rejects: RejectFile(rejectFile, followsLinks: rejects != nil))
             try check.run(input, kind: only, language: words)
             if opened.isStream { report(check.remarks) }
-            if json { Console.say(check.json.with(check.remarks)) } else { Console.say(check.text(in: words)) }
+            let summary = check.json.with(check.remarks, skippedSheets: skippedSheets.count)
+            if json { Console.say(summary) } else { Console.say(check.text(in: words)) }
             if check.rejected > 0 { throw ExitCode(2) }
             return
         }
         let sent = SentLines()
+        let progress = ProgressBar(total: opened.textSize, unit: "documents", isLogged: true)
         var run = RegisterRun(
             sent: sent, rejects: RejectFile(rejectFile, followsLinks: rejects != nil), receipts: numbers,
-            progress: ProgressBar(total: opened.textSize, unit: "documents", isLogged: true))
+            progress: isOnlyChecked ? nil : progress)
+        run.skippedSheets = skippedSheets.count
         run.isOnlyChecked = isOnlyChecked
         let second = isOnlyChecked && !opened.isStream ? try DocumentFile(path: file) : nil
         defer { second?.close() }
         if let second { run.replay = second.textSize == nil ? input : try second.documents(tables, language: words) }
         let source = DocumentSource(
             input: input, sent: second == nil ? sent : SentLines(areKept: false),
-            bounds: isOnlyChecked ? .check(ofStream: opened.isStream) : bounds)
+            bounds: isOnlyChecked ? .check(ofStream: opened.isStream) : bounds, progress: isOnlyChecked ? progress : nil
+        )
         try await send(source, &run, totals, isStream: opened.isStream)
     }
 
@@ -142,6 +149,7 @@ package struct RegisterCommand: NodeCommand {
         try await run.start()
         var failure: Failure?
         do {
+            defer { source.finishProgress() }
             failure = try await connection.withClient { client in
                 try await run.send(source, by: client, kind: only, control: totals?.text, language: wording.parameter)
             }
@@ -252,8 +260,8 @@ package struct RegisterCommand: NodeCommand {
         for sentence in remarks.sentences(in: words) { Console.complain(DisplayText.printable(sentence)) }
     }
 
-    private func reportSkippedSheets(_ documents: WorkbookDocuments) {
-        for sheet in documents.passedOver {
+    private func reportSkippedSheets(_ sheets: [String]) {
+        for sheet in sheets {
             let text = Labels(
                 en: "The sheet «\(sheet)» was not read: it is hidden or has no header row with names of fields.",
                 kk: "«\(sheet)» парағы оқылмады: ол жасырын не ешбір жолы өрістерді атамайды.",
@@ -304,7 +312,7 @@ package struct RegisterCommand: NodeCommand {
 
     private func report(_ run: RegisterRun, _ remarks: TableRemarks) {
         if let kept = run.rejects.kept { Console.complain(RegisterWords.kept(kept)[words]) }
-        guard !json else { return Console.say(run.json.with(remarks)) }
+        guard !json else { return Console.say(run.json.with(remarks, skippedSheets: run.skippedSheets)) }
         var table = Table(.text(RegisterWords.accepted[words]), .number(DisplayText.grouped(run.accepted)))
         table.add(RegisterWords.duplicates[words], DisplayText.grouped(run.duplicates))
         table.add(RegisterWords.rejected[words], DisplayText.grouped(run.rejected))
@@ -330,10 +338,11 @@ package struct RegisterCommand: NodeCommand {
 }
 
 extension JSONValue {
-    /// Returns this summary with the number of skipped rows, if there are any.
-    fileprivate func with(_ remarks: TableRemarks) -> JSONValue {
-        guard remarks.skippedRows > 0, case .object(let members) = self else { return self }
-        return .object(members + [Member("skipped_rows", .count(UInt64(remarks.skippedRows)))])
+    /// Returns this summary with the numbers of skipped rows and sheets, if there are any.
+    func with(_ remarks: TableRemarks, skippedSheets: Int) -> JSONValue {
+        guard case .object(let members) = self else { return self }
+        let counts = [("skipped_rows", remarks.skippedRows), ("skipped_sheets", skippedSheets)].filter { $0.1 > 0 }
+        return .object(members + counts.map { Member($0.0, .count(UInt64($0.1))) })
     }
 }
 

@@ -16,7 +16,7 @@ struct RegisterRun {
     private(set) var warned: UInt64 = 0
     private(set) var receipts: NumberFile?
     private let interruption = Interruption()
-    private var progress: ProgressBar
+    private var progress: ProgressBar?
     private let begin = ContinuousClock.now
     private var end: ContinuousClock.Instant?
 
@@ -38,10 +38,11 @@ struct RegisterRun {
     private var refusedByNode: UInt64 = 0
     /// True if the node stores nothing. A valid document without warnings then gets no result.
     var isOnlyChecked = false
+    var skippedSheets = 0
     /// Second reader of the file, which fills `sent` as results arrive. A request can thus be larger than the memory.
     var replay = DocumentInput.end
 
-    init(sent: SentLines, rejects: RejectFile, receipts: NumberFile?, progress: ProgressBar) {
+    init(sent: SentLines, rejects: RejectFile, receipts: NumberFile?, progress: ProgressBar?) {
         self.sent = sent
         self.rejects = rejects
         self.receipts = receipts
@@ -108,7 +109,7 @@ struct RegisterRun {
                 carry.removeSubrange(...last)
                 try takeLocalRejects()
                 if !isOnlyChecked { interruption.update(registered: accepted + duplicates) }
-                progress.update(done: sent.bytesRead, count: accepted + duplicates + rejected)
+                progress?.update(done: sent.bytesRead, count: accepted + duplicates + rejected)
             }
         } catch let failure as Failure {
             throw failure
@@ -207,7 +208,7 @@ struct RegisterRun {
     /// - Parameter isComplete: true if every document was answered.
     mutating func finish(isComplete: Bool) throws {
         try takeLocalRejects()
-        progress.finish()
+        progress?.finish()
         rejects.finish(isComplete: isComplete)
         if isComplete { try receipts?.append([]) }
         receipts?.finish()
