@@ -123,7 +123,7 @@ struct IntakeStreamTests {
     }
 
     private func upload(
-        _ documents: [String], to store: Store, sender: String? = nil
+        _ documents: [String], to store: Store, sender: String? = nil, checkWithin capacity: DryRun.Capacity? = nil
     ) async throws -> [SubmissionOutcome] {
         let secret = SystemRandom.secret()
         let drafter = Drafter(
@@ -135,7 +135,9 @@ struct IntakeStreamTests {
             blind: BlindIndexKey(secret), territory: "KZ-39", level: LevelInForce(.newest))
         // The clock shows 20 December 2026.
         let stream = IntakeStream(
-            store: store, drafter: drafter, kind: nil, sender: sender, counting: .none, clock: { 1_797_724_800_000 })
+            store: store, drafter: drafter, kind: nil, sender: sender, counting: capacity == nil ? .none : .only,
+            clock: { 1_797_724_800_000 })
+        if let capacity { await stream.limitCheck(to: capacity) }
         let reading = Task {
             var outcomes: [SubmissionOutcome] = []
             while let next = try await stream.next() { outcomes += next }
@@ -283,5 +285,22 @@ struct IntakeStreamTests {
         guard case .registered(_, let warnings)? = outcomes.first else { return }
         problem.severity = .warning
         #expect(warnings.last == problem)
+    }
+
+    @Test func aCheckBeyondItsMemoryLimitsMarksTheCardsThatItCannotCompare() async throws {
+        let cards = try [card("b"), card("a"), card("b"), card("a"), Self.correction]
+        func check(_ capacity: DryRun.Capacity) async throws -> [String] {
+            try await upload(cards, to: Store(registered: []), checkWithin: capacity).map { outcome in
+                switch outcome {
+                case .sound(let warnings):
+                    (["ok"] + warnings.map(\.code).filter { $0 == "D024" }).joined(separator: " ")
+                case .repeated: "repeat"
+                case .registered, .refused: "\(outcome)"
+                }
+            }
+        }
+        #expect(try await check(.init()) == ["ok", "ok", "repeat", "repeat", "ok"])
+        #expect(try await check(.init(bytes: 1)) == ["ok", "ok", "repeat", "repeat", "ok D024"])
+        #expect(try await check(.init(documents: 1)) == ["ok", "ok D024", "repeat", "ok D024", "ok D024"])
     }
 }

@@ -8,11 +8,15 @@ import Wire
 /// documents before it. Nothing is stored.
 struct DryRun {
     /// Memory limits. A document whose outcome depends on a forgotten one gets a warning.
-    private static let maximumDocuments = 1_000_000
-    private static let maximumBytes = 64 << 20
+    struct Capacity {
+        var documents = 1_000_000
+        var bytes = 64 << 20
+    }
+
     /// Author in the addresses of the remembered entries.
     private static let author = AuthorNumber(0xFFFF)
 
+    var capacity = Capacity()
     private let store: any DraftStore
     private var accepted: [RecordID: (content: Int, record: RecordID)] = [:]
     /// Encoded entries by record. An empty list marks a record with a forgotten amendment.
@@ -78,7 +82,7 @@ struct DryRun {
         return try accept(document, in: document.identity, warnings: warnings)
     }
 
-    private var isFull: Bool { accepted.count >= Self.maximumDocuments }
+    private var isFull: Bool { accepted.count >= capacity.documents }
 
     /// Returns a record as it would be after the documents so far; nil if it is unknown or forgotten.
     private func shown(_ record: RecordID, stored: ShownRecord?, in edition: Edition) -> ShownRecord? {
@@ -115,7 +119,7 @@ struct DryRun {
     }
 
     private mutating func remember(_ draft: Draft, in record: RecordID, now: UInt64) {
-        guard byteCount < Self.maximumBytes else {
+        guard byteCount < capacity.bytes else {
             if !draft.act.opens { entries[record] = [] }
             return
         }

@@ -153,6 +153,9 @@ package actor IntakeStream: Intake {
         self.clock = clock
     }
 
+    /// Replaces the memory limits of a check. Tests cannot afford to reach the real ones.
+    func limitCheck(to capacity: DryRun.Capacity) { dryRun.capacity = capacity }
+
     package func send(_ lines: DocumentLines) async throws(NodeError) {
         while groups.count >= Self.groupsInFlight { try await waitForReader() }
         // An upload can last for hours, and the law can change during it.
