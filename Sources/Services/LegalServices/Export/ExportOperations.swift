@@ -11,10 +11,12 @@ import StoreBase
 /// Export of all records: approval, audit log entry and paging.
 package struct ExportOperations {
     let records: RecordQueries
+    let reports: ReportOperations
     let journal: FeedJournal
 
-    package init(records: RecordQueries, journal: any SignInJournal) {
+    package init(records: RecordQueries, reports: ReportOperations, journal: any SignInJournal) {
         self.records = records
+        self.reports = reports
         self.journal = FeedJournal(journal, action: "record.export")
     }
 
@@ -35,7 +37,7 @@ package struct ExportOperations {
         let after = call.query["after"]
         var writer = try ExportWriter(records, after: after, limit: call.limit())
         try await journal.note(nil, isFirstPage: after == nil, call.caller, at: SystemClock.wallMilliseconds)
-        return try writer.page()
+        return try await writer.page(reports)
     }
 
     /// A caller without a login passes the access gate only on the socket, and only while sign-in is optional.

@@ -35,7 +35,7 @@ struct ExportWriter {
         }
     }
 
-    mutating func page() throws(NodeError) -> ExportPage {
+    mutating func page(_ reports: ReportOperations) async throws(NodeError) -> ExportPage {
         let (key, section, source, limit) = ((cursor.first, cursor.second), cursor.section, source, limit)
         switch section {
         case .records: try writeRecords()
@@ -44,7 +44,7 @@ struct ExportWriter {
         case .identities:
             try write(.identity, rulings: NodeError.translated(source.identities(after: key, limit: limit)))
         case .matches: try write(.match, rulings: NodeError.translated(source.matches(after: key, limit: limit)))
-        case .reports: writeReports()
+        case .reports: try await writeReport(reports)
         case .totals:
             let count = try NodeError.translated(source.documentCount())
             cursor.totals.arrivedMeanwhile = count - min(count, cursor.documentsAtStart)
@@ -181,19 +181,24 @@ struct ExportWriter {
 
     // MARK: Filed reports
 
-    private mutating func writeReports() {
+    /// Writes one report per page, because finding its gaps needs a count.
+    private mutating func writeReport(_ reports: ReportOperations) async throws(NodeError) {
         let filed = records.law.current.placed
         let forms = Set(records.law.catalogue.editions.flatMap(\.forms).map(\.key)).sorted()
         // In this order, a report that is filed during the export comes last.
         let revisions = forms.flatMap { form in
             filed.periods(of: form).flatMap { filed.revisions(form: form, period: $0) }
         }.sorted { $0.report.position < $1.report.position }
-        for revision in revisions.dropFirst(Int(cursor.first)).prefix(limit) where bytes.count < Self.pageBytes {
+        if let revision = revisions.dropFirst(Int(cursor.first)).first {
             let (report, act) = (revision.report, revision.act)
+            let gaps = try await reports.gaps(of: report)
+            let missing: JSONValue = gaps.map { .values($0.sources) } ?? .null
             let line = JSONValue.members([
                 "form": .string(report.form), "period": .string(report.period),
                 "revision": .integer(Int64(revision.number)), "act": .string(act.number),
-                "date": .string(act.date.text), "note": .string(report.note), "figures": .array(figures(of: report)),
+                "date": .string(act.date.text), "note": .string(report.note), "missing": missing,
+                "missing_estimated": .bool(gaps?.isEstimated ?? false),
+                "figures": .array(figures(of: report, gaps ?? FiledGaps(sources: []))),
             ])
             bytes += ExportLine.report.bytes(line)
             cursor.first += 1
@@ -202,7 +207,7 @@ struct ExportWriter {
         if cursor.first >= revisions.count { cursor.endSection() }
     }
 
-    private func figures(of report: FiledReport) -> [JSONValue] {
+    private func figures(of report: FiledReport, _ gaps: FiledGaps) -> [JSONValue] {
         let counting = ReportPeriod(report.period).flatMap { period in
             let edition = records.law.catalogue.edition(on: period.lastDay)
             return edition.form(report.form).flatMap { try? FormCounting(form: $0, edition: edition, period: period) }
@@ -213,7 +218,8 @@ struct ExportWriter {
             let scale = scales[figure.indicator]
             return .object([
                 .init("indicator", .string(figure.indicator)), .init("territory", .string(figure.territory)),
-                .init(scale == nil ? "unscaled" : "value", .figure(unscaled: figure.value, scale: scale ?? 0)),
+                .init(
+                    scale == nil ? "unscaled" : "value", .figure(unscaled: gaps.value(of: figure), scale: scale ?? 0)),
             ])
         }
     }

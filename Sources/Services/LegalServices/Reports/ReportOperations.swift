@@ -126,6 +126,17 @@ package struct ReportOperations {
         try await run(question).answer
     }
 
+    /// Returns the sources that a filed report lacks; nil if its form can no longer be counted.
+    func gaps(of filed: FiledReport) async throws(NodeError) -> FiledGaps? {
+        let question = ReportQuestion(form: filed.form, period: filed.period)
+        guard (try? countings(of: question)) != nil else { return nil }
+        guard try NodeError.translated(store.refusal(of: filed.position)) == nil else {
+            return FiledGaps(estimatedFor: filed, missingToday: try await run(question).answer.missing)
+        }
+        let recounting = try ReportRecounting(question, at: "\(filed.position)", limit: 1, filed: law.current.placed)
+        return FiledGaps(sources: try await run(question, recounting).answer.missing)
+    }
+
     private static let tooManyParts = NodeError(
         .refused, "The breakdowns of these periods are too large for one response.",
         remedy: "Request fewer periods, one indicator, or one territory.", field: "cuts")

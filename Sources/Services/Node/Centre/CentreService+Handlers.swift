@@ -28,8 +28,10 @@ extension CentreService {
         reports.add(to: &handlers)
         QueryOperations(records: recordQueries, cards: cards).add(to: &handlers)
         FactFeed(store: store, law: law, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
-        ExportOperations(records: recordQueries, journal: CentreSignInJournal(acts: acts, peers: peers))
-            .add(to: &handlers)
+        ExportOperations(
+            records: recordQueries, reports: reports, journal: CentreSignInJournal(acts: acts, peers: peers)
+        )
+        .add(to: &handlers)
         decisions.add(to: &handlers)
         bodies.add(to: &handlers)
         members.add(to: &handlers)
