@@ -98,7 +98,7 @@ extension Decision.Matter {
         case .certificateRenewed(let node, let key): "key \(key) of \(node)"
         case .unknown(let kind, _): "kind \(kind)"
         case .personal, .editionEnacted, .senderRegistered, .senderRevoked, .senderOwes, .earlierRegister,
-            .loadOpened, .loadClosed, .authorityReplaced:
+            .loadOpened, .loadClosed, .authorityReplaced, .seatClosed, .officeClosed:
             nil
         }
     }

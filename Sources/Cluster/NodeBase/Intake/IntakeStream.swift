@@ -406,6 +406,14 @@ extension NodeError {
                 .starting, "The node has just started and waits for the centre. The document was not stored.",
                 remedy: "Submit it again in a few seconds. Without a connection the node stops waiting after 5 seconds."
             )
+        case .busy:
+            self.init(
+                .busy, "The centre is busy or is changing its leader. The document was not stored.",
+                remedy: "Try again in a moment.")
+        case .recoveringNumbers:
+            self.init(
+                .starting, "The centre has lost data and assigns no new numbers yet. The document was not stored.",
+                remedy: "Submit it again when `esep cluster status` shows that the recovery has ended.")
         case .indexing:
             self.init(
                 .starting,

@@ -61,6 +61,8 @@ extension CentreService {
         try await approvals.requireSecondOfficer(for: call, role: role)
     }
 
+    func requireCurrentOfficers() throws(NodeError) { try acts.requireCurrentOfficers() }
+
     /// Signs a certificate for the network API of another node.
     private func issueCertificate(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let request: CertificateIssueRequest = try call.request()
