@@ -109,7 +109,8 @@ struct RegisterRun {
                 carry.removeSubrange(...last)
                 try takeLocalRejects()
                 if !isOnlyChecked { interruption.update(registered: accepted + duplicates) }
-                progress?.update(done: sent.bytesRead, count: accepted + duplicates + rejected)
+                let (done, count) = (sent.bytesRead, accepted + duplicates + rejected)
+                progress?.update(done: done, count: count)
             }
         } catch let failure as Failure {
             throw failure
