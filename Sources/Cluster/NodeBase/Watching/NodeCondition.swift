@@ -29,6 +29,8 @@ extension Unavailability {
         case .readOnly(let reason), .exhausted(let reason), .indefinite(let reason): reason
         case .starting: "The node waits for the first answer of the centre, a few seconds at most."
         case .indexing: "The node is making its search index. Until then it registers nothing."
+        case .busy: "The centre is busy."
+        case .recoveringNumbers: "The centre is recovering its confirmed numbers."
         }
     }
 }
