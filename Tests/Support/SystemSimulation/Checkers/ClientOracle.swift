@@ -152,6 +152,8 @@ struct ClientOracle {
                 }
             // A simulated index lacks few rows, so each start completes it.
             case .unavailable(.indexing): throw Violation("intake", "\(host.label) has no complete index")
+            case .unavailable(.busy), .unavailable(.recoveringNumbers):
+                throw Violation("intake", "\(host.label) refuses for a reason of the centre")
             case .unavailable(.exhausted(let why)), .unavailable(.indefinite(let why)):
                 throw Violation("intake", "\(host.label) accepts nothing: \(why)")
             }
