@@ -117,13 +117,15 @@ private struct Voters {
         throws
     {
         var voters = try Voters(count: 1, buggy: [0])
-        for session in [Session(1), Session(2)] {
-            voters.sendBatch(on: session)
+        for session in [Session(2), Session(4)] {
+            voters.sendBatch(on: Session(session.number - 1))
             voters.run(ticks: 15)
+            // The rejection closes the first session. The territory reconnects, and the leader discards its batch.
+            voters.sendBatch(on: session)
             #expect(voters.rejecting == [0] && voters.frontiers == [0])
             if !isUpgraded {
                 let ticksPerHour = 3_600 * 20
-                for _ in 0..<ticksPerHour - 20 { voters.benches[0].give(.tick) }
+                for _ in 0..<ticksPerHour - 30 { voters.benches[0].give(.tick) }
                 voters.run(ticks: 1)
             }
             #expect(!voters.closed.contains(session))
@@ -133,11 +135,11 @@ private struct Voters {
                 let access = AccessEntry(officer: "root", action: "person.find", subjects: [7], position: 1, block: nil)
                 voters.benches[0].give(.submit(Ticket(1), [.access(access)]))
             }
-            voters.run(ticks: 20)
+            voters.run(ticks: 30)
             #expect(voters.closed.contains(session), "the territory resends its log when it reconnects")
         }
         voters.buggy = []
-        voters.sendBatch(on: Session(3))
+        voters.sendBatch(on: Session(5))
         voters.run(ticks: 10)
         #expect(voters.frontiers == [1])
     }
