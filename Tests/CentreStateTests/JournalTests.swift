@@ -45,7 +45,9 @@ struct JournalTests {
         let known = try fixture.store.journal.knownAtTerritories(anchors)
         #expect(known.numbers == [number] && known.territories == ["KZ-75"])
         func looks(officer: String?, limit: Int) throws -> [String] {
-            try fixture.store.journal.looks(at: known.territories, officer: officer, action: nil, limit: limit) { row in
+            try fixture.store.journal.looks(
+                of: known.numbers, at: known.territories, officer: officer, action: nil, limit: limit
+            ) { row in
                 row.opened.contains { $0.value?.text?.contains(number) ?? false }
             }.map(\.officer)
         }

@@ -228,7 +228,7 @@ struct UnfoundSearchTests {
         person.name = PartyIdentity.Name(surname: "Әбенова", name: "Әсел", patronymic: "")
         person.birthDay = Day(text: "1985-07-07")
         person.documentNumbers = ["N12345678"]
-        let searches = UnfoundSearches(for: [person])
+        let searches = SoughtPersons([person])
         for terms in [
             "iin 850707100017", "name ӘБЕНОВА Әсел 1985-07-07", "850707100017 2026/00000012",
             "name Әбенова  1985-07-07", "name    N12345678", "name Серікова Динара  N 12345678",
@@ -240,7 +240,7 @@ struct UnfoundSearchTests {
         ] {
             #expect(!searches.isNamed(in: terms), "\(terms)")
         }
-        #expect(!UnfoundSearches(for: []).isNamed(in: "name Әбенова Әсел"))
+        #expect(!SoughtPersons([]).isNamed(in: "name Әбенова Әсел"))
     }
 
     @Test(arguments: [
@@ -254,7 +254,7 @@ struct UnfoundSearchTests {
     func namesAreComparedAsTheSearchForPersonsDoes(surname: String, name: String, terms: String, isNamed: Bool) {
         var person = PartyIdentity(slot: 1, isEntity: false)
         person.name = PartyIdentity.Name(surname: surname, name: name, patronymic: "")
-        #expect(UnfoundSearches(for: [person]).isNamed(in: terms) == isNamed)
+        #expect(SoughtPersons([person]).isNamed(in: terms) == isNamed)
     }
 }
 

@@ -55,6 +55,10 @@ package struct JournalReader {
             if part.addresses.isEmpty { part.authors.removeLast() }
         }
         guard let at = part.addresses.popFirst() else { return nil }
+        return try line(at: at, store)
+    }
+
+    static func line(at: LogAddress, _ store: TerritoryStore) throws(StorageError) -> Line {
         let stored = try store.entry(at)
         return Line(at: at, entry: stored.flatMap { try? EntryCodec.decode($0.bytes) }, salt: stored?.nonceSalt ?? 0)
     }

@@ -89,6 +89,10 @@ package final class TerritoryStore: Sendable {
                 if let last = turn.appended.last { try writer.chain(last.at, state.digest) }
                 try writer.save(state, author: seat.author)
             }
+            if writer.journalEntries > 0 {
+                try JournalIndex(connection: connection)
+                    .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
+            }
             return writer.memory
         }
         memory.withLock { $0 = after }

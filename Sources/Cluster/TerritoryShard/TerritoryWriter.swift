@@ -10,6 +10,8 @@ struct TerritoryWriter {
     let connection: Connection
     let seat: TerritorySeat
     var memory: Memory
+    /// Number of audit log entries that this writer has stored.
+    private(set) var journalEntries = 0
     private let insertEntry: Statement
     private let insertNumber: Statement
 
@@ -195,7 +197,8 @@ struct TerritoryWriter {
             Int64(held.confirmed.year) << 32 | Int64(held.confirmed.serial))
     }
 
-    private func addToJournal(_ at: LogAddress) throws {
+    private mutating func addToJournal(_ at: LogAddress) throws {
+        journalEntries += 1
         let insert = try connection.statement("INSERT INTO journal(at) VALUES(?)")
         try insert.run(at.packed)
     }

@@ -32,6 +32,11 @@ package struct JournalName: Hashable, Sendable {
         wanted == text || wanted == officer || Self.prefix + wanted == officer
     }
 
+    /// Returns the values that `officer` can have in a name that `matches` this search.
+    package static func officers(matching wanted: String) -> Set<String> {
+        [wanted, prefix + wanted, JournalName(wanted).officer]
+    }
+
     /// Returns the name of the same officer in all logs. The names of others get the territory where they are known.
     ///
     /// - Parameter place: territory whose log contains the entry.

@@ -19,6 +19,7 @@ extension CentreApply {
         let insert = try connection.statement("INSERT INTO level(number, software, at) VALUES(?, ?, ?)")
         try insert.run(Int64(level.number), raise.software, at.packed)
         let (isFromBelowFour, isFromBelowFive, before) = (raised < .fourth, raised < .fifth, law.nation)
+        if raised < .sixth, level >= .sixth { try AuditIndex(apply: self).begin() }
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()

@@ -283,14 +283,14 @@ final class CentreApply {
                 let receipt = try take(document, of: entry, author: author)
                 receipts.add(receipt)
             case .access(let access):
-                try JournalRows(statements: statements).insert(access, at: entry)
+                try JournalRows(apply: self).insert(access, at: entry)
                 if access.action == PersonalAct.erasedAction {
                     try fingerprints.deleteIfDelivered(UInt32(clamping: access.position))
                 }
                 receipts.addNothing()
             case .control(let control):
                 try take(control, at: entry.at)
-                try JournalRows(statements: statements).insert(control, at: entry)
+                try JournalRows(apply: self).insert(control, at: entry)
                 receipts.addNothing()
             }
         }
@@ -351,10 +351,10 @@ final class CentreApply {
             counters.set(CentreCounters.own(document.entry.kind, number.year), Int64(number.serial))
             return .document(at: entry.at, provisional: number, confirmed: receipt.confirmed)
         case .access(let access):
-            try JournalRows(statements: statements).insert(access, at: entry)
+            try JournalRows(apply: self).insert(access, at: entry)
             return try SubjectActs(apply: self).take(access, at: entry.at, index: index)
         case .control(let control):
-            try JournalRows(statements: statements).insert(control, at: entry)
+            try JournalRows(apply: self).insert(control, at: entry)
             let outcome = try takeOwn(control, at: entry.at, index: index)
             switch control {
             case .seated, .reseated, .territory: try fingerprints.scheduleAll()

@@ -42,6 +42,8 @@ enum DeferredWork: String {
     case unread
     /// Delete the fingerprints of this destroyed matter (`FingerprintWork`).
     case fingerprints
+    /// Index the next entries of the audit log (`AuditIndex`).
+    case audit
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
@@ -107,6 +109,7 @@ struct DeferredTasks: CentreDuty {
             case .packing: try apply.downlinkPacking.pack(former: key.anchor, of: key.path)
             case .unread: try apply.unread.readAgain(key.anchor, key.path)
             case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
+            case .audit: try AuditIndex(apply: apply).backfill()
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

@@ -15,7 +15,13 @@ package struct CentreOutbox {
 
     /// Returns the centre's journal entries about electronic collections, the oldest first.
     package func collections() throws(StorageError) -> [CentreJournal.Row] {
-        try entries(where: "\(Self.isMessage) AND action LIKE '\(Self.collection)%'")
+        let indexed = try store.file.read { connection -> [LogAddress]? in
+            var cursor = try AuditCursor([[.collection]], store.blind, connection)
+            return try cursor?.next(.max).map { LogAddress(packed: $0.at) }.filter { $0.author == .centre }.sorted()
+        }
+        guard let indexed else { return try entries(where: "\(Self.isMessage) AND action LIKE '\(Self.collection)%'") }
+        return try indexed.map { at throws(StorageError) in try store.journal.row(at: at) }
+            .filter { $0.action.hasPrefix(Self.collection) }
     }
 
     /// Returns the centre's journal entries about messages, the oldest first. Those of territories prove nothing.

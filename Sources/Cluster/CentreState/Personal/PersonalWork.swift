@@ -30,7 +30,9 @@ struct PersonalWork: CentreDuty {
         try noteKeys(ofLooksAt: renamed, erasure)
         try noteKeys(ofLooks: act.looks.map { LogAddress(author: .centre, index: $0) }, erasure)
         for at in matter.parts.compactMap(\.look) {
-            if let block = try block(\.block, ofLook: at) { try noteKey(of: block, by: at.author, erasure) }
+            guard let block = try block(\.block, ofLook: at) else { continue }
+            try noteKey(of: block, by: at.author, erasure)
+            try AuditIndex(apply: apply).delete(block, at: at)
         }
         try apply.fingerprints.note(act.number, former: renamed.earlier.union(renamed.persons.keys))
     }
@@ -240,6 +242,7 @@ struct PersonalWork: CentreDuty {
         for at in looks {
             guard let block = try block(\.naming, ofLook: at) else { continue }
             try noteKey(of: block, by: at.author, erasure)
+            try AuditIndex(apply: apply).delete(block, at: at)
             try forget.run(at.packed)
         }
     }

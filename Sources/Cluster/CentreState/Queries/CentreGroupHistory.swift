@@ -9,18 +9,17 @@ extension CentreStore {
     /// Returns the time of the act that removed a node of the centre, in Unix milliseconds. Nil if no act names it.
     package func removal(of replica: ReplicaID) throws(StorageError) -> UInt64? {
         try file.read { connection in
-            let rows = try connection.statement(
-                """
-                SELECT at, stamp FROM journal WHERE action IN ('member.remove', 'member.replace') ORDER BY stamp DESC
-                """)
-            defer { rows.reset() }
             let reading = CentreReading(store: self, connection: connection)
-            while try rows.next() {
-                let entry = try reading.entry(LogAddress(packed: rows.integer(0)))
-                guard case .control(.member(_, replica.number, _, _, _)) = entry.body else { continue }
-                return Stamp(bits: UInt64(bitPattern: rows.integer(1))).milliseconds
+            var times: [UInt64] = []
+            for action in ["member.remove", "member.replace"] {
+                try journal.visit(action: action, connection) { at, _ in
+                    let entry = try reading.entry(at)
+                    guard case .control(.member(_, replica.number, _, _, _)) = entry.body else { return true }
+                    times.append(entry.stamp.milliseconds)
+                    return false
+                }
             }
-            return nil
+            return times.max()
         }
     }
 

@@ -1,5 +1,5 @@
 package import Accounts
-package import Law
+import Law
 package import Records
 package import Storage
 import StoreBase
@@ -43,9 +43,9 @@ package struct CentreJournal {
             self.territory = territory
         }
 
-        fileprivate var firstStamp: Int64 { Self.stamp(from) }
+        var firstStamp: Int64 { Self.stamp(from) }
         /// Stamp after the last one.
-        fileprivate var endStamp: Int64 { Self.stamp(to) }
+        var endStamp: Int64 { Self.stamp(to) }
 
         private static func stamp(_ milliseconds: UInt64) -> Int64 {
             Int64(clamping: Stamp(milliseconds: min(milliseconds, 1 << 47)).bits)
@@ -64,25 +64,84 @@ package struct CentreJournal {
             var found: [LogAddress: Row] = [:]
             // Entries can name several of the subjects, and are listed once.
             for (subject, end) in try Self.numbers(of: subjects, connection) {
-                let all = action == Self.namingActs ? Self.allActs : Self.allEntries
-                let select = try connection.statement(subject == nil ? all : Self.entriesAboutSubject)
-                select.bind(action, part.firstStamp, min(part.endStamp, end))
-                if let subject { select.bind(at: 4, Int64(subject.number)) }
-                defer { select.reset() }
                 var left = limit
-                while left > 0, try select.next() {
-                    let at = LogAddress(packed: select.integer(0))
-                    let name = JournalName(select.text(1))
+                func take(_ at: LogAddress, _ name: JournalName) throws -> Bool {
                     let isOfTerritory = authors?.contains(at.author) ?? true || name.territory == part.territory
-                    guard isOfTerritory, officer.map(name.matches) ?? true else { continue }
+                    guard isOfTerritory, officer.map(name.matches) ?? true else { return true }
                     let row = try row(at, connection)
-                    guard isWanted(row) else { continue }
+                    guard isWanted(row) else { return true }
                     found[at] = row
                     left -= 1
+                    return left > 0
                 }
+                guard let subject else {
+                    try visit(officer: officer, action: action, in: part, connection, take)
+                    continue
+                }
+                let select = try connection.statement(Self.entriesAboutSubject)
+                select.bind(action, part.firstStamp, min(part.endStamp, end), Int64(subject.number))
+                _ = try Self.visit(select, take)
             }
             return found.values.sorted { ($0.stamp, $0.at) < ($1.stamp, $1.at) }.suffix(limit)
         }
+    }
+
+    /// Receives an entry and its officer, and returns true to continue.
+    typealias Visitor = (LogAddress, JournalName) throws -> Bool
+
+    /// Visits the entries of an action and a period, the latest first. The visitor checks officer and territory, which
+    /// only narrow the search.
+    func visit(
+        officer: String? = nil, action: String?, in part: Part = Part(), _ connection: Connection, _ visitor: Visitor
+    ) throws {
+        let condition = action == Self.namingActs ? Self.isOrder : Self.isOfAction
+        let terms = Self.terms(officer: officer, action: action, territory: part.territory)
+        if try visitIndexed(terms, where: condition, action: action, in: part, connection, visitor) { return }
+        let select = try connection.statement(
+            """
+            SELECT at, officer FROM journal WHERE \(condition) AND stamp >= ?2 AND stamp < ?3
+            ORDER BY stamp DESC, at DESC
+            """)
+        select.bind(action, part.firstStamp, part.endStamp)
+        _ = try Self.visit(select, visitor)
+    }
+
+    /// Returns false, without a visit, if the index cannot serve the search.
+    ///
+    /// - Parameter condition: SQL on a row of `journal`, in which `?1` is the action.
+    private func visitIndexed(
+        _ terms: [[AuditTerm]], where condition: String, action: String?, in part: Part, _ connection: Connection,
+        _ visitor: Visitor
+    ) throws -> Bool {
+        let end = (stamp: part.endStamp, at: Int64(0))
+        guard var cursor = try AuditCursor(terms, from: part.firstStamp, before: end, store.blind, connection) else {
+            return false
+        }
+        let select = try connection.statement("SELECT at, officer FROM journal WHERE \(condition) AND at = ?2")
+        while let position = try cursor.next() {
+            select.bind(action, position.at)
+            guard try Self.visit(select, visitor) else { break }
+        }
+        return true
+    }
+
+    /// Returns false if the visitor has ended the search.
+    private static func visit(_ select: Statement, _ visitor: Visitor) throws -> Bool {
+        defer { select.reset() }
+        while try select.next() {
+            guard try visitor(LogAddress(packed: select.integer(0)), JournalName(select.text(1))) else { return false }
+        }
+        return true
+    }
+
+    private static func terms(officer: String?, action: String?, territory: String?) -> [[AuditTerm]] {
+        var groups: [[AuditTerm]] = []
+        if let officer {
+            groups.append(JournalName.officers(matching: officer).map(AuditTerm.officer))
+        }
+        if let action { groups.append([action == namingActs ? .order : .action(action)]) }
+        if let territory { groups.append([.territory(territory)]) }
+        return groups
     }
 
     /// Returns the numbers under which the journal has these subjects, each with the stamp before which it counts. Who
@@ -110,16 +169,11 @@ package struct CentreJournal {
 
     /// Stands for an action in a search for acts that name a person. Earlier releases did not refuse them.
     package static let namingActs = "act.naming"
-    private static let allActs = """
-        SELECT at, officer FROM journal
-        WHERE ?1 IS NOT NULL AND stamp >= ?2 AND stamp < ?3 AND (
-            at IN (SELECT at FROM decision) OR action = 'record.transferred' OR action LIKE 'territory.%')
-        ORDER BY stamp DESC, at DESC
+    private static let isOrder = """
+        ?1 IS NOT NULL AND (+at IN (SELECT at FROM decision) OR action = 'record.transferred'
+            OR action LIKE 'territory.%')
         """
-    private static let allEntries = """
-        SELECT at, officer FROM journal
-        WHERE (?1 IS NULL OR action = ?1) AND stamp >= ?2 AND stamp < ?3 ORDER BY stamp DESC, at DESC
-        """
+    private static let isOfAction = "(?1 IS NULL OR action = ?1)"
     /// The signs before `stamp` keep SQLite from the index of all entries: a subject has few.
     private static let entriesAboutSubject = """
         SELECT at, officer FROM journal
@@ -132,38 +186,6 @@ package struct CentreJournal {
     }
 
     // MARK: Looks
-
-    /// Counts the looks on these days.
-    ///
-    /// - Parameter officer: name in the journal, without a territory. Officers whose names begin with it are counted,
-    ///   too. Nil for all officers.
-    package func lookCounts(
-        on days: ClosedRange<Day>, by officer: String? = nil
-    ) throws(StorageError) -> LookCounts {
-        let part = Part(from: days.lowerBound.firstMillisecond, to: days.upperBound.adding(days: 1).firstMillisecond)
-        let actions = LookCounts.actions.sorted().map { "'\($0)'" }.joined(separator: ",")
-        return try store.file.read { connection in
-            // The quotient is the day in UTC+5: a stamp has 16 bits below its milliseconds.
-            let select = try connection.statement(
-                """
-                SELECT officer, at >> 40, ((stamp >> 16) / 1000 + 18000) / 86400, COUNT(*) FROM journal
-                WHERE stamp >= ?1 AND stamp < ?2 AND action IN (\(actions))
-                    AND (?3 IS NULL OR substr(officer, 1, length(?3)) = ?3)
-                GROUP BY 1, 2, 3
-                """)
-            select.bind(part.firstStamp, part.endStamp, officer)
-            defer { select.reset() }
-            let places = try CentreAuthor.all(connection).mapValues(\.territory)
-            var counts = LookCounts()
-            while try select.next() {
-                let place = places[AuthorNumber(UInt32(select.integer(1)))] ?? ""
-                counts.add(
-                    Int(select.integer(3)), by: JournalName(select.text(0)).person(in: place),
-                    on: Day(Int32(clamping: select.integer(2))))
-            }
-            return counts
-        }
-    }
 
     /// Returns true if a search of this officer for persons has found one of these subjects since a moment.
     ///
@@ -195,18 +217,15 @@ package struct CentreJournal {
     package func issuer(ofToken hash: [UInt8], since milliseconds: UInt64) throws(StorageError) -> String? {
         try store.file.read { connection -> String? in
             let reading = CentreReading(store: store, connection: connection)
-            let select = try connection.statement(
-                "SELECT at FROM journal WHERE action = 'token.issued' AND stamp >= ? ORDER BY stamp DESC")
-            select.bind(Part(from: milliseconds).firstStamp)
-            defer { select.reset() }
-            while try select.next() {
-                let at = LogAddress(packed: select.integer(0))
+            var issuer: String?
+            try visit(action: "token.issued", in: Part(from: milliseconds), connection) { at, _ in
                 guard at.author == .centre, case .control(let control) = try reading.entry(at).body,
                     case .tokenIssued(let held, _, _, _, let officer) = control, held == hash
-                else { continue }
-                return officer
+                else { return true }
+                issuer = officer
+                return false
             }
-            return nil
+            return issuer
         }
     }
 
@@ -235,99 +254,44 @@ package struct CentreJournal {
         }
     }
 
-    /// Returns the latest reads of records by officers of territories, in no order. The entries hold the numbers of the
-    /// records in sealed form, so the search opens these entries one by one, the latest first.
+    /// Returns the latest reads of records by officers of territories, in no order.
+    ///
+    /// - Parameter numbers: provisional numbers of the records. They only narrow the search, so `isWanted` checks them.
     package func looks(
-        at territories: Set<String>, officer: String?, action: String?, in part: Part = Part(), limit: Int,
-        _ isWanted: (Row) -> Bool
+        of numbers: Set<String>, at territories: Set<String>, officer: String?, action: String?,
+        in part: Part = Part(), limit: Int, _ isWanted: (Row) -> Bool
     ) throws(StorageError) -> [Row] {
         try store.file.read { connection in
             let searched = part.territory.map { territories.intersection([$0]) } ?? territories
+            let authors = try Self.authors(of: searched, connection).subtracting([.centre])
             let actions = LookCounts.recordActions.map { "action LIKE '\($0)%'" }.joined(separator: " OR ")
+            let condition = "\(Self.isOfAction) AND (\(actions))"
+            var found: [Row] = []
+            var left = limit
+            func take(_ at: LogAddress, _ name: JournalName) throws -> Bool {
+                guard left > 0 else { return false }
+                guard authors.contains(at.author), officer.map(name.matches) ?? true else { return true }
+                let row = try row(at, connection)
+                guard isWanted(row) else { return true }
+                found.append(row)
+                left -= 1
+                return left > 0
+            }
+            let terms = numbers.map(AuditTerm.record) + [.unindexedNotes, .unindexedSearch]
+            if try visitIndexed([terms], where: condition, action: action, in: part, connection, take) { return found }
             let select = try connection.statement(
                 """
-                SELECT at, officer FROM journal WHERE at BETWEEN ?1 AND ?2 AND (?3 IS NULL OR action = ?3)
-                AND stamp >= ?4 AND stamp < ?5 AND (\(actions))
-                ORDER BY at DESC
+                SELECT at, officer FROM journal
+                WHERE \(condition) AND at BETWEEN ?2 AND ?3 AND stamp >= ?4 AND stamp < ?5 ORDER BY at DESC
                 """)
-            var found: [Row] = []
-            for author in try Self.authors(of: searched, connection).subtracting([.centre]) {
+            for author in authors {
                 select.bind(
-                    LogAddress(author: author, index: 0).packed,
-                    LogAddress(author: author, index: (1 << 40) - 1).packed, action, part.firstStamp, part.endStamp)
-                var left = limit
-                while left > 0, try select.next() {
-                    guard officer.map(JournalName(select.text(1)).matches) ?? true else { continue }
-                    let row = try row(LogAddress(packed: select.integer(0)), connection)
-                    guard isWanted(row) else { continue }
-                    found.append(row)
-                    left -= 1
-                }
-                select.reset()
+                    action, LogAddress(author: author, index: 0).packed,
+                    LogAddress(author: author, index: (1 << 40) - 1).packed, part.firstStamp, part.endStamp)
+                left = limit
+                _ = try Self.visit(select, take)
             }
             return found
-        }
-    }
-
-    /// Returns searches of the centre that found nobody and whose terms fulfil a condition, the latest first.
-    ///
-    /// - Parameters:
-    ///   - last: only searches before this place are examined; nil for all.
-    ///   - examined: number of searches whose terms are opened.
-    /// - Returns: the searches, and the place from which the next call continues; nil at the end.
-    package func unfound(
-        before last: Int64?, examined: Int, _ isWanted: (String) -> Bool
-    ) throws(StorageError) -> (searches: [EntryIndex], next: Int64?) {
-        try store.file.read { connection in
-            let reading = CentreReading(store: store, connection: connection)
-            let select = try connection.statement(
-                "SELECT at FROM unfound_look WHERE at < ? ORDER BY at DESC LIMIT ?")
-            select.bind(last ?? .max, Int64(examined))
-            defer { select.reset() }
-            var (found, count, next): ([EntryIndex], Int, Int64?) = ([], 0, nil)
-            while try select.next() {
-                let at = LogAddress(packed: select.integer(0))
-                (count, next) = (count + 1, at.packed)
-                guard at.author == .centre, case .access(var access) = try reading.entry(at).body else { continue }
-                access.block = nil
-                let terms = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
-                let isFound = terms.contains { write in
-                    if case .text(let text)? = write.value { isWanted(text) } else { false }
-                }
-                if isFound { found.append(at.index) }
-            }
-            return (found, count == examined ? next : nil)
-        }
-    }
-
-    /// Returns looks whose typed reasons fulfil a condition, from all logs.
-    ///
-    /// - Parameters:
-    ///   - last: only looks before this one are examined; nil for all.
-    ///   - examined: number of entries whose reasons are opened, the latest first.
-    /// - Returns: the looks, and the place from which the next call continues; nil at the end.
-    package func reasons(
-        before last: (stamp: Int64, at: Int64)?, examined: Int, _ isWanted: (String) -> Bool
-    ) throws(StorageError) -> (looks: [LogAddress], next: (stamp: Int64, at: Int64)?) {
-        try store.file.read { connection in
-            let reading = CentreReading(store: store, connection: connection)
-            let select = try connection.statement(
-                "SELECT stamp, at FROM journal WHERE (stamp, at) < (?, ?) ORDER BY stamp DESC, at DESC LIMIT ?")
-            select.bind(last?.stamp ?? .max, last?.at ?? .max, Int64(examined))
-            defer { select.reset() }
-            var (found, count, next): ([LogAddress], Int, (stamp: Int64, at: Int64)?) = ([], 0, nil)
-            while try select.next() {
-                let at = LogAddress(packed: select.integer(1))
-                (count, next) = (count + 1, (stamp: select.integer(0), at: at.packed))
-                guard case .access(var access) = try reading.entry(at).body, access.block != nil else { continue }
-                access.terms = nil
-                let notes = store.opening.open(access, at: at, salt: try reading.salt(of: at)) ?? []
-                let isFound = notes.contains { write in
-                    if case .text(let text)? = write.value { isWanted(text) } else { false }
-                }
-                if isFound { found.append(at) }
-            }
-            return (found, count == examined ? next : nil)
         }
     }
 

@@ -7,7 +7,7 @@ import Synchronization
 
 /// Counts the officers who looked at unusually many persons today, so that an alert can call somebody.
 ///
-/// Counting can read the journal of a month. So the number is kept for some minutes.
+/// The count is cached for some minutes, because it reads a month of daily totals for each busy officer.
 package final class LookWatch: Sendable {
     private struct Count {
         /// Beginning of a count that has not ended, or end of the last one.
@@ -23,7 +23,7 @@ package final class LookWatch: Sendable {
 
     /// Returns nil if the journal cannot be read, and before the end of the first count.
     package func officers(in journal: CentreJournal) -> Int? {
-        officers { () throws(StorageError) in try Self.count(journal, on: SystemClock.today) }
+        officers { () throws(StorageError) in try journal.unusualReaders(on: SystemClock.today).count }
     }
 
     /// - Parameter count: can take long. Other callers get the last number meanwhile, and do not wait.
@@ -38,16 +38,6 @@ package final class LookWatch: Sendable {
         let counted = officers.map { Count(at: .now, officers: $0) }
         last.withLock { $0 = counted }
         return officers
-    }
-
-    private static func count(_ journal: CentreJournal, on day: Day) throws(StorageError) -> Int {
-        let first = day.adding(days: -Int(LookCounts.comparedDays))
-        var unusual = 0
-        for officer in try journal.lookCounts(on: day...day).officers(exceedingUsualOn: day) {
-            let own = try journal.lookCounts(on: first...day, by: officer.officer)
-            if own.areUnusual(by: officer, on: day) { unusual += 1 }
-        }
-        return unusual
     }
 }
 

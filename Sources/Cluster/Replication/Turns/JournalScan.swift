@@ -15,7 +15,7 @@ struct JournalScan {
     /// Time of the last entry that was read.
     private(set) var lastMilliseconds: UInt64?
     /// True if all wanted lines were found.
-    private var hasLines = false
+    private(set) var hasLines = false
     /// Day of the last entry after the wanted lines. All entries of such a day are counted.
     private var countedDay: Day?
 

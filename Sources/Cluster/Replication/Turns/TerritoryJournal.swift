@@ -25,6 +25,29 @@ package struct TerritoryJournal: Sendable {
                 .wrongRole, "A territory's journal names records, not subjects.",
                 remedy: "Ask the centre for the journal about a person.", field: "iin")
         }
+        if let lines = try indexedLines(filter) { return lines }
+        return try scannedLines(filter)
+    }
+
+    /// Returns nil while the index is incomplete.
+    private func indexedLines(_ filter: JournalFilter) throws(NodeError) -> [JournalLine]? {
+        let found = try NodeError.translating { () throws(StorageError) in
+            try JournalSearch(
+                node.store, officer: filter.officer, action: filter.action, from: filter.from, to: filter.to)
+        }
+        guard var search = found else { return nil }
+        if let last = filter.before?.numbers.last, try !NodeError.translated(search.skip(through: last)) {
+            throw .staleCursor
+        }
+        var scan = JournalScan(filter)
+        while !scan.hasLines, let line = try NodeError.translated(search.next()) { try add(line, to: &scan) }
+        let lines = Array(scan.lines.reversed())
+        guard let days = lines.comparedDays else { return lines }
+        let counts = try NodeError.translated(search.lookCounts(of: Set(lines.map(\.person)), on: days))
+        return lines.marked(where: counts.areUnusual)
+    }
+
+    private func scannedLines(_ filter: JournalFilter) throws(NodeError) -> [JournalLine] {
         var scan = JournalScan(filter)
         var reader = JournalReader(node.store)
         var awaited = filter.before?.numbers.last
@@ -141,41 +164,13 @@ extension JournalLine {
         case .control(let control):
             self.init(
                 author: author, index: address.index, atMilliseconds: entry.stamp.milliseconds,
-                officer: control.officer, action: control.action, subjects: [], basis: control.basis,
+                officer: control.journalOfficer, action: control.journalAction, subjects: [], basis: control.basis,
                 purpose: control.purpose, position: 0)
         }
     }
 }
 
 extension ControlEntry {
-    fileprivate var action: String {
-        switch self {
-        case .started: "node.started"
-        case .tokenIssued: "token.issued"
-        case .seated: "node.seated"
-        case .reseated(_, _, _, _, let cause, _, _): "node.reseated.\(cause)"
-        case .member(let action, _, _, _, _): "member." + action
-        case .decision(let decision): decision.matter.action
-        case .recovered: "centre.recovered"
-        case .bundleEpoch: "bundle.rekeyed"
-        case .territory(let act): act.verb.action
-        case .transferred: "record.transferred"
-        case .levelRaised: "level.raised"
-        }
-    }
-
-    fileprivate var officer: String {
-        switch self {
-        case .tokenIssued(_, _, _, _, let officer), .member(_, _, _, _, let officer): officer
-        case .decision(let decision): decision.act.officer
-        case .recovered(let recovery): recovery.officer
-        case .bundleEpoch(let epoch): epoch.officer
-        case .territory(let act): act.act.officer
-        case .transferred(let transfer): transfer.act.officer
-        case .started, .seated, .reseated, .levelRaised: ""
-        }
-    }
-
     fileprivate var basis: String {
         switch self {
         case .decision(let decision): decision.act.basis

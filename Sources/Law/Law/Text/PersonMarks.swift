@@ -221,6 +221,67 @@ extension PersonMarks {
     }
 }
 
+/// Terms for an index of texts. If `isPersonIdentified` is true, the text and the person share a term.
+///
+/// A term is a number, a date, or the first letters of two neighbouring words. Single names would select too many
+/// texts. The centre's voters store hashes of these terms, so a change needs a new feature level.
+extension PersonMarks {
+    /// Letters of a search key that all declined forms share.
+    private static let prefixLetters = 3
+    /// Greatest number of name prefixes in one search, which looks up each pair of them.
+    private static let maxPrefixes = 1_000
+
+    /// Terms of the person. Nil if an index cannot find every text, such as for a document number without a digit.
+    package var indexTerms: Set<String>? {
+        let prefixes = Set(person.names.map { String($0.prefix(Self.prefixLetters)) })
+        guard prefixes.count <= Self.maxPrefixes, person.phrases.allSatisfy({ Self.isDate($0[...]) }),
+            person.numbers.allSatisfy({ $0.isEmpty || $0.contains(where: \.isNumber) })
+        else { return nil }
+        var terms = person.numbers.union(person.phrases).union(prefixes)
+        for second in prefixes.union(person.initials.map { String($0) }) {
+            for first in prefixes { terms.insert(Self.pair(first, second)) }
+        }
+        return terms
+    }
+
+    /// Returns the terms of a text; nil if it has more than `limit`.
+    package static func indexTerms(of text: String, limit: Int) -> Set<String>? {
+        var terms: Set<String> = []
+        // Prefixes of the earlier words that can form a name with the next word.
+        var neighbours: Set<String> = []
+        var end = text.startIndex
+        for word in text.split(whereSeparator: { !$0.isLetter && !$0.isNumber }) {
+            if !text[end..<word.startIndex].allSatisfy(joinsNames) { neighbours = [] }
+            end = word.endIndex
+            let isCapital = word.first?.isUppercase ?? false
+            let letters = word.count == 1 ? 1 : prefixLetters
+            let keys = Terms.keys(of: String(word)).filter { $0.utf8.count >= (isCapital ? min(letters, 2) : 4) }
+            let prefixes = Set(keys.map { String($0.prefix(letters)) })
+            if word.contains(where: \.isNumber) {
+                terms.insert(SearchTerm.compact(String(word)))
+                // A name that runs into digits counts as a number.
+                if word.count >= 6 { terms.formUnion(prefixes) }
+                let date = text[word.startIndex...].prefix(10)
+                if isDate(date) { terms.insert(String(date)) }
+            }
+            for first in neighbours {
+                for second in prefixes { terms.insert(pair(first, second)) }
+            }
+            guard terms.count <= limit else { return nil }
+            neighbours = isCapital && isPatronymic(word.lowercased()) ? neighbours.union(prefixes) : prefixes
+        }
+        return terms
+    }
+
+    private static func pair(_ first: String, _ second: String) -> String {
+        min(first, second) + " " + max(first, second)
+    }
+
+    private static func isDate(_ text: Substring) -> Bool {
+        ["0000-00-00", "00.00.0000"].contains(String(text.map { $0.isNumber ? Character("0") : $0 }))
+    }
+}
+
 /// Names, numbers and dates that identify persons.
 private struct Terms: Sendable {
     /// IIN, BIN and numbers of documents.
@@ -228,10 +289,10 @@ private struct Terms: Sendable {
     /// Birth days as people write them.
     var phrases: [String] = []
     /// Search keys of names, and their beginnings that all declined forms share.
-    private var names: Set<String> = []
+    private(set) var names: Set<String> = []
     private var stems: Set<String> = []
     /// First letters of the search keys of first names and patronymics.
-    private var initials: Set<Character> = []
+    private(set) var initials: Set<Character> = []
 
     /// Longest ending after a stem: Ахметов-тардың.
     private static let endingMost = 7

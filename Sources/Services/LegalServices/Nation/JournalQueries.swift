@@ -48,17 +48,11 @@ package struct JournalQueries {
         }.map(\.answer)
     }
 
-    /// Returns the officers of the lines who looked unusually often, by day. Days without a line are counted only for
-    /// officers who looked often on a day of the lines, because the journal can have millions of entries in a month.
+    /// Returns the officers of the lines who looked unusually often, by day.
     private func unusualLooks(in lines: [JournalLine]) throws(StorageError) -> [Day: Set<JournalName>] {
         var unusual: [Day: Set<JournalName>] = [:]
         for (day, looks) in Dictionary(grouping: lines.filter(\.isLook), by: \.day) {
-            let counts = try store.journal.lookCounts(on: day...day)
-            let first = day.adding(days: -Int(LookCounts.comparedDays))
-            for officer in Set(looks.map(\.person)) where counts.exceedUsual(by: officer, on: day) {
-                let own = try store.journal.lookCounts(on: first...day, by: officer.officer)
-                if own.areUnusual(by: officer, on: day) { unusual[day, default: []].insert(officer) }
-            }
+            unusual[day] = try store.journal.unusualReaders(on: day, among: Set(looks.map(\.person)))
         }
         return unusual
     }
@@ -99,7 +93,8 @@ package struct JournalQueries {
         let named = try rows(filter, part, about: found.flatMap(\.members), where: isWanted)
         let known = try store.journal.knownAtTerritories(found.flatMap(\.records).map(\.anchor))
         let looks = try store.journal.looks(
-            at: known.territories, officer: filter.officer, action: filter.action, in: part, limit: filter.limit
+            of: known.numbers, at: known.territories, officer: filter.officer, action: filter.action, in: part,
+            limit: filter.limit
         ) { row in
             AccessNote.records(of: row.action, in: row.opened).contains { known.numbers.contains($0) }
                 && filter.admits(row) && isWanted(row)

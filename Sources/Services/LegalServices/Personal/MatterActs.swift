@@ -89,7 +89,7 @@ package struct MatterActs {
         var act = PersonalAct(
             verb, number: matter.number, ground: request.ground ?? matter.ground, day: SystemClock.today)
         var addressees = Addressees()
-        // The search in the journal can take minutes.
+        // Until the audit log is indexed, the search in it can take minutes.
         if verb == .destroy, !request.isDryRun {
             let subjects = Set(lines.flatMap(\.subjects))
             addressees = try Addressees(of: lines, queries)
