@@ -65,7 +65,8 @@ struct PagingTests {
                 let order = isNewestFirst ? numbers.reversed() : numbers
                 let all = try await Self.pages(of: place, kind: "WN-1", isNewestFirst)
                 #expect(all.lines == order)
-                let none = try await Self.pages(of: place, kind: "CR-1", isNewestFirst)
+                #expect(try await Self.pages(of: place, kind: "CR-1", isNewestFirst).lines.isEmpty)
+                let none = try await Self.pages(of: place, kind: "WN-1", sender: "NONE", isNewestFirst)
                 #expect(none.lines.isEmpty && none.pages >= 4, "12 records, 3 on a page")
             }
         }
@@ -75,9 +76,9 @@ struct PagingTests {
 
     /// Reads all pages of a list.
     private static func pages(
-        of node: any RunningNode, kind: String, _ isNewestFirst: Bool
+        of node: any RunningNode, kind: String, sender: String? = nil, _ isNewestFirst: Bool
     ) async throws -> (lines: [String], pages: Int) {
-        var filter = RecordFilter(kind: kind, limit: 2)
+        var filter = RecordFilter(kind: kind, limit: 2, first: FirstDocument(sender: sender))
         filter.scanned = 3
         filter.isNewestFirst = isNewestFirst
         var lines: [String] = []

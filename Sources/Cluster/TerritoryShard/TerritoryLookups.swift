@@ -44,6 +44,20 @@ extension TerritoryStore {
         }
     }
 
+    /// Returns the same as `newestEntries`, but without the audit log, which can far outnumber the documents.
+    package func newestDocuments(
+        before end: LogAddress, limit: Int
+    ) throws(StorageError) -> [(at: LogAddress, bytes: [UInt8])] {
+        try file.read { connection in
+            try connection.rows(
+                """
+                SELECT at, bytes FROM entries WHERE at >= ? AND at < ?
+                    AND NOT EXISTS(SELECT 1 FROM journal WHERE journal.at = entries.at) ORDER BY at DESC LIMIT ?
+                """, LogAddress(author: end.author, index: 0).packed, end.packed, Int64(limit)
+            ) { (LogAddress(packed: $0.integer(0)), $0.bytes(1)) }
+        }
+    }
+
     /// Returns the highest key number in the newest entries of the own log. Nil if they have no sealed block.
     package func lastLeaf() throws(StorageError) -> UInt64? {
         // Documents that are sealed at the same time can be stored in another order than their numbers.
@@ -232,17 +246,29 @@ extension TerritoryStore {
         return try addresses("SELECT at FROM journal WHERE at < ? ORDER BY at DESC LIMIT ?", end, limit)
     }
 
-    /// Returns the open findings that the centre has sent: errors first, then by address.
-    package func openFindings() throws(StorageError) -> [TakenFinding] {
+    /// Returns a page of the open findings that the centre has sent: errors first, then by address.
+    package func openFindings(
+        code: String?, after last: TakenFinding?, limit: Int
+    ) throws(StorageError) -> [TakenFinding] {
         try file.read { connection in
-            try connection.rows(
-                "SELECT at, code, field, severity FROM findings ORDER BY severity DESC, at, code, field"
-            ) { row in
-                Finding.Severity(rawValue: UInt8(clamping: row.integer(3))).map {
+            var found: [TakenFinding] = []
+            for severity in Finding.Severity.allCases.reversed()
+            where severity.rawValue <= last?.severity.rawValue ?? .max {
+                let start = last?.severity == severity ? last : nil
+                found += try connection.rows(
+                    """
+                    SELECT at, code, field FROM findings
+                    WHERE severity = ?1 AND (?2 IS NULL OR code = ?2) AND (at, code, field) > (?3, ?4, ?5)
+                    ORDER BY at, code, field LIMIT ?6
+                    """, Int64(severity.rawValue), code, start?.at.packed ?? 0, start?.code ?? "", start?.field ?? "",
+                    Int64(limit - found.count)
+                ) { row in
                     TakenFinding(
-                        at: LogAddress(packed: row.integer(0)), code: row.text(1), field: row.text(2), severity: $0)
+                        at: LogAddress(packed: row.integer(0)), code: row.text(1), field: row.text(2),
+                        severity: severity)
                 }
             }
+            return found
         }
     }
 

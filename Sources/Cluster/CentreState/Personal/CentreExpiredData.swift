@@ -139,7 +139,7 @@ package struct CentreExpiredData {
         return try store.file.read { connection in
             let select = try connection.statement(
                 """
-                SELECT record.year, record.serial FROM link JOIN proceeding ON proceeding.record = link.record
+                SELECT record.year, record.serial FROM link CROSS JOIN proceeding ON proceeding.record = link.record
                 JOIN record ON record.at = link.record
                 WHERE link.subject = ? AND proceeding.closed = 0
                     AND proceeding.code IN (\(codes.joined(separator: ",")))

@@ -35,13 +35,19 @@ extension CentreAccounts {
     package func list(
         _ filter: AccountFilter, after key: ListedAccount.Key?, limit: Int
     ) throws(StorageError) -> [ListedAccount] {
-        // Both forms let SQLite seek to the first row of the page.
-        let range =
-            filter.type == nil ? "(type, scope, subject) > (?8, ?9, ?10)" : "type = ?1 AND (scope, subject) > (?9, ?10)"
-        return try file.readDerived { connection in
+        try file.readDerived { connection in
+            // The last two forms let SQLite seek to the first row of the page. `+` prevents the use of an index.
+            let range =
+                if try isNarrow(filter, connection) {
+                    Self.byDay + " AND (+type, scope, subject) > (?8, ?9, ?10) ORDER BY +type"
+                } else if filter.type == nil {
+                    "(type, scope, subject) > (?8, ?9, ?10) ORDER BY type"
+                } else {
+                    "type = ?1 AND (scope, subject) > (?9, ?10) ORDER BY type"
+                }
             let rows = try select(
-                "\(Self.columns), coalesce(\(Self.territory), '')", filter,
-                and: range + " ORDER BY type, scope, subject LIMIT ?11", connection)
+                "\(Self.columns), coalesce(\(Self.territory), '')", filter, and: range + ", scope, subject LIMIT ?11",
+                connection)
             rows.bind(at: 8, key?.type ?? "")
             rows.bind(at: 9, key?.scope ?? "")
             rows.bind(at: 10, key?.subject ?? Int64.min)
@@ -59,7 +65,9 @@ extension CentreAccounts {
     package func total(_ filter: AccountFilter) throws(StorageError) -> UInt64 {
         let restricted = try store.personalData.blockedSubjects()
         return try file.readDerived { connection in
-            let all = try select("count(*)", filter, and: filter.type == nil ? "1" : "type = ?1", connection)
+            let byType = (filter.type == nil ? "1" : "type = ?1") + (filter.isOpen ? " AND is_ended = 0" : "")
+            let range = try isNarrow(filter, connection) ? Self.byDay : byType
+            let all = try select("count(*)", filter, and: range, connection)
             defer { all.reset() }
             var total = try all.next() ? all.integer(0) : 0
             for subject in restricted {
@@ -75,6 +83,18 @@ extension CentreAccounts {
     /// Returns the codes of the territories that have or had a node.
     package func territories() throws(StorageError) -> Set<String> {
         try file.read { Set(try CentreAuthor.all($0).values.map(\.territory)) }
+    }
+
+    private static let byDay = "opened BETWEEN ?5 AND ?6 AND (?1 IS NULL OR type = ?1)"
+    /// Greatest number of entries that are sorted for one page. With more, a scan in key order soon fills the page.
+    private static let sortedMost: Int64 = 50_000
+
+    /// True if so few entries were opened in the filter's range of days that the index of days is the faster way.
+    private func isNarrow(_ filter: AccountFilter, _ connection: Connection) throws -> Bool {
+        guard filter.from != nil || filter.to != nil else { return false }
+        return try !connection.holds(
+            "SELECT 1 FROM account WHERE opened BETWEEN ? AND ? LIMIT 1 OFFSET ?", Int64(filter.from?.number ?? .min),
+            Int64(filter.to?.number ?? .max), Self.sortedMost)
     }
 
     private static let territory = """
@@ -94,8 +114,8 @@ extension CentreAccounts {
             SELECT \(columns) FROM account
             WHERE (?2 IS NULL OR state = ?2 AND (is_ended OR until IS NULL OR until >= ?3)
                     OR is_ended = 0 AND until < ?3 AND type IN (\(types)))
-                AND (NOT ?4 OR is_ended = 0 AND (until IS NULL OR until >= ?3)) AND opened BETWEEN ?5 AND ?6
-                AND (?7 IS NULL OR \(Self.territory) = ?7) AND \(rest)
+                AND (NOT ?4 OR is_ended = 0 AND (until IS NULL OR until >= ?3)) AND +opened BETWEEN ?5 AND ?6
+                AND \(filter.territory == nil ? "?7 IS NULL" : Self.territory + " = ?7") AND \(rest)
             """)
         rows.bind(
             filter.type, filter.state, Int64(day.number), filter.isOpen, Int64(filter.from?.number ?? .min),

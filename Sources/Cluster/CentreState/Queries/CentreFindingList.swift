@@ -24,41 +24,85 @@ package struct CentreFindingList {
     ///
     /// - Parameter severity: nil for errors and warnings.
     package func list(_ filter: FindingFilter, severity: RuleSeverity? = nil) throws(StorageError) -> [FindingLine] {
-        let reconciling = Set(
-            law.catalogue.editions.flatMap { $0.nationalTests.filter(\.isOfAbsence).map { "\($0.code) \($0.path)" } })
-        return try file.read { connection in
-            let select = try connection.statement(
-                """
-                SELECT finding.code, finding.severity, finding.path, finding.other, finding.body, record.territory,
-                    record.kind, record.year, record.serial, finding.raised, finding.withdrawn
-                FROM finding JOIN record ON record.at = finding.record
-                WHERE (?1 IS NULL OR finding.code = ?1) AND (?2 IS NULL OR record.territory = ?2)
-                    AND (?3 IS NULL OR finding.body = ?3) AND (?4 IS NULL OR record.kind = ?4)
-                    AND (?5 = 0 OR finding.withdrawn IS NULL) AND (?6 IS NULL OR finding.severity = ?6)
-                ORDER BY finding.record, finding.at, finding.code, finding.path, finding.other
-                """)
-            select.bind(
-                filter.code, filter.territory, filter.body, filter.kind, filter.isOpen,
-                severity.map { Int64($0.rawValue) })
-            defer { select.reset() }
-            var lines: [FindingLine] = []
-            while lines.count < filter.limit, try select.next() {
-                let code = select.text(0)
-                let path = select.text(2)
-                if filter.isReconciliation, !reconciling.contains("\(code) \(path)") { continue }
-                lines.append(
-                    FindingLine(
-                        finding: Law.Finding(
-                            code: code, severity: RuleSeverity(rawValue: UInt8(select.integer(1))) ?? .warning,
-                            path: path,
-                            other: select.text(3)),
-                        body: select.text(4), territory: select.text(5), kind: select.text(6),
-                        number: Serial(year: UInt16(select.integer(7)), serial: UInt32(select.integer(8))),
-                        raised: Day(Int32(select.integer(9))),
-                        withdrawn: select.optionalInteger(10).map { Day(Int32($0)) }))
-            }
-            return lines
+        guard filter.limit > 0 else { return [] }
+        // A rule's path is set only in a reconciliation.
+        var rules: [(code: String?, path: String?)] = [(filter.code, nil)]
+        if filter.isReconciliation {
+            let tests = law.catalogue.editions.flatMap { $0.nationalTests.filter(\.isOfAbsence) }
+            let names = Set(tests.filter { (filter.code ?? $0.code) == $0.code }.map { [$0.code, $0.path] })
+            rules = names.map { (code: $0[0], path: $0[1]) }
         }
+        return try file.read { connection in
+            var rows: [Row] = []
+            for severity in severity.map({ [$0] }) ?? RuleSeverity.allCases {
+                for isOpen in filter.isOpen ? [true] : [true, false] {
+                    for rule in rules {
+                        let run = Run(severity: severity, isOpen: isOpen, code: rule.code, path: rule.path)
+                        let last = rows.count == filter.limit ? rows[rows.count - 1].record : .max
+                        rows += try read(run, through: last, filter, connection)
+                        rows = Array(rows.sorted { $0.key < $1.key }.prefix(filter.limit))
+                    }
+                }
+            }
+            return rows.map(\.line)
+        }
+    }
+
+    /// Findings that are adjacent in one of the `ListIndexes`, and sorted there by record.
+    private struct Run {
+        var severity: RuleSeverity
+        var isOpen: Bool
+        var code: String?
+        var path: String?
+    }
+
+    private struct Row {
+        var record: Int64
+        var at: Int64
+        var line: FindingLine
+
+        var key: (Int64, Int64, String, String, String) {
+            (record, at, line.finding.code, line.finding.path, line.finding.other)
+        }
+    }
+
+    private func read(
+        _ run: Run, through last: Int64, _ filter: FindingFilter, _ connection: Connection
+    ) throws -> [Row] {
+        let select = try connection.statement(
+            """
+            SELECT code, path, other, body, territory, kind, year, serial, raised, withdrawn, finding.record, finding.at
+            FROM finding CROSS JOIN record ON record.at = finding.record
+            WHERE severity = ?1 AND (withdrawn IS NULL) = ?2 \(run.code == nil ? "" : "AND code = ?3")
+                \(filter.body == nil ? "" : "AND body = ?4") AND (?5 IS NULL OR path = ?5)
+                AND finding.record BETWEEN ?6 AND ?7
+            ORDER BY finding.record, finding.at, code, path, other
+            """)
+        defer { select.reset() }
+        func seek(_ record: Int64) {
+            select.reset()
+            select.bind(Int64(run.severity.rawValue), run.isOpen, run.code, filter.body, run.path, record, last)
+        }
+        seek(0)
+        var rows: [Row] = []
+        while rows.count < filter.limit, try select.next() {
+            let (territory, kind, record) = (select.text(4), select.text(5), select.integer(10))
+            guard filter.territory ?? territory == territory, filter.kind ?? kind == kind else {
+                let next = try CentreRecords.nextCandidate(
+                    after: record, territory: filter.territory, kind: filter.kind, connection)
+                guard let next else { break }
+                seek(next)
+                continue
+            }
+            let line = FindingLine(
+                finding: Law.Finding(
+                    code: select.text(0), severity: run.severity, path: select.text(1), other: select.text(2)),
+                body: select.text(3), territory: territory, kind: kind,
+                number: Serial(year: UInt16(select.integer(6)), serial: UInt32(select.integer(7))),
+                raised: Day(Int32(select.integer(8))), withdrawn: select.optionalInteger(9).map { Day(Int32($0)) })
+            rows.append(Row(record: record, at: select.integer(11), line: line))
+        }
+        return rows
     }
 
     /// Returns the query for the late cards in a fact table. Parameters: territory, sender, limit.

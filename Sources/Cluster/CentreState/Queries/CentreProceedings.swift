@@ -81,6 +81,8 @@ package struct CentreProceedings {
 
     /// Number of a proceeding without a last day in the order of the list.
     package static let endless = Int64(Int32.max)
+    /// Sort key of the list. SQLite uses an index only for the same expression.
+    static let lastDay = "IFNULL(until, \(endless))"
 
     /// Returns proceedings that are not closed, the most urgent first.
     ///
@@ -90,26 +92,33 @@ package struct CentreProceedings {
     package func open(
         codes: [String]?, lateOn day: Day?, after place: Place?, limit: Int
     ) throws(StorageError) -> [Line] {
-        try store.file.read { connection in
-            let select = try connection.statement(
-                """
-                SELECT record, code, state, until, reminder, forked FROM proceeding
-                WHERE closed = 0 AND \(Self.isOfCodes("?1")) AND (?2 IS NULL OR until < ?2)
-                    AND (IFNULL(until, \(Self.endless)), record) > (?3, ?4)
-                ORDER BY IFNULL(until, \(Self.endless)), record LIMIT ?5
-                """)
-            select.bind(
-                Self.text(of: codes), day.map { Int64($0.number) }, place?.until ?? .min, place?.anchor ?? 0,
-                Int64(limit))
+        let wanted: [String?] = codes.map { Array(Set($0)) } ?? [nil]
+        let (until, end) = (place?.until ?? .min, day.map { Int64($0.number) } ?? .max)
+        // SQLite cannot seek to a pair that contains an expression, so the rest of the cursor's day is read apart.
+        let ranges = [
+            "\(Self.lastDay) = ?3 AND record > ?4 AND ?3 < ?2 ORDER BY record",
+            "\(Self.lastDay) > ?3 AND \(Self.lastDay) < ?2 ORDER BY \(Self.lastDay), record",
+        ]
+        let lines: [Line] = try store.file.read { connection in
             var lines: [Line] = []
-            while try select.next() {
-                lines.append(
-                    Line(
-                        anchor: select.integer(0), proceeding: select.text(1), state: select.text(2),
-                        until: select.optionalInteger(3).map { Day(Int32($0)) }, reminder: Int(select.integer(4)),
-                        isForked: select.integer(5) != 0))
+            for code in wanted {
+                for range in ranges {
+                    lines += try connection.rows(
+                        """
+                        SELECT record, code, state, until, reminder, forked FROM proceeding
+                        WHERE closed = 0 \(code == nil ? "" : "AND code = ?1") AND \(range) LIMIT ?5
+                        """, code, end, until, place?.anchor ?? 0, Int64(limit)
+                    ) { row in
+                        Line(
+                            anchor: row.integer(0), proceeding: row.text(1), state: row.text(2),
+                            until: row.optionalInteger(3).map { Day(Int32($0)) }, reminder: Int(row.integer(4)),
+                            isForked: row.integer(5) != 0)
+                    }
+                }
             }
             return lines
         }
+        func key(_ line: Line) -> (Int32, Int64) { (line.until?.number ?? .max, line.anchor) }
+        return Array(lines.sorted { key($0) < key($1) }.prefix(limit))
     }
 }

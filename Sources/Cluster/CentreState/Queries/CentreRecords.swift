@@ -45,12 +45,20 @@ package struct ListedRecord: Hashable, Sendable {
         /// Sealed numbers of cases and acts.
         package var numbers: [Write]
 
-        /// Returns nil if the entry is not a document.
-        init?(_ bytes: [UInt8], at address: LogAddress, _ reading: CentreReading) throws {
+        fileprivate var address: LogAddress
+
+        /// Returns nil if the entry is not a document. `numbers` stays empty.
+        init?(_ bytes: [UInt8], at address: LogAddress) throws {
             let entry = try EntryCodec.decode(bytes)
             guard case .document(let document) = entry.body else { return nil }
             (self.entry, stamp) = (document, entry.stamp)
-            numbers = try reading.store.opening.numbers(in: document, at: address) { try reading.salt(of: address) }
+            (self.address, numbers) = (address, [])
+        }
+
+        fileprivate func decrypted(_ reading: CentreReading) throws -> Document {
+            var copy = self
+            copy.numbers = try reading.store.opening.numbers(in: entry, at: address) { try reading.salt(of: address) }
+            return copy
         }
     }
 }
@@ -197,15 +205,23 @@ package struct CentreRecords {
     /// With `isNewestFirst`, records with the greatest confirmed numbers come first. Nil for territory or kind matches
     /// all records.
     ///
-    /// - Parameter holder: territory that must hold the records; nil for all records.
+    /// - Parameters:
+    ///   - holder: territory that must hold the records; nil for all records.
+    ///   - limit: number of matches after which the search stops early.
+    ///   - mayMatch: tests a record before its numbers are decrypted.
     /// - Returns: matching records, and the place after which the search continues; nil after the last record.
     package func list(
         territory: String?, kind: String?, holder: String? = nil, after place: Int64?, scanned: Int,
-        isNewestFirst: Bool = false
+        isNewestFirst: Bool = false, limit: Int = .max, mayMatch: (ListedRecord) -> Bool = { _ in true }
     ) throws(StorageError) -> (lines: [ListedRecord], next: Int64?) {
         try store.file.read { connection in
             let part = isNewestFirst ? Self.partByNumber : Self.partByAddress
-            let start = place ?? (isNewestFirst ? .max : 0)
+            var start = place ?? (isNewestFirst ? .max : 0)
+            if !isNewestFirst {
+                let first = try Self.nextCandidate(after: start, territory: territory, kind: kind, connection)
+                guard let first else { return ([], nil) }
+                start = first - 1
+            }
             let ends = try connection.statement(
                 "SELECT count(*), \(isNewestFirst ? "min" : "max")(place) FROM (\(part))")
             defer { ends.reset() }
@@ -229,15 +245,34 @@ package struct CentreRecords {
                 SELECT archive.bytes, archive.at FROM amendment JOIN archive ON archive.at = amendment.at
                 WHERE amendment.record = ? ORDER BY amendment.at
                 """)
+            defer { select.reset() }
             select.bind(start, Int64(scanned), territory, kind, holder)
             let reading = CentreReading(store: store, connection: connection)
             var lines: [ListedRecord] = []
             while try select.next() {
-                if let holder, try !isHeld(select.integer(0), by: holder, connection) { continue }
-                if let line = try Self.listed(select, amendments, reading) { lines.append(line) }
+                guard var line = try Self.listed(select, amendments), mayMatch(line) else { continue }
+                if let holder, try !isHeld(line.anchor, by: holder, connection) { continue }
+                line.documents = try line.documents.map { try $0.decrypted(reading) }
+                lines.append(line)
+                if lines.count == limit { return (lines, line.place) }
             }
             return (lines, next)
         }
+    }
+
+    /// Returns a lower bound for the next anchor of this territory and kind; nil if no such record follows.
+    static func nextCandidate(
+        after anchor: Int64, territory: String?, kind: String?, _ connection: Connection
+    ) throws -> Int64? {
+        guard anchor < .max else { return nil }
+        var least = anchor + 1
+        for (column, value) in [("territory", territory), ("kind", kind)] where value != nil {
+            let query = "SELECT at FROM record WHERE \(column) = ? AND at >= ? ORDER BY at LIMIT 1"
+            let found = try connection.row(query, value, least) { $0.integer(0) }
+            guard let found else { return nil }
+            least = found
+        }
+        return least
     }
 
     /// Returns the records that have or had one of these terms; nil if the index cannot list them all.
@@ -271,17 +306,15 @@ package struct CentreRecords {
         }
     }
 
-    private static func listed(
-        _ select: Statement, _ amendments: Statement, _ reading: CentreReading
-    ) throws -> ListedRecord? {
+    private static func listed(_ select: Statement, _ amendments: Statement) throws -> ListedRecord? {
         // No row holds the provisional number by record, so it is read from the entry.
         let opening = LogAddress(packed: select.integer(0))
-        guard let first = try ListedRecord.Document(select.bytes(7), at: opening, reading) else { return nil }
+        guard let first = try ListedRecord.Document(select.bytes(7), at: opening) else { return nil }
         var documents = [first]
         amendments.bind(select.integer(0))
         while try amendments.next() {
             let at = LogAddress(packed: amendments.integer(1))
-            if let document = try ListedRecord.Document(amendments.bytes(0), at: at, reading) {
+            if let document = try ListedRecord.Document(amendments.bytes(0), at: at) {
                 documents.append(document)
             }
         }

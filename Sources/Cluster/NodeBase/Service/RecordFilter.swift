@@ -39,6 +39,15 @@ package struct RecordFilter: Hashable, Sendable {
         return min(scanned, isSearch ? 1_000 : max(limit, 100))
     }
 
+    /// True if a record that passes `mayMatch` can still fail the search.
+    package var needsDecryption: Bool { plate != nil || first != FirstDocument(day: first.day, sender: first.sender) }
+
+    /// Tests the day of a record's first document and the senders of all its documents, which are not encrypted.
+    package func mayMatch(registered stamp: Stamp, senders: [String]) -> Bool {
+        if let day = first.day, day != Day(milliseconds: stamp.milliseconds) { return false }
+        return first.sender.map { wanted in senders.contains { LookAlikes.readSame(wanted, $0) } } ?? true
+    }
+
     /// Returns index terms of which every matching record has one; nil if the search names no number or plate.
     package func terms(in catalogue: Catalogue) -> [SearchTerm]? {
         if let plate { return [.plate(plate)] }

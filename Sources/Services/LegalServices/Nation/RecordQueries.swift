@@ -219,7 +219,13 @@ package struct RecordQueries {
             let part = try NodeError.translating { () throws(StorageError) in
                 try store.records.list(
                     territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: place,
-                    scanned: scanned, isNewestFirst: filter.isNewestFirst)
+                    scanned: scanned, isNewestFirst: filter.isNewestFirst,
+                    limit: filter.needsDecryption ? .max : filter.limit - lines.count
+                ) { row in
+                    filter.endsBefore(row.confirmed)
+                        || filter.mayMatch(
+                            registered: row.documents[0].stamp, senders: row.documents.map(\.entry.sender))
+                }
             }
             for row in part.lines {
                 if filter.endsBefore(row.confirmed) { return RecordListAnswer(records: lines, next: nil) }
@@ -254,7 +260,9 @@ package struct RecordQueries {
                 store.records.list(
                     territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: one.anchor - 1,
                     scanned: 1))
-            guard let row = rows.lines.first, let line = try line(row, filter) else { continue }
+            guard let row = rows.lines.first, row.anchor == one.anchor, let line = try line(row, filter) else {
+                continue
+            }
             guard lines.count < filter.limit else { return RecordListAnswer(records: lines, next: last) }
             lines.append(line)
             last = String(one.place)

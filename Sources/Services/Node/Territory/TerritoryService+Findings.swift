@@ -16,26 +16,35 @@ extension TerritoryService {
     func heldFindings(_ call: ServiceCall) throws(NodeError) -> [FindingAnswer] {
         let own = node.seat.territory
         guard try call.caller.territory(asking: call.query["territory"]) ?? own == own else { return [] }
-        let (skip, limit, today) = (try call.skip(), try call.limit(), Day(milliseconds: now()))
-        let edition = catalogue.edition(on: today)
+        let (skip, limit) = (try call.skip(), try call.limit())
         var lines: [FindingAnswer] = []
-        for finding in try NodeError.translated(node.store.openFindings())
-        where call.query["code"] ?? finding.code == finding.code {
-            guard lines.count < skip + limit else { break }
-            guard let record = try read(opening: finding.at),
-                let document = record.documents.first(where: { $0.at == finding.at }),
-                call.kind ?? record.kind.code == record.kind.code,
-                call.query["body"] ?? document.entry.sender == document.entry.sender
-            else { continue }
-            let raised = Day(milliseconds: document.stamp.milliseconds)
-            lines.append(
-                FindingAnswer(
-                    code: finding.code, severity: finding.severity == .error ? "error" : "warning",
-                    message: edition.problem(finding.code, path: finding.field).message.en, territory: own,
-                    body: document.entry.sender, kind: record.kind.code, number: record.number, field: finding.field,
-                    other: "", raised: raised.text, withdrawn: nil, days: UInt64(max(0, today.number - raised.number)),
-                    isNote: edition.rule(finding.code)?.isNote == true))
-        }
+        var last: TakenFinding?
+        repeat {
+            let page = try NodeError.translated(
+                node.store.openFindings(code: call.query["code"], after: last, limit: skip + limit))
+            for finding in page where lines.count < skip + limit {
+                if let line = try line(of: finding, call) { lines.append(line) }
+            }
+            last = page.last
+        } while last != nil && lines.count < skip + limit
         return Array(lines.dropFirst(skip))
+    }
+
+    /// Returns nil if the card has another kind or sender than the request. The test needs no decryption.
+    private func line(of finding: TakenFinding, _ call: ServiceCall) throws(NodeError) -> FindingAnswer? {
+        guard let stored = try NodeError.translated(node.store.entry(finding.at)) else { return nil }
+        let entry = try NodeError.translated(Entry(stored: stored.bytes, at: finding.at))
+        guard case .document(let card) = entry.body, call.kind ?? card.kind == card.kind,
+            call.query["body"] ?? card.sender == card.sender, let record = try read(opening: finding.at),
+            let document = record.documents.first(where: { $0.at == finding.at })
+        else { return nil }
+        let (raised, today) = (Day(milliseconds: document.stamp.milliseconds), Day(milliseconds: now()))
+        let edition = catalogue.edition(on: today)
+        return FindingAnswer(
+            code: finding.code, severity: finding.severity == .error ? "error" : "warning",
+            message: edition.problem(finding.code, path: finding.field).message.en, territory: node.seat.territory,
+            body: card.sender, kind: record.kind.code, number: record.number, field: finding.field, other: "",
+            raised: raised.text, withdrawn: nil, days: UInt64(max(0, today.number - raised.number)),
+            isNote: edition.rule(finding.code)?.isNote == true)
     }
 }

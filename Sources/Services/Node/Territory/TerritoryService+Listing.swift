@@ -138,7 +138,7 @@ extension TerritoryService {
         var left = filter.scanned
         while left > 0 {
             let end = at
-            let entries = try NodeError.translated(node.store.newestEntries(before: end, limit: filter.entriesAtOnce))
+            let entries = try NodeError.translated(node.store.newestDocuments(before: end, limit: filter.entriesAtOnce))
             guard let oldest = entries.last?.at else {
                 guard let former = logs.last(where: { $0 < end.author }) else {
                     return RecordPage(lines: lines, next: nil)
@@ -207,6 +207,7 @@ extension TerritoryService {
         else { return nil }
         let isLinked = try NodeError.translated(node.store.opening(of: at)) != at
         let isAmended = isAmended || isLinked
+        guard isAmended || filter.mayMatch(registered: entry.stamp, senders: [document.sender]) else { return nil }
         var documents = try [firstDocument(document, at: at, entry.stamp)]
         if isAmended { documents += try amendments(of: at) }
         if law.current.personal.hasDestroyed(in: document.record), let record = try read(opening: at) {
