@@ -14,10 +14,11 @@ struct ListCostTests {
         fixture = try CentreFixture()
         _ = try fixture.seat("KZ-75")
         for row in 9_001...9_003 {
+            let withdrawn = row == 9_002 ? "2" : "NULL"
             try fixture.damage(
                 """
                 INSERT INTO record VALUES(\(row), 0, 0, 'WN-1', 'KZ-10', 2026, \(row), 0, 0, NULL);
-                INSERT INTO finding VALUES(\(row), \(row), 'X001', 1, '', '', 1, \(row == 9_002 ? "2" : "NULL"), 'COURT');
+                INSERT INTO finding VALUES(\(row), \(row), 'X001', 1, '', '', 1, \(withdrawn), 'COURT');
                 INSERT INTO account VALUES('3', 'z\(row)', 0, 2026, \(row), 0, 'WANTED', 0, 500, NULL, NULL, 0);
                 INSERT INTO proceeding VALUES(\(row), 'CLAIM', 'OPEN', 0, \(row == 9_003 ? "7" : "NULL"), 0, 0, 0)
                 """)
@@ -33,6 +34,8 @@ struct ListCostTests {
             INSERT INTO record SELECT n, 0, 0, 'AD-1', 'KZ-75', 2026, n, 0, 0, NULL FROM other;
             INSERT INTO finding SELECT n, n, 'X002', 2, '', '', 1, 2, 'POLICE' FROM other;
             INSERT INTO account SELECT '3', 'a' || n, 0, 2026, n, 0, 'WANTED', n % 2, 1, NULL, 2, 0 FROM other;
+            INSERT INTO account_event(type, scope, record, part, effect, state, subject, day, year, serial, stamp,
+                cancelled) SELECT '3', 'a' || n, n, 0, 1, 'WANTED', 0, 1, 2026, n, 0, 0 FROM other;
             INSERT INTO proceeding SELECT n, 'REQUEST', 'OPEN', 0, NULL, 0, 0, 0 FROM other
             """)
     }
@@ -84,6 +87,15 @@ struct ListCostTests {
             let first = try accounts.list(filter, after: nil, limit: 2)
             let rest = try accounts.list(filter, after: first.last?.key, limit: 2)
             #expect((first + rest).map(\.key.scope) == ["z9001", "z9002", "z9003"])
+        }
+    }
+
+    @Test func aMistypedRegisterNumberReadsNoOtherEvents() throws {
+        let abai = try fixture.seat("KZ-10")
+        abai.register("CR-1", "offence", [("case_no", .text("10-1"))])
+        try fixture.send(abai)
+        try expectConstantCost { () throws in
+            #expect(try fixture.store.accounts.entry(type: "3", number: "3/2026/00000001") == nil)
         }
     }
 

@@ -121,16 +121,26 @@ package struct CentreAccounts {
             $0.integer(0)
         }
         guard let anchor = found else { return [] }
-        let record = try CentreReading(store: store, connection: connection).record(anchor).flatMap(store.describe)
+        let stored = try CentreReading(store: store, connection: connection).record(anchor)
+        let record = stored.flatMap(store.describe)
         let claimed = Set(record?.claims.map { $0.scope.sealed(by: store.blind) } ?? []).filter { scope in
             scope.type == wanted.type
         }
         let holds = "SELECT 1 FROM account_event WHERE type = ? AND scope = ? AND record = ?"
         let scopes = try claimed.sorted().filter { try connection.holds(holds, $0.type, $0.key, anchor) }
         if !scopes.isEmpty, try InPlaceDerivation.percent(connection) == nil { return scopes }
+        if let stored, record != nil, claimed.isEmpty, try statesAllEvents(stored, connection) { return [] }
         // Events have no index by record. The card does not lead to those by former rules, or of an unread block.
         let all = "SELECT DISTINCT scope FROM account_event WHERE type = ? AND record = ? ORDER BY scope"
         return try connection.rows(all, wanted.type, anchor) { AccountScope(type: wanted.type, key: $0.text(0)) }
+    }
+
+    /// True if nothing can have changed a record's claims since its events were stored. A mistyped number usually leads
+    /// to such a record, and must not cause a scan.
+    private func statesAllEvents(_ record: CentreReading.Record, _ connection: Connection) throws -> Bool {
+        try record.closure == nil && record.documents.count == 1 && record.documents[0].unread.isEmpty
+            && InPlaceDerivation.percent(connection) == nil && TableSet.all(in: connection) == [.present]
+            && !connection.holds("SELECT 1 FROM proceeding WHERE record = ?", record.anchor)
     }
 
     /// Returns the account entries of one scope with their histories.

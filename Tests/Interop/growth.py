@@ -1,0 +1,495 @@
+"""Measures the processor time of each /v1 operation at three sizes: 1x, 10x the cards, then 10x the audit entries.
+
+Usage: growth.py PROGRAM FOLDER [--count N]. Needs Linux. Exits with 1 if an operation fails, returns an empty result,
+grows without a listed reason, or is neither measured nor listed as unmeasured.
+"""
+
+import argparse
+import http.client
+import json
+import socket
+import subprocess
+import sys
+import time
+import urllib.parse
+from collections import defaultdict
+from collections.abc import Callable
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from nodes import ACT, TODAY, Cluster, Node, wait_until
+
+ROUNDS = 3
+GOAL = 2.0
+# Smaller differences are noise from timers and thread switches.
+NOISE_MS = 3.0
+PURPOSE = {"basis": "case 75-1", "purpose": "benchmark"}
+ALMATY = {"region": "KZ-75", "settlement": 1526384}
+SEMEY = {"region": "KZ-10", "settlement": 1519422}
+SYLLABLES = ("бол", "тас", "мер", "кун", "жан", "сай", "дур", "вик", "нок", "зеп")
+MONTH = str(TODAY)[:7]
+
+UNMEASURED = {
+    "stopNode": "ends the node",
+    "trustClock": "needs a clock fault",
+    "changeMembers": "needs a second centre node, which copies the whole store",
+    "transferLead": "needs a second centre node",
+    "enactEdition": "changes the law for the later stages, and recomputes the affected cards",
+}
+EXPECTED_GROWTH = {
+    "startAccountsCheck": "verifies every register entry",
+    "startBackup": "reads every page of the store",
+    "closeSender": "counts all cards of a legacy register, once",
+    "listPunctuality": "counts the cards of the period",
+    "sampleRecords": "draws from the cards of the period",
+    "runReport": "counts the cards of the period",
+    "runQuery": "counts the cards of the period",
+    "listQueryCards": "counts the cards of the period",
+    "feedFacts next page": "has up to 4,096 cards",
+    "countAccounts": "counts the open entries",
+    "listAccounts with total": "counts the entries of the register",
+    "changeBody (dry run)": "counts the records that the successor receives",
+    # These have no index. ops/docs/reference/growth.md lists them as limits.
+    "listRecords no such day": "LIMIT: scans up to 20,000 entries",
+    "listRecords no such sender": "LIMIT: scans up to 20,000 entries",
+    "listRecords no such kind at the territory": "LIMIT: scans up to 20,000 entries",
+    "listFindings no such body": "LIMIT: scans late cards and intake warnings",
+    "listFindings no such territory": "LIMIT: scans late cards",
+}
+
+Check = str | Callable[[Any], Any]
+
+
+class Failure(Exception):
+    """An operation was refused, or its response shows no work."""
+
+
+def always(_: Any) -> bool:
+    return True
+
+
+class Bench:
+    """Runs a centre and two territories, and records the processor time of requests to their local sockets."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+        self.centre: Node = cluster.start_centre()
+        wait_until("the centre has the newest level", self.centre.has_newest_level)
+        self.territory: Node = cluster.start_territory(self.centre, "KZ-75", "kz-75-1")
+        self.other: Node = cluster.start_territory(self.centre, "KZ-10", "kz-10-1")
+        self.both = (self.centre, self.territory)
+        self.routes = {
+            operation["operationId"]: (method.upper(), path, {one["name"] for one in operation.get("parameters", [])})
+            for path, methods in self.centre.ask("GET", "/v1/openapi.json")[1]["paths"].items()
+            for method, operation in methods.items()
+        }
+        self.times: dict[tuple[str, str], dict[int, float]] = defaultdict(dict)
+        self.failures: dict[str, None] = {}
+        self.sessions: list[str] = []
+        self.cards: list[Any] = []
+        self.stage = self.serial = self.round = 0
+
+    def send(self, at: Node, operation: str, content: Any = None, session: str = "", **values: Any) -> Any:
+        method, path, names = self.routes[operation]
+        query = {name: value for name, value in values.items() if f"{{{name}}}" not in path}
+        path = path.format(**{name: urllib.parse.quote(str(value), safe="") for name, value in values.items()})
+        path += "?" + urllib.parse.urlencode(query | (PURPOSE if "basis" in names else {}))
+        is_raw = isinstance(content, bytes)
+        headers = {"Content-Type": "application/octet-stream" if is_raw else "application/json"}
+        headers |= {"Authorization": f"Bearer {session}"} if session else {}
+        connection = http.client.HTTPConnection("localhost")
+        with socket.socket(socket.AF_UNIX) as connection.sock:
+            connection.sock.settimeout(600)
+            connection.sock.connect(at.directory + "/esep.sock")
+            connection.request(method, path, content if is_raw or content is None else json.dumps(content), headers)
+            response = connection.getresponse()
+            result = json.load(response)
+        if response.status >= 300 and result.get("code") != "needs-second-officer":
+            raise Failure(f"{operation}: {response.status} {json.dumps(result, ensure_ascii=False)[:600]}")
+        return result
+
+    def clock(self, *nodes: Node) -> float:
+        """Returns the processor time of nodes in milliseconds. The clock's id is that of clock_getcpuclockid(3)."""
+        return sum(time.clock_gettime(~node.process.pid << 3 | 2) for node in nodes) * 1000
+
+    def record(self, at: Node, name: str, milliseconds: float) -> None:
+        row = self.times[name, "centre" if at is self.centre else "territory"]
+        row[self.stage] = min(milliseconds, row.get(self.stage, milliseconds))
+
+    def measure(self, at: Node, name: str, check: Check = bool, content: Any = None, **values: Any) -> Any:
+        """Measures the operation that is the first word of `name`. `check` can name a member that must not be empty."""
+        before = self.clock(*self.both)
+        result = self.send(at, name.split()[0], content, **values)
+        is_done = result.get(check) if isinstance(check, str) else check(result)
+        self.record(at, name, self.clock(*self.both) - before)
+        if not is_done:
+            self.failures[f"{name}: unexpected response {json.dumps(result, ensure_ascii=False)[:200]}"] = None
+        return result
+
+    def unique(self, prefix: str) -> str:
+        self.serial += 1
+        return f"{prefix}-{self.serial}"
+
+    def first(self, kind: str) -> Any:
+        return next(card for card in self.cards if card["form_code"] == kind)
+
+    def copy(self, kind: str, **fields: Any) -> Any:
+        card, name = self.first(kind), self.unique("growth")
+        return card | {key: name for key in ("doc_id", "case_no", "registration_no") if key in card} | fields
+
+    def register(self, card: Any, at: Node | None = None) -> str:
+        """Returns the confirmed number."""
+        node = at or self.territory
+        card = {name: value for name, value in card.items() if name not in ("lat", "lon")}
+        number = self.send(node, "submitDocuments", card | (SEMEY if node is self.other else ALMATY))["number"]
+        return str(poll(lambda: self.send(node, "showRecord", number=number)["number"]))
+
+    def person(self) -> dict[str, Any]:
+        """Returns a person who resembles no other one."""
+        self.serial += 1
+        birth = f"{1940 + self.serial % 59}-{1 + self.serial % 12:02}-{1 + self.serial % 23:02}"
+        digits = f"{birth[2:].replace('-', '')}1{9999 - self.serial:04}"
+        check = sum(place * int(digit) for place, digit in enumerate(digits, 1)) % 11
+        name = "".join(SYLLABLES[int(digit)] for digit in digits[7:])
+        person = {"iin": f"{digits}{check}", "surname": name.title(), "name": name[::-1].title(), "birth_date": birth}
+        return self.first("AD-1")["person"] | person | {"sex": "M"} if check < 10 else self.person()
+
+    def load(self, count: int) -> None:
+        dates = ["--from", str(TODAY - timedelta(90)), "--circle", str(self.stage)]
+        lines = self.cluster.run(
+            "generate", "--territory", "KZ-75", "--count", str(count), "--seed", str(self.stage + 1), *dates)
+        self.cards = self.cards or [json.loads(line) for line in lines.splitlines()]
+        if (accepted := self.territory.register(lines)["accepted"]) != count:
+            sys.exit(f"only {accepted} of {count} cards were accepted")
+
+    def audit(self, count: int) -> None:
+        """Adds searches without a result at the centre, and reads of one record at the territory."""
+        number, stranger = self.register(self.copy("AD-1", person=self.person())), self.person()["iin"]
+        for _ in range(count // 2):
+            self.send(self.centre, "findPersons", {"iin": stranger} | PURPOSE)
+            self.send(self.territory, "showRecord", number=number)
+
+    def idle(self) -> None:
+        """Measures background jobs, after the work that the load has left."""
+        wait_until("the centre has all entries", lambda: self.territory.backlog() == 0, 3600)
+        for _ in range(2):
+            before = [self.clock(node) for node in self.both]
+            time.sleep(5)
+            for node, start in zip(self.both, before):
+                self.record(node, "(idle second)", (self.clock(node) - start) / 5)
+
+
+def poll(read: Callable[[], Any], pause: float = 0.02) -> Any:
+    for _ in range(int(300 / pause)):
+        if result := read():
+            return result
+        time.sleep(pause)
+    raise Failure("no result after five minutes")
+
+
+def catalogue(b: Bench) -> None:
+    for node in b.both:
+        for name in ("showStatus", "showNode", "showConfig", "showDesk", "listEditions"):
+            b.measure(node, name)
+    b.measure(b.territory, "showTerritory")
+    for name in ("listCatalogue", "showEdition", "showContract", "listTerritories", "listMembers", "checkCluster"):
+        b.measure(b.centre, name)
+    for name in ("showKind", "showSchema", "showExample"):
+        b.measure(b.centre, name, kind="CR-1")
+    b.measure(b.centre, "listCodes", list="severity", limit=5)
+    b.measure(b.centre, "listLogMessages", always)
+
+
+def searches(b: Bench) -> None:
+    old, fine = b.first("CR-1"), b.first("AD-1")
+    plate = next(one["plate"] for card in b.cards for one in card.get("vehicles", []) if "plate" in one)
+    for node in b.both:
+        number = b.measure(node, "listRecords", "records", limit=20)["records"][0]["number"]
+        b.measure(node, "listRecords newest", "records", newest="true", limit=20)
+        b.measure(node, "listRecords old case", "records", newest="true", case=old["case_no"])
+        b.measure(node, "listRecords old document", "records", newest="true", document=old["doc_id"])
+        b.measure(node, "listRecords old number", "records", newest="true", number=old["registration_no"])
+        # A filter without a match is the worst case of a scan.
+        for name, value in {"kind": "RF-1", "sender": "NONE", "day": "2020-01-01", "territory": "KZ-39"}.items():
+            unmatched: dict[str, Any] = {name: value}
+            b.measure(node, f"listRecords no such {name}", lambda page: not page["records"], **unmatched)
+        b.measure(node, "findPlate", "records", plate=plate, limit=1)
+        b.measure(node, "describeRecords", numbers=number)
+        b.measure(node, "showRecord", "fields", number=number)
+        b.measure(node, "showHistory", number=number)
+    b.measure(b.territory, "searchRecords", "records", {"iin": fine["person"]["iin"]}, limit=1)
+    b.measure(b.territory, "listUnsent (empty)", always)
+
+
+def changes(b: Bench) -> None:
+    number = b.measure(b.territory, "submitDocuments", "number", b.copy("CR-1"))["number"]
+    b.measure(b.territory, "correctRecord", "number", {"reason": "ERR", "fields": {"victims_count": 2}}, number=number)
+    b.measure(b.territory, "cancelRecord", "number", {"reason": "DUP"}, number=number)
+    b.measure(b.territory, "submitDocuments until confirmed", lambda done: poll(
+        lambda: b.send(b.territory, "showRecord", number=done["number"])["number"]), b.copy("AD-1", person=b.person()))
+    b.measure(b.centre, "transferRecords", bool, {"numbers": [b.register(b.copy("CR-1"))], "to": "KZ-10"} | ACT)
+
+
+def discrepancies(b: Bench) -> None:
+    card = b.copy("CR-1")
+    number, other = b.register(card), b.register(b.copy("CR-1", doc_id=card["doc_id"], victims_count=3), b.other)
+    b.measure(b.centre, "joinRecords", "recorded", {"number": number, "other": other, "basis": "case 75-1"})
+    poll(lambda: b.send(b.territory, "showRecord", number=number)["discrepancies"])
+    for node in b.both:
+        b.measure(node, "listDiscrepancies", "discrepancies", limit=1)
+        b.measure(node, "showDiscrepancy", "values", number=number, field="victims_count")
+    choice = {"field": "victims_count", "candidate": 1, "reason": "ERR"}
+    b.measure(b.territory, "resolveDiscrepancy", "number", choice, number=number)
+
+
+def findings(b: Bench) -> None:
+    b.measure(b.centre, "listFindings", limit=1)
+    b.measure(b.territory, "listFindings held", held="true", limit=1)
+    b.measure(b.centre, "listReconciliation", limit=1)
+    for name, value in {"kind": "RF-1", "body": "NONE", "code": "D009", "territory": "KZ-39"}.items():
+        unmatched: dict[str, Any] = {name: value}
+        b.measure(b.centre, f"listFindings no such {name}", lambda lines: not lines, **unmatched)
+    b.measure(b.centre, "listPunctuality", period=MONTH)
+    b.measure(b.centre, "sampleRecords", "records", code=b.first("AD-1")["sender_subject"], period=MONTH, limit=1)
+
+
+def registers(b: Bench) -> None:
+    entry = b.measure(b.centre, "listAccounts", limit=5)[0]
+    b.measure(b.centre, "listAccounts with total", type=entry["type"], details="true", limit=5)
+    b.measure(b.centre, "listAccounts no such day", lambda entries: not entries, to="1990-01-01")
+    b.measure(b.centre, "countAccounts")
+    b.measure(b.centre, "showAccount", "history", type=entry["type"], number=entry["number"])
+    b.measure(b.centre, "listPublished (empty)", always, limit=1)
+    b.measure(b.centre, "requestExport", "recorded", PURPOSE)
+    after = b.measure(b.centre, "exportRecords", "lines", limit=5)["next"]
+    b.measure(b.centre, "exportRecords next page", "lines", limit=5, after=after)
+
+
+def identities(b: Bench) -> None:
+    persons, basis = [b.person() for _ in range(4)], {"basis": "case 75-1"}
+    numbers = [b.register(b.copy("AD-1", person=one)) for one in [*persons, persons[0]]]
+    found = [b.measure(b.centre, "findPersons", "subjects", {"iin": one["iin"]} | PURPOSE) for one in persons]
+    subjects = [int(one["subjects"][0]["subject"]) for one in found]
+    name = {"surname": persons[0]["surname"], "name": persons[0]["name"], "birth": persons[0]["birth_date"]}
+    b.measure(b.territory, "findPersons by name", "subjects", name | PURPOSE)
+    part = {"records": numbers[:1], "subject": subjects[0], "about": subjects[1]}
+    b.measure(b.centre, "partCards", "recorded", part | basis)
+    b.register(b.copy("AD-1", person=persons[2] | {"surname": "Другов", "name": "Пётр"}))
+    b.measure(b.centre, "listConflicts", limit=1)
+    both = b.send(b.centre, "findPersons", {"iin": persons[2]["iin"]} | PURPOSE)["subjects"]
+    b.measure(b.centre, "sortPersons", "recorded", {"persons": [[int(one["subject"])] for one in both]} | basis)
+    link = {"first": subjects[1], "second": subjects[3], "decision": "link"}
+    b.measure(b.centre, "decidePersons", "recorded", link | basis)
+
+
+def candidates(b: Bench) -> None:
+    missing = b.copy("MS-1", person=b.person())
+    age = TODAY.year - int(missing["person"]["birth_date"][:4])
+    days = {name: str(TODAY) for name in ("event_date", "doc_date", "found_at")}
+    b.register(missing)
+    b.register(b.copy("UC-1", sex="M", age={"min": age - 1, "max": age}, description=missing["description"], **days))
+    first, second = (side["number"] for side in b.measure(b.centre, "listCandidates", limit=1)[0]["sides"])
+    review = {"first": first, "second": second, "verdict": "rejected", "basis": "case 75-1"}
+    b.measure(b.centre, "reviewCandidate", "recorded", review)
+
+
+def personal_data(b: Bench) -> None:
+    person = b.person()
+    b.register(b.copy("AD-1", person=person))
+    iin = {"iin": person["iin"]}
+    name = {"surname": person["surname"], "name": person["name"], "birth": person["birth_date"]}
+    b.measure(b.centre, "disclosePerson", "text", iin | PURPOSE)
+    b.measure(b.centre, "certifyPerson", "text", iin | name | PURPOSE)
+    b.measure(b.centre, "searchJournal", bool, iin | PURPOSE)
+    b.measure(b.centre, "planPersonal", "records", iin | PURPOSE)
+    block = {"verb": "block", "ground": "94-V/24/1/4"} | iin | ACT
+    matter = b.measure(b.centre, "changePersonal block", "matter", block)["matter"]
+    b.send(b.centre, "changePersonal", {"verb": "destroy", "matter": matter} | ACT, b.sessions[0])
+    waiting = next(one for one in b.measure(b.centre, "listApprovals") if one["state"] == "waiting")
+    approval = {"approval": waiting["number"], "session": b.sessions[1]}
+    b.measure(b.centre, "decideApproval destruction", "matter", {"verb": "approve"}, **approval)
+    b.measure(b.centre, "showPersonal", "state", matter=matter)
+    b.measure(b.centre, "listPersonal", limit=1)
+    b.measure(b.centre, "listExpired (empty)", always, limit=1)
+    number = b.register(b.copy("AD-1", person=b.person()))
+    hold = {"verb": "hold", "records": [number], "ground": "510/9/3", "until": f"{TODAY.year + 1}-12-31"}
+    b.measure(b.centre, "holdPersonal", "matter", hold | ACT)
+    message = b.measure(b.centre, "listOutbox", "messages", limit=1)["messages"][0]["id"]
+    b.measure(b.centre, "changeOutbox", "messages", {"verb": "take", "messages": [message]} | PURPOSE)
+
+
+def proceedings(b: Bench) -> None:
+    card = b.send(b.centre, "showExample", kind="RQ-1")
+    for node in b.both:
+        number = b.register(card | {"doc_id": b.unique("request")})
+        b.measure(node, "listProceedings", "proceedings", limit=1)
+        b.measure(node, "showProceeding", "state", number=number)
+        b.measure(node, "takeStep", "number", {"fields": {"outcome": "REFUSED", "reasons": ["SR-09"]}}, number=number)
+        b.measure(node, "showLetter", "text", number=number)
+    card |= {"doc_id": b.unique("request"), "sender_subject": "centre"}
+    number = b.measure(b.centre, "openProceeding", "number", card)["number"]
+    b.send(b.centre, "takeStep", {"fields": {"outcome": "ANSWERED"}}, number=number)
+    b.measure(b.centre, "answerProceeding", "text", PURPOSE, number=number)
+
+
+def inspections(b: Bench) -> None:
+    card = next(card for card in b.cards if card.get("registration_decision") == "REG")
+    number = b.send(b.centre, "listRecords", document=card["doc_id"])["records"][0]["number"]
+    b.measure(b.centre, "checkProceeding", "cards", number=number, bin=card["subject"]["bin"])
+
+
+def reports(b: Bench) -> None:
+    b.measure(b.centre, "listReports")
+    b.measure(b.centre, "listDueReports")
+    b.measure(b.centre, "runReport", "figures", form="1-M", period=MONTH)
+    query = {"kind": "CR-1", "period": str(TODAY.year)}
+    b.measure(b.centre, "runQuery", "rows", query | {"by": ["month"]})
+    b.measure(b.centre, "listQueryCards", "records", query, limit=5)
+    after = b.measure(b.centre, "feedFacts first page", "sql", database="growth")["next"]
+    b.measure(b.centre, "feedFacts next page", "sql", database="growth", after=after)
+    filing = {"period": f"{TODAY.year - 1}-{b.round % 12 + 1:02}", "note": "benchmark"}
+    b.measure(b.centre, "placeReport", "placed", filing | ACT, form="1-M")
+    copy = b.measure(b.centre, "listCollections", "copies")["copies"][0]
+    taking = {name: copy[name] for name in ("collection", "period", "recipients")}
+    b.measure(b.centre, "changeCollections", "copies", taking | {"verb": "take", "proof": f"{b.round:064}"})
+
+
+def audit_log(b: Bench) -> None:
+    for node in b.both:
+        b.measure(node, "showJournal", limit=20)
+        b.measure(node, "showJournal no such officer", lambda lines: not lines, officer="none")
+    b.measure(b.centre, "proveEntry", "proof", entry="KZ-75/12")
+    b.measure(b.centre, "listHeads", limit=1)
+
+
+def officers(b: Bench) -> None:
+    login, sender = {"login": b.unique("officer")}, b.unique("SENDER")
+    b.measure(b.centre, "registerSender", "code", {"code": sender, "territory": "KZ-75", "owes": ["CR-1"]} | ACT)
+    b.measure(b.centre, "listSenders")
+    b.measure(b.centre, "listMissing (empty)", always, period=f"{TODAY.year - 1}-12")
+    post = {"name": "Officer", "post": "registrar", "body": "test", "role": "registrar", "territory": "KZ-75"}
+    added = b.measure(b.centre, "changeOfficer", "password", {"verb": "add"} | login | post | ACT)
+    password = {"password": added["password"]}
+    session = b.measure(b.centre, "signIn", "session", login | password)["session"]
+    b.measure(b.centre, "signOut", always, session=session)
+    session = b.send(b.centre, "signIn", login | password)["session"]
+    b.measure(b.centre, "resetOwnPassword", "password", password, session=session)
+    token = {"verb": "token", "sender": sender, "to": str(TODAY + timedelta(9))} | login | ACT
+    b.measure(b.centre, "openBox", session=b.send(b.centre, "changeOfficer", token)["token"])
+    b.measure(b.centre, "changeOfficers", "officers", {"verb": "reset", "officers": [login]} | ACT)
+    b.measure(b.territory, "suspendOfficer", "suspended", {"verb": "suspend"} | login | ACT)
+    b.measure(b.centre, "listOfficers")
+
+
+def administration(b: Bench) -> None:
+    b.measure(b.centre, "changeConfig", bool, {"answers_looks_without_basis": b.round % 2 == 1} | ACT)
+    b.measure(b.centre, "issueToken", "token", {"role": "territory", "territory": "KZ-62", "ttl_seconds": 60})
+    b.measure(b.centre, "issueCertificate", "certificate", {"names": ["localhost"]})
+    level = b.send(b.centre, "showNode")["level"]
+    b.measure(b.centre, "raiseLevel (dry run)", "level", {"level": level, "dry_run": True})
+    closing = {"verb": "retire", "territory": "KZ-10", "successor": "KZ-75", "dry_run": True}
+    b.measure(b.centre, "changeBody (dry run)", "closes", closing | ACT)
+
+
+def legacy(b: Bench) -> None:
+    """Runs once in a stage, because a new legacy register starts a recomputation."""
+    sender, path = b.unique("LEGACY"), f"{b.cluster.folder}/{b.unique('certificate')}"
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=growth", "-keyout", path + ".key",
+         "-out", path], check=True, capture_output=True)
+    request = {"code": sender, "before": str(TODAY), "certificate": Path(path).read_text()}
+    certificate = b.send(b.centre, "registerSender", request | ACT)["certificates"][0]["id"]
+    poll(lambda: b.send(b.centre, "listAccounts", limit=1)[0].get("derived_percent") is None, 0.5)
+    b.measure(b.centre, "revokeSender", "certificates", {"cert_id": certificate} | ACT, code=sender)
+    b.measure(b.centre, "closeSender", "closed", {"territories": ["KZ-75"], "cards": 0} | ACT, code=sender)
+
+
+def bundles(b: Bench) -> None:
+    frame = b.measure(b.territory, "exportBundle", "frame", {"after": 0, "until": 20})["frame"]
+    b.measure(b.centre, "importBundle (repeat)", "outcome", bytes.fromhex(frame))
+    b.measure(b.centre, "receiptOfBundle", "frame", {"territory": "KZ-75"})
+    b.measure(b.centre, "rekeyBundles", "epoch", {"closing": False})
+    b.measure(b.centre, "listBundles", "epoch")
+
+
+def long_jobs(b: Bench) -> None:
+    """Measures each job from its start to its end."""
+    def finishes(operation: str) -> Check:
+        return lambda _: poll(lambda: b.send(b.centre, operation)["state"] != "running", 0.2)
+
+    b.measure(b.centre, "startAccountsCheck", finishes("showAccountsCheck"))
+    b.measure(b.centre, "showAccountsCheck", "compared")
+    path = f"{b.cluster.folder}/{b.unique('backup')}"
+    Path(path + ".pub").write_text(b.cluster.run("backup", "key", "--to", path + ".key"))
+    b.measure(b.centre, "startBackup", finishes("showBackup"), {"to": path, "key_file": path + ".pub"})
+    b.measure(b.centre, "showBackup", "bytes")
+
+
+SCENARIOS = [
+    catalogue, searches, findings, registers, inspections, audit_log, reports, changes, discrepancies, identities,
+    candidates, proceedings, officers, administration, bundles, personal_data,
+]
+
+
+def run_stage(b: Bench) -> None:
+    b.idle()
+    b.sessions = [b.centre.sign_in(b.cluster.add_officer(b.centre, b.unique("dpo"), "dpo")) for _ in range(2)]
+    for remaining in reversed(range(ROUNDS)):
+        for scenario in SCENARIOS + ([] if remaining else [long_jobs, legacy]):
+            try:
+                scenario(b)
+            except (Failure, LookupError, StopIteration) as error:
+                b.failures[f"{scenario.__name__}: {error!r}"] = None
+        b.round += 1
+    b.stage += 1
+
+
+def report(b: Bench) -> bool:
+    """Prints the results. Returns true if they meet the goal."""
+    print(f"Processor milliseconds of the centre and the territory together, the least of {ROUNDS} runs")
+    print(f"{'operation':32} {'sent to':9} {'1x':>9} {'10x cards':>9} {'10x audit':>9}")
+    for (name, node), row in sorted(b.times.items()):
+        times = [row.get(stage, float("nan")) for stage in range(3)]
+        steps = [(times[0], times[1]), (max(times[:2]), times[2])]
+        grows = [after > max(before * GOAL, before + NOISE_MS) for before, after in steps]
+        reason = EXPECTED_GROWTH.get(name, EXPECTED_GROWTH.get(f"{name} at the {node}")) if any(grows) else ""
+        if reason is None:
+            b.failures[f"{name} at the {node} grows with the {'cards' if grows[0] else 'audit log'}"] = None
+        print(f"{name:32} {node:9}", *(f"{one:9.1f}" for one in times), "GROWS" if reason is None else reason)
+    for name in sorted(b.routes.keys() - {name.split()[0] for name, _ in b.times}):
+        if name in UNMEASURED:
+            print(f"not measured: {name} {UNMEASURED[name]}")
+        else:
+            b.failures[f"{name} is not measured"] = None
+    for failure in b.failures:
+        print("FAILED:", failure)
+    return not b.failures
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program")
+    parser.add_argument("folder")
+    parser.add_argument("--count", type=int, default=2_000, help="cards and audit entries at 1x; at least 1,000")
+    options = parser.parse_args()
+    if options.count < 1_000:
+        parser.error("--count must be at least 1000, so that each list has rows")
+    cluster = Cluster(options.program, options.folder)
+    try:
+        b = Bench(cluster)
+        b.load(options.count)
+        b.audit(options.count)
+        run_stage(b)
+        b.load(9 * options.count)
+        run_stage(b)
+        b.audit(9 * options.count)
+        run_stage(b)
+        print(f"1x: {options.count} cards and audit entries. The nodes used {b.clock(*b.both) / 1000:.0f} s in all.")
+        return 0 if report(b) else 1
+    finally:
+        cluster.stop()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
