@@ -49,13 +49,13 @@ EXPECTED_GROWTH = {
     "feedFacts next page": "has up to 4,096 cards",
     "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
-    "changeBody (dry run)": "counts the records that the successor receives",
     # These have no index. ops/docs/reference/growth.md lists them as limits.
     "listRecords no such day": "LIMIT: scans up to 20,000 entries",
     "listRecords no such sender": "LIMIT: scans up to 20,000 entries",
     "listRecords no such kind at the territory": "LIMIT: scans up to 20,000 entries",
     "listFindings no such body": "LIMIT: scans late cards and intake warnings",
     "listFindings no such territory": "LIMIT: scans late cards",
+    "changeBody (dry run)": "LIMIT: scans all records, once for a retired office",
 }
 
 Check = str | Callable[[Any], Any]
