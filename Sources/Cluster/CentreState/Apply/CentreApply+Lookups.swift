@@ -42,10 +42,12 @@ extension CentreApply {
             // An organisation has no statement, and can get thousands of fines a day.
             try connection.holds("SELECT 1 FROM said WHERE subject = ?", Int64(subject.number))
         else { return first }
+        if let cards = linkedCards?.sought[subject] { return cards }
         let select = try statements[.selectLinkedKinds]
         select.bind(Int64(subject.number), Int64(CentreLimits.soughtRecords))
         var cards: [(anchor: Int64, kind: String)] = []
         while try select.next() { cards.append((select.integer(0), select.text(1))) }
+        linkedCards?.sought[subject] = cards
         return cards
     }
 

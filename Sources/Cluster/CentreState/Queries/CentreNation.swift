@@ -23,8 +23,8 @@ final class CentreNation: NationView {
     /// Subjects of the judged record, by slot. Nil if nobody has looked them up.
     private var subjects: [UInt16: SubjectNumber]?
     var memory = Memory()
-    /// Cards of persons that tests have asked for, by subject.
-    private var heldCards: [SubjectNumber: [(anchor: Int64, kind: String)]] = [:]
+    /// Cards of persons that tests have asked for, by subject and kind.
+    private var heldCards: [SubjectNumber: [String: [Int64]]] = [:]
     private let asking: Asking
     /// First error of a lookup. Rules cannot throw, so the caller throws this error after they return.
     var failure: (any Error)?
@@ -34,8 +34,10 @@ final class CentreNation: NationView {
     final class Memory {
         fileprivate var accounts: [SubjectNumber: [String: [NationAccount]]] = [:]
         fileprivate var records: [SubjectNumber: [String: [NationRecord]]] = [:]
+        /// Selected entries of subjects who have too many to read them all.
+        fileprivate var selected: [SubjectNumber: [String: [NationAccount.Selection: [NationAccount]]]] = [:]
 
-        var isFull: Bool { accounts.count + records.count > CentreLimits.nationRecords }
+        var isFull: Bool { accounts.count + records.count + selected.count > CentreLimits.nationRecords }
     }
 
     init(apply: CentreApply, subjects: [UInt16: SubjectNumber]? = nil, asking: Asking = Asking()) {
@@ -73,19 +75,24 @@ final class CentreNation: NationView {
             guard let subject = try subject(of: record, slot: slot) else { return [] }
             if let known = memory.records[subject]?[kind] { return known }
             let isSearch = apply.law.searchKinds.contains(record.kind)
-            let cards = try cards(about: subject, isSought: isSearch).filter { $0.kind == kind }
-            let found = cards.isEmpty ? [] : try nation(Array(Set(cards.map(\.anchor))), kind: kind, newest: isSearch)
+            let cards = try cards(about: subject, isSought: isSearch)[kind] ?? []
+            let found = cards.isEmpty ? [] : try nation(cards, kind: kind, newest: isSearch)
             if isSearch { memory.records[subject, default: [:]][kind] = found }
             return found
         }
     }
 
-    /// Returns the first cards of the person to whom a subject belongs.
-    private func cards(about subject: SubjectNumber, isSought: Bool) throws -> [(anchor: Int64, kind: String)] {
+    /// Returns the anchors of the first cards of the person to whom a subject belongs, by kind.
+    private func cards(about subject: SubjectNumber, isSought: Bool) throws -> [String: [Int64]] {
         if let known = heldCards[subject] { return known }
-        let cards = try apply.persons().members(of: subject).flatMap {
-            try isSought ? apply.kindsOfRecords(ofSought: $0) : apply.kindsOfRecords(of: $0)
+        let members = try apply.persons().members(of: subject)
+        var cards: [String: [Int64]] = [:]
+        for member in members {
+            for card in try isSought ? apply.kindsOfRecords(ofSought: member) : apply.kindsOfRecords(of: member) {
+                cards[card.kind, default: []].append(card.anchor)
+            }
         }
+        if members.count > 1 { cards = cards.mapValues { Set($0).sorted() } }
         heldCards[subject] = cards
         return cards
     }
@@ -97,14 +104,50 @@ final class CentreNation: NationView {
         }
     }
 
+    func accounts(
+        type: String, of record: NationRecord, slot: UInt16, only selection: NationAccount.Selection
+    ) -> [NationAccount] {
+        guarded([]) {
+            guard let subject = try subject(of: record, slot: slot) else { return [] }
+            if let known = memory.accounts[subject]?[type] { return known.filter(selection.includes) }
+            if let known = memory.selected[subject]?[type]?[selection] { return known }
+            if memory.selected[subject]?[type] == nil {
+                let first = try entries(type: type, of: subject, "LIMIT ?", Self.manyEntries)
+                if first.count < Self.manyEntries {
+                    memory.accounts[subject, default: [:]][type] = first
+                    return first.filter(selection.includes)
+                }
+            }
+            let found =
+                switch selection {
+                case .scope(let scope): try entries(type: type, of: subject, "AND scope = ?", scope)
+                case .ended: try entries(type: type, of: subject, "AND is_ended <> ?", 0)
+                }
+            memory.selected[subject, default: [:]][type, default: [:]][selection] = found
+            return found
+        }
+    }
+
+    /// Number of a person's entries in one register from which a query for each selection is cheaper.
+    private static let manyEntries = 16
+
     private func accounts(type: String, of subject: SubjectNumber) throws -> [NationAccount] {
         if let known = memory.accounts[subject]?[type] { return known }
-        let found: [NationAccount] = try apply.connection.rows(
+        let found = try entries(type: type, of: subject, "LIMIT ?", Int.max)
+        memory.accounts[subject, default: [:]][type] = found
+        return found
+    }
+
+    /// - Parameter clause: end of the query, with one parameter for `value`.
+    private func entries(
+        type: String, of subject: SubjectNumber, _ clause: String, _ value: some Bindable
+    ) throws -> [NationAccount] {
+        try apply.connection.rows(
             """
             SELECT scope, state, is_ended, IFNULL(ended, opened), year, serial FROM account
-            WHERE subject = ? AND subject > 0 AND type = ?
+            WHERE subject = ? AND subject > 0 AND type = ? \(clause)
             """,
-            Int64(try apply.persons().person(of: subject).number), type
+            Int64(try apply.persons().person(of: subject).number), type, value
         ) { row in
             let opening = Serial(year: UInt16(row.integer(4)), serial: UInt32(row.integer(5)))
             return NationAccount(
@@ -112,8 +155,6 @@ final class CentreNation: NationView {
                 ended: row.integer(2) == 0 ? nil : Day(Int32(row.integer(3))),
                 opening: ConfirmedNumber(opening).text)
         }
-        memory.accounts[subject, default: [:]][type] = found
-        return found
     }
 
     func meaning(type: String, scope: String, of record: NationRecord, slot: UInt16) -> NationMeaning {

@@ -122,6 +122,8 @@ final class LinkedCards {
 
     private let statements: CentreStatements
     private var known: [SubjectNumber: [Card]] = [:]
+    /// Longer lists, which the rules about wanted persons have read.
+    var sought: [SubjectNumber: [Card]] = [:]
 
     init(_ statements: CentreStatements) {
         self.statements = statements

@@ -31,6 +31,8 @@ package protocol NationView {
     func records(kind: String, sameSubjectAs record: NationRecord, slot: UInt16) -> [NationRecord]
     /// Returns all account entries of the subject in this slot, in any order.
     func accounts(type: String, of record: NationRecord, slot: UInt16) -> [NationAccount]
+    /// Returns only the selected entries, because one person can have thousands.
+    func accounts(type: String, of record: NationRecord, slot: UInt16, only: NationAccount.Selection) -> [NationAccount]
     /// Returns the scope of account entries about this number, as `accounts` returns it.
     func scope(of number: String) -> String
     /// Returns whom the party in this slot means among the other persons with an entry of this type and scope.
@@ -46,6 +48,12 @@ package enum NationMeaning: Hashable, Sendable {
 }
 
 extension NationView {
+    package func accounts(
+        type: String, of record: NationRecord, slot: UInt16, only selection: NationAccount.Selection
+    ) -> [NationAccount] {
+        accounts(type: type, of: record, slot: slot).filter(selection.includes)
+    }
+
     package func scope(of number: String) -> String { "#" + number }
 
     package func meaning(type: String, scope: String, of record: NationRecord, slot: UInt16) -> NationMeaning {
@@ -55,6 +63,18 @@ extension NationView {
 
 /// An account entry for the national rules.
 package struct NationAccount: Hashable, Sendable {
+    package enum Selection: Hashable, Sendable {
+        case scope(String)
+        case ended
+
+        package func includes(_ entry: NationAccount) -> Bool {
+            switch self {
+            case .scope(let scope): entry.scope == scope
+            case .ended: entry.ended != nil
+            }
+        }
+    }
+
     /// `NationView.scope` of the case's number, or `=` with the name of the record that opened the entry.
     package var scope: String
     package var state: String

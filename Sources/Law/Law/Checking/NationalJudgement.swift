@@ -37,10 +37,8 @@ struct NationalJudgement {
     private func hasOpenEntry(in view: some NationView) -> Bool {
         let scope = test.openKey.map { view.scope(of: values.text($0) ?? "") } ?? "=" + record.name
         return test.whileOpenOn.contains { type in
-            view.accounts(type: type, of: record, slot: NationalTest.ownSlot)
-                .contains { entry in
-                    entry.scope == scope && (test.endState == nil ? entry.ended == nil : entry.state == test.endState)
-                }
+            view.accounts(type: type, of: record, slot: NationalTest.ownSlot, only: .scope(scope))
+                .contains { test.endState == nil ? $0.ended == nil : $0.state == test.endState }
         }
     }
 

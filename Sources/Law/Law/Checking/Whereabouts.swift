@@ -58,21 +58,23 @@ extension WhereaboutsSource {
     fileprivate func all(
         about record: NationRecord, in view: some NationView, _ context: ConditionContext
     ) -> [Whereabouts] {
-        func accounts() -> [NationAccount] {
+        func accounts(_ selection: NationAccount.Selection) -> [NationAccount] {
             guard let entries else { return [] }
-            return entries.types.flatMap { view.accounts(type: $0, of: record, slot: NationalTest.ownSlot) }
+            return entries.types
+                .flatMap { view.accounts(type: $0, of: record, slot: NationalTest.ownSlot, only: selection) }
                 .filter { entries.states.contains($0.state) }
         }
         guard !kind.isEmpty else {
-            return accounts().compactMap { entry in
+            return accounts(.ended).compactMap { entry in
                 entry.ended.map { Whereabouts(fact: fact, day: $0, basis: entry.opening) }
             }
         }
         let cards = view.records(kind: kind, sameSubjectAs: record, slot: NationalTest.ownSlot)
-        let scopes = cards.isEmpty ? [] : Set(accounts().map(\.scope))
         return cards.compactMap { card in
             guard var found = whereabouts(in: card, context) else { return nil }
-            if entries != nil { found.isCurrent = scopes.contains(found.number.map(view.scope) ?? "=" + card.name) }
+            if entries != nil {
+                found.isCurrent = !accounts(.scope(found.number.map(view.scope) ?? "=" + card.name)).isEmpty
+            }
             return found
         }
     }
@@ -84,7 +86,10 @@ extension NationalTest.Sighting {
         of record: NationRecord, in view: some NationView, _ context: ConditionContext
     ) -> Whereabouts? {
         let number = key.flatMap(record.values.text)
-        var all = sources.flatMap { $0.all(about: record, in: view, context) }
+        // Other facts only refute the reported ones, and most wanted persons have none of these.
+        let reported = sources.map { facts.contains($0.fact) ? $0.all(about: record, in: view, context) : nil }
+        guard reported.contains(where: { $0?.isEmpty == false }) else { return nil }
+        var all = zip(sources, reported).flatMap { $1 ?? $0.all(about: record, in: view, context) }
             .filter { $0.fact != .tried || $0.number == number }
         // A sentence proves no custody, so it must not hide a custody in another case.
         let unsentenced = all.filter { $0.fact != .sentenced }
