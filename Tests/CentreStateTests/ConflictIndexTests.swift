@@ -41,6 +41,17 @@ import Testing
         #expect(try find("D4").anchors == [4] && !find("D4").isPartial)
     }
 
+    @Test func aLookupReadsOnlyTheRecordsThatTheBackgroundTaskHasNotLoaded() throws {
+        func load() -> Bool {
+            index.load(1, list: { _ in [1, 2] }, read: { .init(terms: [.plate(plates[$0] ?? "")], isComplete: true) })
+        }
+        #expect(load())
+        #expect(try find("A1").anchors == [1] && reads.count == 1)
+        commit(2, "A1")
+        #expect(!load())
+        #expect(try find("A1").anchors == [1, 2] && reads.isEmpty)
+    }
+
     private func commit(_ anchor: Int64, _ plate: String?) {
         index.noteChange(of: anchor)
         plates[anchor] = plate

@@ -164,6 +164,7 @@ struct MatterTests {
             centre.almaty.register(card.kind, card.name, card.fields)
         }
         #expect(try isPartial() == true)
+        #expect(try centre.fixture.store.waiting(upTo: 99).searchPairs()?.isPartial == false, "the second visit")
     }
 
     // MARK: An ending reaches every account of its matter

@@ -306,6 +306,11 @@ package final class CentreStore: Sendable {
             return !entries.allSatisfy(\.isAuditedRead)
         }
 
+        var isOnlyReads: Bool {
+            guard case .proposal(_, let batch) = self, case .own(let entries) = batch.content else { return false }
+            return !entries.isEmpty && entries.allSatisfy(\.isAuditedRead)
+        }
+
         package var mark: LogPosition {
             switch self {
             case .nothing(let mark), .proposal(let mark, _): mark
@@ -324,7 +329,12 @@ package final class CentreStore: Sendable {
         if index.lacks > 0 { throw .incompleteIndex(lacks: index.lacks) }
         idle.wait()
         defer { idle.signal() }
-        var (applied, indexing, law) = try transact(entries, more)
+        var isOnlyReads = entries.allSatisfy(\.isOnlyReads)
+        var (applied, indexing, law) = try transact(entries) { () throws(StorageError) in
+            let next = try more()
+            if next?.isOnlyReads == false { isOnlyReads = false }
+            return next
+        }
         applied.durable = LogIndex(file.durableMark)
         if let law { holder.replace(with: law) }
         levelInForce.raise(to: applied.level)
@@ -338,6 +348,7 @@ package final class CentreStore: Sendable {
             // undone.
             indexTrouble.withLock { $0 = error }
         }
+        searchPairs.noteTransaction(isOnlyReads: isOnlyReads, nextDue: applied.nextDue)
         return applied
     }
 

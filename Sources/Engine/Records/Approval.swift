@@ -45,11 +45,15 @@ package struct ApprovalRegister: Hashable, Sendable {
     /// The approvals by number.
     package private(set) var approvals = PartedDictionary<UInt32, Approval>()
     private var last: UInt32 = 0
+    private var undecidedNumbers: Set<UInt32> = []
 
     package init() {}
 
     /// The approvals in ascending order of numbers.
     package var list: [Approval] { approvals.values.sorted { $0.number < $1.number } }
+
+    /// The requests that were neither approved nor withdrawn, in ascending order of numbers. Some can have expired.
+    package var undecided: [Approval] { undecidedNumbers.sorted().compactMap { approvals[$0] } }
 
     /// The number of the next request.
     package var next: UInt32 { last + 1 }
@@ -68,8 +72,13 @@ package struct ApprovalRegister: Hashable, Sendable {
         case .asked(let approval):
             approvals[approval.number] = approval
             last = max(last, approval.number)
-        case .given(let number): approvals[number]?.state = .given(by: decision.act.officer)
-        case .withdrawn(let number): approvals[number]?.state = .withdrawn(by: decision.act.officer)
+            undecidedNumbers.insert(approval.number)
+        case .given(let number):
+            approvals[number]?.state = .given(by: decision.act.officer)
+            undecidedNumbers.remove(number)
+        case .withdrawn(let number):
+            approvals[number]?.state = .withdrawn(by: decision.act.officer)
+            undecidedNumbers.remove(number)
         }
     }
 }

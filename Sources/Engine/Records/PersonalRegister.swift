@@ -51,11 +51,16 @@ package struct PersonalRegister: Hashable, Sendable {
     /// Number of acts that have blocked or destroyed data.
     package private(set) var closings = 0
     private var numbers = PartedDictionary<RecordID, [UInt32]>()
+    private var blockedNumbers: Set<UInt32> = []
 
     package init() {}
 
     /// The matters in ascending order of numbers.
     package var list: [Matter] { latest(matters.count) }
+
+    /// The restrictions in force, in ascending order of numbers. Ended cases are not read.
+    package var blocked: [Matter] { blockedNumbers.sorted().compactMap { matters[$0] } }
+    package var hasBlocked: Bool { !blockedNumbers.isEmpty }
 
     /// Returns the last matters in ascending order of numbers, which have no gaps.
     package func latest(_ limit: Int, before number: Int = .max) -> [Matter] {
@@ -167,6 +172,7 @@ package struct PersonalRegister: Hashable, Sendable {
     package mutating func apply(_ decision: Decision) {
         guard case .personal(let act) = decision.matter else { return }
         if act.verb == .block || act.verb == .destroy { closings += 1 }
+        if act.verb == .block { blockedNumbers.insert(act.number) } else { blockedNumbers.remove(act.number) }
         switch act.verb {
         case .block, .hold:
             matters[act.number] = Matter(

@@ -36,7 +36,7 @@ struct FactCount {
     private let source: FactSource
     private let connection: Connection
     /// Anchors of the records to leave out, by card kind.
-    var hidden: [String: [Int64]] = [:]
+    var hidden = HiddenRecords.Anchors()
 
     init(_ columns: FactColumns, of tables: [String: FactTable], from source: FactSource, _ connection: Connection) {
         self.columns = columns

@@ -53,14 +53,14 @@ final class RowSelector {
     let memory: StepMemory
     private let loaded: FactColumns
     private let tables: [String: FactTable]
-    private let hidden: [String: [Int64]]
+    private let hidden: HiddenRecords.Anchors
     /// Columns of persons that this count has made from columns of subjects.
     private var persons: [ObjectIdentifier: CodeColumn] = [:]
 
     /// Share of a column's codes up to which a test counts as selective.
     static let selective = 0.25
 
-    init(_ loaded: FactColumns, _ tables: [String: FactTable], hidden: [String: [Int64]]) {
+    init(_ loaded: FactColumns, _ tables: [String: FactTable], hidden: HiddenRecords.Anchors) {
         self.hidden = hidden
         memory = loaded.memory
         self.loaded = loaded
@@ -110,7 +110,11 @@ final class RowSelector {
                 }
             }
         }
-        if let anchors = hidden[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
+        if let anchors = hidden.destroyed[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
+            let isDestroyed = table.mark(destroyed: anchors)
+            selection.keep { _, row in isDestroyed[row] ? 0 : .max }
+        }
+        if let anchors = hidden.others[kind], let table = tables[kind].flatMap({ loaded.tables[$0.name] }) {
             let marks = memory.zeros(table.records.count, of: UInt8.self)
             for anchor in anchors { if let row = table.find(anchor) { marks[row] = 1 } }
             selection.keep { _, row in marks[row] == 0 ? .max : 0 }

@@ -54,10 +54,15 @@ final class TableColumns {
     /// Number of the first rows, whose anchors ascend. `later` has the rows after them.
     private var sorted = 0
     private var later: [Int64: UInt32] = [:]
+    private var isDestroyed: [Bool] = []
+    /// Number of the destroyed records that were looked up, and those of them that had no row.
+    private var destroyedCount = 0
+    private var destroyedWithoutRow: Set<Int64> = []
 
     /// Bytes without those of the columns' values.
     var bytes: Int {
         8 * records.capacity + 16 * later.capacity + 11 * stale.capacity + columns.values.reduce(0) { $0 + $1.bytes }
+            + isDestroyed.capacity
     }
 
     /// Reads further columns for all rows, in one pass over the table.
@@ -114,6 +119,18 @@ final class TableColumns {
                 column.set(select.withBytes(place) { values.insert($0) }, at: row)
             }
         }
+    }
+
+    /// Returns for each row whether its record is destroyed.
+    ///
+    /// - Parameter anchors: must begin with the anchors of the last call.
+    func mark(destroyed anchors: [Int64]) -> [Bool] {
+        for anchor in records[isDestroyed.count...] { isDestroyed.append(destroyedWithoutRow.contains(anchor)) }
+        for anchor in anchors.dropFirst(destroyedCount) {
+            if let row = find(anchor) { isDestroyed[row] = true } else { destroyedWithoutRow.insert(anchor) }
+        }
+        destroyedCount = anchors.count
+        return isDestroyed
     }
 
     func find(_ anchor: Int64) -> Int? {

@@ -130,7 +130,7 @@ package struct WaitingCounts {
         let compared = CentreSubjects.comparedSearches.desk
         let pairs = try store.subjects.waitingPairs(limit: limit, comparing: compared)
         var count = count(pairs.sought)
-        count.isPartial = store.catalogue.level >= 5 && pairs.searches > compared
+        count.isPartial = pairs.isPartial
         return count
     }
 

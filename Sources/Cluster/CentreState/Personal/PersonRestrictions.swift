@@ -9,7 +9,7 @@ extension CentrePersonalData {
     ///
     /// - Parameter subjects: any subjects of the persons.
     package func blocks(of subjects: [SubjectNumber]) throws(StorageError) -> [PersonalRegister.Matter] {
-        guard store.lawInForce.current.personal.list.contains(where: { $0.state == .blocked }) else { return [] }
+        guard store.lawInForce.current.personal.hasBlocked else { return [] }
         return try store.file.read { connection in
             let members = try store.persons(connection).members(of: subjects)
             let select = try connection.statement("SELECT record FROM link WHERE subject = ?")
@@ -33,7 +33,7 @@ extension CentrePersonalData {
 
     /// Returns all subjects of the persons whom blocks in force hide.
     package func blockedSubjects() throws(StorageError) -> Set<SubjectNumber> {
-        let parts = store.lawInForce.current.personal.list.filter { $0.state == .blocked }.flatMap(\.parts)
+        let parts = store.lawInForce.current.personal.blocked.flatMap(\.parts)
         let anchors = try records(of: parts).map(\.anchor)
         let named = try store.file.read { connection -> Set<SubjectNumber> in
             let reading = CentreReading(store: store, connection: connection)

@@ -3,7 +3,7 @@ import Synchronization
 
 /// In-memory index of the records with conflicts, by all candidate values. The stored index has only displayed values.
 ///
-/// The first lookup of a process reads all such records. Later lookups read only the changed records. The applier only
+/// A background task loads the records, and a lookup reads those that are still missing or changed. The applier only
 /// notes anchors, so it never waits for a lookup.
 package final class ConflictIndex: Sendable {
     package struct Content {
@@ -29,6 +29,7 @@ package final class ConflictIndex: Sendable {
         var hashes: [Int64: [Int]] = [:]
         var anchors: [Int: Set<Int64>] = [:]
         var stale: Set<Int64> = []
+        var incomplete: Set<Int64> = []
         var isLoaded = false
         var hasOverflowed = false
 
@@ -38,9 +39,10 @@ package final class ConflictIndex: Sendable {
                 if anchors[hash]?.isEmpty == true { anchors[hash] = nil }
             }
             stale.remove(anchor)
+            incomplete.remove(anchor)
             guard let content else { return }
             guard hashes.count < limit else { return hasOverflowed = true }
-            if !content.isComplete { stale.insert(anchor) }
+            if !content.isComplete { incomplete.insert(anchor) }
             hashes[anchor] = content.terms.map(\.hashValue)
             for term in content.terms { anchors[term.hashValue, default: []].insert(anchor) }
         }
@@ -74,16 +76,35 @@ package final class ConflictIndex: Sendable {
         with terms: Set<SearchTerm>, list: (Int) throws(Failure) -> [Int64], read: (Int64) throws(Failure) -> Content?
     ) throws(Failure) -> (anchors: [Int64], isPartial: Bool) {
         try table.withLock { table throws(Failure) in
-            let changed = changes.withLock { changes in
-                defer { changes.ended = [] }
-                return changes.ended?.union(changes.open)
+            try noteStale(in: &table, list: list)
+            for anchor in table.stale.union(table.incomplete).sorted() {
+                table.replace(anchor, with: try read(anchor), limit: limit)
             }
-            if changed == nil || table.hasOverflowed && table.hashes.count < limit - limit / 10 { table = Table() }
-            if !table.isLoaded { table.stale = Set(try list(limit + 1)) }
-            table.isLoaded = true
-            table.stale.formUnion(changed ?? [])
-            for anchor in table.stale.sorted() { table.replace(anchor, with: try read(anchor), limit: limit) }
             return (Set(terms.flatMap { table.anchors[$0.hashValue] ?? [] }).sorted(), table.hasOverflowed)
         }
+    }
+
+    /// Reads up to `count` records ahead of the next lookup. Returns true if more are left.
+    package func load<Failure>(
+        _ count: Int, list: (Int) throws(Failure) -> [Int64], read: (Int64) throws(Failure) -> Content?
+    ) throws(Failure) -> Bool {
+        try table.withLock { table throws(Failure) in
+            try noteStale(in: &table, list: list)
+            for anchor in Array(table.stale.prefix(count)) {
+                table.replace(anchor, with: try read(anchor), limit: limit)
+            }
+            return !table.stale.isEmpty
+        }
+    }
+
+    private func noteStale<Failure>(in table: inout Table, list: (Int) throws(Failure) -> [Int64]) throws(Failure) {
+        let changed = changes.withLock { changes in
+            defer { changes.ended = [] }
+            return changes.ended?.union(changes.open)
+        }
+        if changed == nil || table.hasOverflowed && table.hashes.count < limit - limit / 10 { table = Table() }
+        if !table.isLoaded { table.stale = Set(try list(limit + 1)) }
+        table.isLoaded = true
+        table.stale.formUnion(changed ?? [])
     }
 }

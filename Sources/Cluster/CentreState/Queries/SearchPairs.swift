@@ -10,7 +10,20 @@ final class SearchPairMemory: Sendable {
     fileprivate struct Comparison {
         /// Number of the call that compared the person last.
         var round: UInt64
+        /// Value of `version` before the comparison.
+        var version: UInt64
         var others: [SubjectNumber]
+    }
+
+    private let changes = Mutex<(count: UInt64, nextDue: Day?)>((0, nil))
+
+    /// Number of the transactions that can have changed a comparison.
+    fileprivate var version: UInt64 { changes.withLock { $0.count } }
+
+    /// Called when the store and the index have a transaction. Audited reads change no person, unless their proposal
+    /// has also processed deadlines.
+    func noteTransaction(isOnlyReads: Bool, nextDue: Day?) {
+        changes.withLock { if !isOnlyReads || nextDue != $0.nextDue { $0 = ($0.count + 1, nextDue) } }
     }
 
     /// Has only persons with an open search.
@@ -45,34 +58,48 @@ extension CentreSubjects {
         return found
     }
 
-    /// Returns the pairs in which one person has an open search and is perhaps the other.
+    /// Returns the pairs in which one person has an open search and is perhaps the other. The result is partial
+    /// if some persons were not compared since the last change.
     ///
     /// - Parameter count: number of sought persons who are compared now. Those with a known pair are compared again,
     ///   too, because an official can have decided.
     func possiblePairs(
         of searches: [SubjectNumber: (record: Serial, day: Day)], comparing count: Int
-    ) throws(StorageError) -> [Conflict] {
-        guard store.catalogue.level >= 5 else { return [] }
+    ) throws(StorageError) -> (pairs: [Conflict], isPartial: Bool) {
+        guard store.catalogue.level >= 5 else { return ([], false) }
         let memory = store.searchPairs
+        // A comparison with an incomplete index must be repeated.
+        let (version, isIndexed) = (memory.version, store.index.lacks == 0)
         let (round, known) = memory.state.withLock { state in
             state.round += 1
             state.persons = state.persons.filter { searches[$0.key] != nil }
             return state
         }
-        let order = searches.keys.map { (round: known[$0]?.round ?? 0, person: $0) }.sorted { $0 < $1 }.map(\.person)
+        let order = searches.keys.filter { known[$0]?.version != version }
+            .map { (round: known[$0]?.round ?? 0, person: $0) }.sorted { $0 < $1 }.map(\.person)
         let paired = order.filter { known[$0]?.others.isEmpty == false }
         var present = known
         for person in Set(order.prefix(count)).union(paired.prefix(count)) {
-            let compared = SearchPairMemory.Comparison(round: round, others: try perhaps(person).shown.map(\.number))
+            let compared = SearchPairMemory.Comparison(round: round, version: version, others: try matches(of: person))
             present[person] = compared
-            memory.state.withLock { $0.persons[person] = compared }
+            if isIndexed { memory.state.withLock { $0.persons[person] = compared } }
         }
-        return present.sorted { $0.key < $1.key }.flatMap { person, compared -> [Conflict] in
+        let matched = present.filter { !$0.value.others.isEmpty }.sorted { $0.key < $1.key }
+        let pairs = matched.flatMap { person, compared -> [Conflict] in
             guard let search = searches[person] else { return [] }
             return compared.others.map {
                 Conflict(
                     pair: SubjectBonds.Bond(person, $0), code: Self.perhapsCode, record: search.record, day: search.day)
             }
+        }
+        return (pairs, order.count > count)
+    }
+
+    /// Returns the persons whom `perhaps` shows, without decrypting their cards.
+    private func matches(of person: SubjectNumber) throws(StorageError) -> [SubjectNumber] {
+        try store.file.read { connection in
+            var lookup = SearchRows(store, connection).lookup
+            return try lookup.others(like: person).choice(of: FoundPerson.maxShown).shown.map(\.number)
         }
     }
 

@@ -29,23 +29,22 @@ extension CentreSubjects {
         return Array((sought + others).prefix(limit))
     }
 
-    /// Returns the pairs with an open search, the oldest first, the other pairs, and the number of sought persons.
-    /// Each pair comes once.
+    /// Returns the pairs with an open search, the oldest first, and the other pairs. Each pair comes once.
     ///
     /// - Parameters:
     ///   - limit: largest number of contradictions, and of unclear decisions, that are read.
     ///   - count: number of sought persons who are compared with others now.
     func waitingPairs(limit: Int, comparing count: Int) throws(StorageError) -> (
-        sought: [Conflict], others: [Conflict], searches: Int
+        sought: [Conflict], others: [Conflict], isPartial: Bool
     ) {
         let (searches, unclear) = try store.file.readDerived {
             (try self.searches($0), try unclearPairs(limit: limit, $0))
         }
         var seen: Set<SubjectBonds.Bond> = []
-        let all = try (unclear + questions(limit: limit) + possiblePairs(of: searches, comparing: count))
-            .filter { seen.insert($0.pair).inserted }
+        let possible = try possiblePairs(of: searches, comparing: count)
+        let all = try (unclear + questions(limit: limit) + possible.pairs).filter { seen.insert($0.pair).inserted }
         func isSought(_ one: Conflict) -> Bool { searches[one.pair.first] != nil || searches[one.pair.second] != nil }
-        return (all.filter(isSought).sorted { $0.day < $1.day }, all.filter { !isSought($0) }, searches.count)
+        return (all.filter(isSought).sorted { $0.day < $1.day }, all.filter { !isSought($0) }, possible.isPartial)
     }
 
     /// Returns pairs whose cards contradict each other, the oldest first; at most `limit`. Persons with an open search,

@@ -29,7 +29,7 @@ extension NationLaw {
         let credentials = officers.list.filter(\.hasUsableCredential).map {
             OfficerSecretName.credential($0.credential)
         }
-        let requests = approvals.list.filter { $0.state == .waiting && day <= $0.until }
+        let requests = approvals.undecided.filter { $0.state == .waiting && day <= $0.until }
             .map { OfficerSecretName.request($0.request) }
         return Set(credentials + requests)
     }

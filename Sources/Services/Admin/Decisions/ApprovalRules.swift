@@ -42,7 +42,7 @@ package struct ApprovalRules {
     }
 
     /// Requests to which a second officer can still agree.
-    package var waiting: [Approval] { approvals.list.filter { state(of: $0) == "waiting" } }
+    package var waiting: [Approval] { approvals.undecided.filter { state(of: $0) == "waiting" } }
 
     /// Returns the state as answers name it. A request can expire without a decision.
     package func state(of approval: Approval) -> String {

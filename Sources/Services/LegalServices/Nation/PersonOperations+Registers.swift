@@ -29,9 +29,7 @@ extension PersonOperations {
                     ? UInt64(page.entries.count) : NodeError.translated(store.accounts.total(filter))
             }
         }
-        let blocks = law.current.personal.list.filter { block in
-            block.state == .blocked && block.parts.contains { $0.slot > 0 }
-        }
+        let blocks = law.current.personal.blocked.filter { block in block.parts.contains { $0.slot > 0 } }
         return AccountListAnswer(
             page.entries, blocks: blocks.map(RestrictionAnswer.init), namesBlocks: call.query["blocks"] == "true"
         ).page(next: page.next?.text, total: total)

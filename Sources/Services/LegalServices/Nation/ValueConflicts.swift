@@ -65,27 +65,43 @@ struct ValueConflicts {
         return (found, candidates.isPartial)
     }
 
-    private func list(limit: Int) throws(NodeError) -> [Int64] {
+    fileprivate func list(limit: Int) throws(NodeError) -> [Int64] {
         try NodeError.translated(ConflictRows(queries.store).anchors(limit: limit))
     }
 
-    private func content(at anchor: Int64) throws(NodeError) -> ConflictIndex.Content? {
-        guard let record = try record(at: anchor) else { return nil }
+    fileprivate func content(at anchor: Int64) throws(NodeError) -> ConflictIndex.Content? {
+        guard try hasConflict(anchor) else { return nil }
+        // The edition of the record can take effect a moment after its transaction.
+        guard let record = try record(at: anchor) else { return ConflictIndex.Content(terms: [], isComplete: false) }
         return ConflictIndex.Content(
             terms: Set(record.unrestricted.possibleParties.flatMap(PartySearch.terms)),
             isComplete: !record.documents.contains(where: \.isUnread))
     }
 
+    private func hasConflict(_ anchor: Int64) throws(NodeError) -> Bool {
+        try !NodeError.translated(ConflictRows(queries.store).rows(anchors: [anchor], numbers: [])).isEmpty
+    }
+
     /// Returns nil if the record has no conflict.
     private func record(at anchor: Int64) throws(NodeError) -> ReadRecord? {
-        let rows = try NodeError.translated(ConflictRows(queries.store).rows(anchors: [anchor], numbers: []))
-        guard !rows.isEmpty else { return nil }
+        guard try hasConflict(anchor) else { return nil }
         return try NodeError.translated(queries.store.records.record(at: anchor)).flatMap(queries.read)
     }
 }
 
 extension RecordQueries {
     var valueConflicts: ValueConflicts { ValueConflicts(queries: self) }
+
+    /// Keeps the index of conflicts loaded until the task is cancelled, so that no person query waits for it after a
+    /// start or a failover.
+    package func tendConflicts() async {
+        let conflicts = valueConflicts
+        while !Task.isCancelled {
+            // After a failure the records stay unread. The next query then reads them, and reports the error.
+            let hasMore = try? store.conflictIndex.load(50, list: conflicts.list, read: conflicts.content)
+            try? await Task.sleep(for: hasMore == true ? .milliseconds(5) : .seconds(1))
+        }
+    }
 }
 
 extension [ConflictMark] {

@@ -112,7 +112,7 @@ package struct PersonalDataOperations {
         _ matters: [PersonalMatterAnswer], to caller: Caller
     ) throws(NodeError) -> [PersonalMatterAnswer] {
         guard !caller.decidesAboutBlockedData else { return matters }
-        let parts = law.current.personal.list.filter { $0.state == .blocked }.flatMap(\.parts)
+        let parts = law.current.personal.blocked.flatMap(\.parts)
         let blocked = Set(
             try NodeError.translated(scope.store.personalData.numbers(of: parts)).map { ConfirmedNumber($0).text })
         return matters.map { matter in

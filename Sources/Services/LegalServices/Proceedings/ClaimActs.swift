@@ -145,7 +145,7 @@ struct ClaimActs {
     private func blockOfCancelledCard(_ stated: Stated) throws(NodeError) -> PersonalRegister.Matter? {
         let claimed = claim.opening.unrestricted
         guard let claimant = claimed.kind.parties(in: claimed.values).first else { return nil }
-        let blocks = queries.law.current.personal.list.filter { $0.state == .blocked && stated.fits($0) }
+        let blocks = queries.law.current.personal.blocked.filter { stated.fits($0) }
         for block in blocks.reversed() {
             for line in try NodeError.translated(store.personalData.lines(of: block.parts)) {
                 guard let stored = try NodeError.translated(store.records.record(at: line.anchor)),

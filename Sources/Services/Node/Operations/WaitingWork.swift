@@ -60,7 +60,7 @@ struct WaitingWork {
             let first = today.adding(days: -Self.changedDays)
             return try NodeError.translated(stored.changedAccounts(since: first))
         case .approvals: return Self.count(approvals(for: caller, today))
-        case .lateBlocks: return Self.count(law.current.personal.list.compactMap(matters.due).filter { $0 < today })
+        case .lateBlocks: return Self.count(law.current.personal.blocked.compactMap(matters.due).filter { $0 < today })
         case .lateForms:
             let late = try await reports.reportsDue(from: nil, to: nil).filter { $0.isLate && $0.lacks == nil }
             return Self.count(late.map { Day(text: $0.due) })
