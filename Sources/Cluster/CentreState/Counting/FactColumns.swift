@@ -135,8 +135,11 @@ final class PresentColumns: @unchecked Sendable {
         defer { lock.signal() }
         return try store.file.read { connection in
             defer { columns.shrink() }
-            try follow(store.pendingNotes, connection)
-            return try body(FactCount(columns, of: store.tables, from: .present, connection), connection)
+            // Otherwise clients with a short timeout would keep a large column from ever being loaded.
+            return try ReadInterruption.suspended {
+                try follow(store.pendingNotes, connection)
+                return try body(FactCount(columns, of: store.tables, from: .present, connection), connection)
+            }
         }
     }
 

@@ -17,6 +17,14 @@ extension CentreStore {
         package var seat: UInt32
     }
 
+    /// Runs `body`, whose successive queries share one snapshot. `body` must not refresh an in-memory index, which
+    /// would then miss the changes after the snapshot.
+    package func pinningSnapshot<Value, Failure>(
+        _ body: () throws(Failure) -> Value
+    ) throws(StorageError) -> Result<Value, Failure> {
+        try file.pinningSnapshot { Result(catching: body) }
+    }
+
     /// Returns the index of the last applied Raft entry, which answers reflect.
     package func applied() throws(StorageError) -> LogIndex {
         try file.read { try Self.applied($0) }

@@ -53,7 +53,7 @@ package final class DatabaseFile: Sendable {
     ///   have the file open.
     /// - Parameter admits: throws if this node must not use an existing file. Called before the first schema step.
     package init(
-        path: String, schema: Schema, owner: FileOwner, promise: Promise, readers: Int = 4, pageSize: Int = 4096,
+        path: String, schema: Schema, owner: FileOwner, promise: Promise, pageSize: Int = 4096,
         cacheKilobytes: Int = 2_000, erasing: Bool? = nil, paced: Bool = false, isReadOnly: Bool = false,
         admits: (Connection) throws -> Void = { _ in }
     ) throws(StorageError) {
@@ -77,7 +77,7 @@ package final class DatabaseFile: Sendable {
         } catch {
             throw StorageError(error, file: path)
         }
-        reading = isReadOnly ? nil : ReadingConnections(path: path, count: readers, cacheKilobytes: cacheKilobytes)
+        reading = isReadOnly ? nil : ReadingConnections(path: path, cacheKilobytes: cacheKilobytes)
         try setSyncLevel()
         try migrate(schema, owner: owner, admits)
         writing.use { growth.watch($0.handle) }
@@ -124,6 +124,12 @@ package final class DatabaseFile: Sendable {
                 return try inSnapshot(connection, body)
             }
         }
+    }
+
+    /// Runs `body`, whose successive calls of `read` share one snapshot.
+    package func pinningSnapshot<Result>(_ body: () -> Result) throws(StorageError) -> Result {
+        guard let reading else { return body() }
+        return try whileOpen { try reading.pinningSnapshot(body) }
     }
 
     /// Growth of the write-ahead log, in bytes, that starts a checkpoint even under load. The step is small, because

@@ -1,6 +1,11 @@
 import CSQLite
-import Dispatch
 import Synchronization
+
+#if canImport(Glibc)
+import Glibc
+#elseif canImport(Musl)
+import Musl
+#endif
 
 /// Connection between two uses.
 ///
@@ -11,31 +16,49 @@ struct IdleConnection: @unchecked Sendable {
 }
 
 /// Connections that can only read a database file. Each reading has one for itself, on the caller's thread.
+///
+/// A reading never waits for a connection. The number of reading threads bounds the number of connections.
 final class ReadingConnections: Sendable {
     private let path: String
     private let cacheKilobytes: Int
-    /// Number of connections that may be opened or taken. Each has a page cache, so there are few.
-    private let free: DispatchSemaphore
     private let idle = Mutex<[IdleConnection]>([])
+    /// Connections of `pinningSnapshot` between two readings, by thread.
+    private let pinned = Mutex<[pthread_t: IdleConnection]>([:])
 
-    init(path: String, count: Int, cacheKilobytes: Int) {
+    init(path: String, cacheKilobytes: Int) {
         self.path = path
         self.cacheKilobytes = cacheKilobytes
-        free = DispatchSemaphore(value: count)
     }
 
     deinit { close() }
 
-    /// Runs queries in one snapshot, which SQLite takes with the first of them. Waits while all connections are in use.
+    /// Runs `body`, whose readings on this thread share one transaction.
+    func pinningSnapshot<Result>(_ body: () -> Result) throws -> Result {
+        try read { connection in
+            pin(IdleConnection(connection: connection))
+            defer { pin(nil) }
+            return body()
+        }
+    }
+
+    private func pin(_ connection: IdleConnection?) { pinned.withLock { $0[pthread_self()] = connection } }
+
+    /// Runs queries in one snapshot, which SQLite takes with the first of them.
     func read<Result>(_ body: (Connection) throws -> Result) throws -> Result {
-        free.wait()
-        defer { free.signal() }
+        // The removal gives a nested reading another connection, because both can use the same prepared statement.
+        if let shared = pinned.withLock({ $0.removeValue(forKey: pthread_self()) }) {
+            defer {
+                shared.connection.endReads()
+                pin(shared)
+            }
+            return try body(shared.connection)
+        }
         let taken = try idle.withLock { $0.popLast() } ?? opened()
         defer {
             taken.connection.trimStatements()
             idle.withLock { $0.append(taken) }
         }
-        return try inSnapshot(taken.connection, body)
+        return try inSnapshot(taken.connection) { try ReadInterruption.watching($0, body) }
     }
 
     private func opened() throws(StorageError) -> IdleConnection {

@@ -42,7 +42,7 @@ final class WALCheckpointer: Sendable {
         self.growth = growth
         self.paced = paced
         self.settings = settings
-        guardReader = ReadingConnections(path: path, count: 1, cacheKilobytes: 16)
+        guardReader = ReadingConnections(path: path, cacheKilobytes: 16)
     }
 
     var isRunning: Bool { state.withLock { $0.isRunning } }

@@ -205,7 +205,7 @@ package final class NodeIndex: Sendable {
     ) throws(StorageError) -> DatabaseFile {
         // Blocks are deleted after a merge has written the same rows again, so there is nothing to erase.
         try DatabaseFile(
-            path: path, schema: IndexFile.schema, owner: owner, promise: .rebuildable, readers: 4,
+            path: path, schema: IndexFile.schema, owner: owner, promise: .rebuildable,
             pageSize: IndexLimits.pageBytes, erasing: false, isReadOnly: isReadOnly, admits: IndexFile.check)
     }
 

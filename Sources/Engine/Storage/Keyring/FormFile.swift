@@ -23,7 +23,7 @@ package final class FormFile: Sendable {
     private static func open(_ path: String, _ owner: FileOwner) throws(StorageError) -> DatabaseFile {
         func opened() throws(StorageError) -> DatabaseFile {
             try DatabaseFile(
-                path: path, schema: schema, owner: owner, promise: .rebuildable, readers: 1, erasing: true)
+                path: path, schema: schema, owner: owner, promise: .rebuildable, erasing: true)
         }
         do throws(StorageError) {
             return try opened()

@@ -30,7 +30,7 @@ package final class Keyring: Sendable {
         let epoch = try Keyring.openSlot(slot, keyring: path, secret: secret, cost: cost, draw: draw)
         self.epoch = epoch
         let file = try DatabaseFile(
-            path: path, schema: Keyring.schema, owner: owner, promise: .durable, readers: 1, erasing: true,
+            path: path, schema: Keyring.schema, owner: owner, promise: .durable, erasing: true,
             isReadOnly: isReadOnly)
         self.file = file
         do throws(StorageError) {
