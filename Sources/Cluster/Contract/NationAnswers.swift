@@ -13,6 +13,14 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
         self.frontier = frontier
         self.ageSeconds = ageSeconds
     }
+
+    /// Avoids the cost of `Codable`, because each wanted check encodes all territories.
+    package var json: JSONValue {
+        .object([
+            .init("territory", .string(territory)), .init("frontier", .count(frontier)),
+            .init("age_seconds", ageSeconds.map { .count($0) } ?? .null),
+        ])
+    }
 }
 
 /// `POST /v1/persons/find`.

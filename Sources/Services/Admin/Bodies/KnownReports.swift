@@ -58,6 +58,7 @@ package final class KnownReports: Sendable {
 
     private let state: Mutex<State>
     private let directory: NodeDirectory
+    let freshness = FreshnessCache()
 
     /// Reason why the reports of the last run are missing; nil if they were read, or if there were none.
     package let loss: String?
@@ -96,8 +97,9 @@ package final class KnownReports: Sendable {
     /// Returns the last known state of a node's line. Without one, the report is the last contact.
     func line(of node: String, in territory: String) -> Line? {
         guard let known = state.withLock({ $0.known[Self.key(node, territory)] }) else { return nil }
+        if let line = known.line { return line }
         let reported = UInt64(clamping: NodeReportAnswer.milliseconds(known.report.at) ?? 0)
-        return known.line ?? Line(heard: reported, state: "away")
+        return Line(heard: reported, state: "away")
     }
 
     /// Forgets the nodes that are no longer watched. The leader also notes the lines of the others.

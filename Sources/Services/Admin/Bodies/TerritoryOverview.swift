@@ -86,15 +86,19 @@ package struct TerritoryOverview {
         return report
     }
 
+    /// Call this before reading a result. The result then contains at least the entries that the list reports.
     package func freshness() throws(NodeError) -> [FreshnessAnswer] {
-        let now = SystemClock.wallMilliseconds
-        let lines = try seats().map { seat in
-            var line = line(of: seat, now: now)
-            // A recovered centre can lack entries that it had at the last contact.
-            if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
-            return line
+        let seats = try NodeError.translated(store.seats())
+        return reports.freshness.list(for: seats) {
+            let now = SystemClock.wallMilliseconds
+            let lines = seats.watched.map { seat in
+                var line = line(of: seat, now: now)
+                // A recovered centre can lack entries that it had at the last contact.
+                if seat.isAwaited { (line.lastContactSeconds, line.stalledSeconds) = (nil, nil) }
+                return line
+            }
+            return lines.freshness
         }
-        return lines.freshness
     }
 
     package func seats() throws(NodeError) -> [CentreSeat] { try NodeError.translated(store.seats()).watched }

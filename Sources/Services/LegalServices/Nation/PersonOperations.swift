@@ -78,18 +78,48 @@ package struct PersonOperations {
         _ query: SubjectQuery, showsSearches: Bool = false, caller: Caller
     ) async throws(NodeError) -> PersonFindAnswer {
         let (position, term) = try await acts.leaderPosition()
-        let percent = try derivedPercent()
+        let freshness = try overview.freshness()
         let openLoads = store.lawInForce.current.senders.openLoads
-        let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
-        let persons = try NodeError.translated(
-            store.personalData.withoutOwnData(found.subjects, for: showsSearches ? query : nil))
+        let (percent, found, persons) = try inOneSnapshot { () throws(NodeError) in
+            let percent = try derivedPercent()
+            let found = try NodeError.translated(store.subjects.search(query, limit: FoundPerson.maxShown))
+            let persons = try NodeError.translated(
+                store.personalData.withoutOwnData(found.subjects, for: showsSearches ? query : nil))
+            return (percent, found, persons)
+        }
         // The journal names everybody who is shown.
         var shown = persons.flatMap { $0.person.members + $0.perhaps.shown.flatMap(\.members) }
-        var (anchors, isPartial) = try valueConflicts.anchors(matching: query)
+        let (anchors, isPartial) = try valueConflicts.anchors(matching: query)
         for anchor in anchors { shown += try NodeError.translated(store.records.subjects(of: anchor)) }
         try await acts.journal("person.find", Set(shown).sorted(), at: position, terms: query.words, caller)
         try acts.requireLead(in: term)
-        let day = try NodeError.translating { () throws(StorageError) in try store.day() }
+        var answer = PersonFindAnswer(
+            freshness: freshness, subjects: [], isCut: found.isCut, leftOut: UInt64(found.leftOut),
+            derivedPercent: percent)
+        if !persons.isEmpty || !anchors.isEmpty {
+            // A new snapshot includes the restrictions that were applied during the commit.
+            (answer.subjects, answer.conflicts) = try inOneSnapshot { () throws(NodeError) in
+                try describe(persons, conflicting: anchors, for: query, showsSearches: showsSearches)
+            }
+        }
+        answer.openLoads = openLoads
+        answer.searchesLeftOut = UInt64(found.searchesLeftOut)
+        answer.isPartlyCompared = found.isPartlyCompared || isPartial
+        answer.unreadRecords = try unreadRecords()
+        return answer
+    }
+
+    private func inOneSnapshot<Value>(_ body: () throws(NodeError) -> Value) throws(NodeError) -> Value {
+        try NodeError.translated(store.pinningSnapshot(body)).get()
+    }
+
+    /// - Parameter conflicting: anchors of the records that match the query by a value in conflict.
+    private func describe(
+        _ persons: [(person: StoredSubject, perhaps: PossiblePersons)], conflicting: [Int64], for query: SubjectQuery,
+        showsSearches: Bool
+    ) throws(NodeError) -> ([SubjectAnswer], [ConflictMark]) {
+        let day = try NodeError.translated(store.day())
+        var anchors = conflicting
         var subjects: [SubjectAnswer] = []
         for (subject, others) in persons {
             var answer = try answer(about: subject, others, query.party, showsSearches: showsSearches, on: day)
@@ -101,16 +131,8 @@ package struct PersonOperations {
             subjects.append(answer)
             if subject.canBeSought, answer.blocks.isEmpty { anchors += subject.records.map(\.anchor) }
         }
-        var answer = PersonFindAnswer(
-            freshness: try overview.freshness(), subjects: subjects, isCut: found.isCut,
-            leftOut: UInt64(found.leftOut), derivedPercent: percent)
-        answer.openLoads = openLoads
-        answer.searchesLeftOut = UInt64(found.searchesLeftOut)
-        answer.isPartlyCompared = found.isPartlyCompared || isPartial
         let ofEntries = subjects.filter { !$0.isSomebodyElse }.flatMap(\.accounts).flatMap(\.conflicts)
-        answer.conflicts = Set(try valueConflicts.marks(anchors: anchors) + ofEntries).sorted { $0.record < $1.record }
-        answer.unreadRecords = try unreadRecords()
-        return answer
+        return (subjects, Set(try valueConflicts.marks(anchors: anchors) + ofEntries).sorted { $0.record < $1.record })
     }
 
     /// Returns what a search shows of a person. Of a blocked person, these are the acts and the open searches.
