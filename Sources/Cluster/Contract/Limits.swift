@@ -23,6 +23,8 @@ package enum Limits {
     package static let connections = 960
     /// Requests that wait or are answered at the same time, for each group of threads (`QuestionThreads`).
     package static let questions = 1_024
+    /// The same limit for lists, and for reports. Together they leave half of `connectionsOfAddress` to other requests.
+    package static let heavyQuestions = 64
     /// Connections of one client address. A large office behind one address needs fewer.
     package static let connectionsOfAddress = 256
     /// Seconds after which an idle connection is closed.

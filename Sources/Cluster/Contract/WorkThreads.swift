@@ -8,6 +8,7 @@ import Synchronization
 /// until the process ends.
 package final class WorkThreads: TaskExecutor {
     package let waitingMost: Int
+    private let name: String
     private let waiting = Atomic<Int>(0)
     private let jobs = Mutex<[UnownedJob]>([])
     private let added = DispatchSemaphore(value: 0)
@@ -16,6 +17,7 @@ package final class WorkThreads: TaskExecutor {
     ///   - threads: number of pieces of work that run at the same time.
     ///   - waitingMost: maximum number of pieces of work that run or wait. `run` refuses further ones.
     package init(_ name: String, threads: Int, waitingMost: Int) {
+        self.name = name
         self.waitingMost = waitingMost
         for _ in 0..<threads {
             Thread.detachNewThread {
@@ -24,6 +26,9 @@ package final class WorkThreads: TaskExecutor {
             }
         }
     }
+
+    /// True if the caller runs on one of these threads.
+    package var isCurrent: Bool { Thread.current.name == name }
 
     package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)

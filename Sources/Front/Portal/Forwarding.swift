@@ -6,7 +6,8 @@ package import NodeBase
 ///     {"method":"POST","segments":["v1","persons","find"],"query":[],"officer":"root"}\n{"iin":…}
 ///     {"status":200,"type":"application/json"}\n{"freshness":…}
 package enum Forwarding {
-    package static func bytes(_ question: Question) -> [UInt8] {
+    /// - Parameter ticket: name under which the request can be cancelled. Earlier releases ignore it.
+    package static func bytes(_ question: Question, ticket: String? = nil) -> [UInt8] {
         let call = question.call
         var head: [JSONValue.Member] = [
             .init("method", .string(question.row.method.rawValue)),
@@ -16,6 +17,7 @@ package enum Forwarding {
             // An officer has the rights of the role, also on the socket.
             .init("operator", .bool(question.isOperator && question.officer == nil)),
         ]
+        if let ticket { head.append(.init("ticket", .string(ticket))) }
         if let officer = question.officer {
             let claim = [("login", officer.login), ("pass", officer.pass), ("sender", officer.sender)]
             head += claim.compactMap { name, text in text.map { .init(name, .string($0)) } }
@@ -45,7 +47,7 @@ package enum Forwarding {
     ///   rights of an operator, because it has checked the operator's system account itself.
     private static func question(
         _ bytes: [UInt8], from asker: Asker
-    ) throws(ProblemAnswer) -> (question: Question, claim: Claim?) {
+    ) throws(ProblemAnswer) -> (question: Question, claim: Claim?, ticket: String?) {
         guard let (head, body) = parts(bytes), let fields = try? JSONFields(head),
             let method = try? fields.text("method"), let segments = try? fields.texts("segments"),
             let officer = try? fields.text("officer"), let pairs = try? fields.list("query"),
@@ -66,7 +68,7 @@ package enum Forwarding {
         } else {
             question.isOperatorOfTerritory = isOperator
         }
-        return (question, Claim(fields))
+        return (question, Claim(fields), try? fields.optionalText("ticket"))
     }
 
     private static func query(_ pairs: [JSONValue]) -> [String: String]? {
@@ -136,19 +138,25 @@ package enum Forwarding {
                 remedy: "Send the request to a member, or add the node: `esep centre member add`.")
             return Self.bytes(.problem(refusal.problem))
         }
+        if answering.forwardedClients.cancel(bytes, from: asker) { return Self.bytes(.json(JSONValue.null)) }
         var question: Question
+        let key: ForwardedClients.Key?
         do throws(ProblemAnswer) {
-            let (asked, claim) = try Self.question(bytes, from: asker)
+            let (asked, claim, ticket) = try Self.question(bytes, from: asker)
             // The documents of a territory arrive with its log, and only the centre's own nodes speak for operators.
             if case .territory = asker, asked.row.method != .get, asked.row.scope != .centre { throw .operatorOnly }
             question = asked
+            key = ticket.map { ForwardedClients.Key(asker: asker, ticket: $0) }
             try await answering.asked { () async throws(NodeError) in
                 try await identify(&question, claim, by: answering.node.officers)
             }
         } catch {
             return Self.bytes(.problem(error))
         }
-        let answer = Self.bytes(await answering.answer(question, isForwarded: true))
+        let reply = await answering.forwardedClients.track(key) { [question] in
+            await answering.answer(question, isForwarded: true)
+        }
+        let answer = await QuestionThreads.encode(reply, of: question.call.operation) { Self.bytes($0) }
         guard answer.count <= Limits.forwardedBytes else {
             return Self.bytes(
                 .problem(

@@ -39,7 +39,7 @@ extension HTTP1Channel.Configuration {
         _ handlers: @autoclosure @escaping @Sendable () -> [any RemovableChannelHandler] = []
     ) -> HTTP1Channel.Configuration {
         HTTP1Channel.Configuration(
-            additionalChannelHandlers: [ContinueAnswer()] + handlers(),
+            additionalChannelHandlers: [DisconnectWatch(), ContinueAnswer()] + handlers(),
             idleTimeout: .seconds(Int64(Limits.idleSeconds)),
             httpDecoderConfiguration: .init(
                 maxHeaderFieldSize: Limits.headerBytes, maxHeaderListSize: Limits.headerBytes,

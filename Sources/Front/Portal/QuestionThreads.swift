@@ -27,14 +27,53 @@ package final class QuestionThreads: Sendable {
 }
 
 extension QuestionThreads {
-    private static let cores = ProcessInfo.processInfo.activeProcessorCount
+    /// Each thread can keep a connection to each database, so the limit of open files bounds this number.
+    private static let cores = min(32, max(2, ProcessInfo.processInfo.activeProcessorCount))
 
-    /// Threads for long national queries. Only two run at the same time, so that other queries can still read the
-    /// store.
-    private static let counts = QuestionThreads("counts", threads: 2, waitingMost: Limits.questions)
+    private static let checks = QuestionThreads("checks", threads: max(4, cores), waitingMost: Limits.questions)
+    private static let short = QuestionThreads("reads", threads: max(4, cores), waitingMost: Limits.questions)
+    private static let monitoring = QuestionThreads(
+        "monitoring", threads: max(4, cores / 4), waitingMost: Limits.questions)
+    private static let lists = QuestionThreads("lists", threads: max(2, cores / 2), waitingMost: Limits.heavyQuestions)
+    private static let counts = QuestionThreads(
+        "counts", threads: max(2, cores / 4), waitingMost: Limits.heavyQuestions)
     /// Threads for web pages. A page can read a file of thousands of cards.
-    static let pages = QuestionThreads("pages", threads: max(4, 2 * cores), waitingMost: Limits.questions)
-    private static let reads = QuestionThreads("reads", threads: max(4, 2 * cores), waitingMost: Limits.questions)
+    static let pages = QuestionThreads(
+        "pages", threads: max(4, 2 * ProcessInfo.processInfo.activeProcessorCount), waitingMost: Limits.questions)
 
-    static func of(_ row: OperationRow) -> QuestionThreads { row.traits.contains(.isLong) ? counts : reads }
+    static func of(_ operation: Contract.Operation) -> QuestionThreads {
+        switch operation.workload {
+        case .checks: checks
+        case .short: short
+        case .monitoring: monitoring
+        case .lists: lists
+        case .counts: counts
+        }
+    }
+
+    /// Runs `body` on the operation's threads. An interruptible operation ends when its client leaves.
+    static func answer(_ operation: Contract.Operation, _ body: @Sendable () async -> Reply) async -> Reply {
+        let pool = of(operation)
+        guard let client = ClientPresence.current, operation.isInterruptible else { return await pool.answer(body) }
+        return await pool.answer {
+            if client.hasLeft { return .problem(NodeError.clientLeft.problem) }
+            let reply = await client.interruptingReads(on: pool.threads, body)
+            // An interrupted read must appear neither as a server fault nor as a shorter result.
+            return client.hasLeft ? .problem(NodeError.clientLeft.problem) : reply
+        }
+    }
+
+    /// Encodes a response. A long list must not occupy Swift's shared threads, which accept the wanted checks.
+    static func encode<Encoded: Sendable>(
+        _ reply: Reply, of operation: Contract.Operation, with encode: @Sendable (Reply) -> Encoded
+    ) async -> Encoded {
+        guard reply.status == 200, operation.isHeavy else { return encode(reply) }
+        return await withTaskExecutorPreference(pages.threads) { encode(reply) }
+    }
+}
+
+extension NodeError {
+    static let clientLeft = NodeError(
+        .refused, "The client closed the connection, so the query was stopped.",
+        remedy: "Keep the connection open until the response arrives.")
 }

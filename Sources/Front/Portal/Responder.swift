@@ -92,7 +92,7 @@ struct Responder: Sendable {
             case .success(let match):
                 let call = ServiceCall(
                     match.operation, names: match.names, query: address.query, body: body, caller: caller)
-                return Response(await answering.answer(Question(call, isOperator: isOperator, officer: officer)))
+                return await response(to: Question(call, isOperator: isOperator, officer: officer), context)
             case .failure(let mismatch):
                 let problem = ProblemAnswer(mismatch, method: method, segments: address.segments)
                 return Response(.problem(problem), allowed: mismatch.methods)
@@ -100,6 +100,14 @@ struct Responder: Sendable {
         } catch {
             return Response(.problem(error))
         }
+    }
+
+    private func response(to question: Question, _ context: PortalContext) async -> Response {
+        let operation = question.call.operation
+        guard operation.isHeavy else { return Response(await answering.answer(question)) }
+        let client = operation.isInterruptible ? await DisconnectWatch.client(of: context.channel) : nil
+        let reply = await ClientPresence.$current.withValue(client) { await answering.answer(question) }
+        return await QuestionThreads.encode(reply, of: operation) { Response($0) }
     }
 
     private var authentication: Authentication { Authentication(officers: node.officers, isOperator: isOperator) }

@@ -49,7 +49,7 @@ extension Answering {
     ///   nil for a program on this machine.
     func metrics(for question: Question?) async throws(ProblemAnswer) -> Reply {
         if let question { _ = try await judge(question) }
-        return await QuestionThreads.of(Contract.Operation.showNode.row).answer {
+        return await QuestionThreads.of(.showNode).answer {
             do throws(NodeError) {
                 let status = try await statusMetrics()
                 let expiring = ExpiryWarning.family(of: node.expiryWarnings + certificate.expiryWarnings)

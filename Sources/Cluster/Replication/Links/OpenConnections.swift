@@ -143,12 +143,18 @@ extension UplinkMessage {
     /// acknowledgements.
     var priority: Priority {
         switch self {
-        case .hello, .welcome, .refused, .frontier, .downlinkTaken, .keepAlive, .question, .answer, .reseat, .reseated,
+        case .hello, .welcome, .refused, .frontier, .downlinkTaken, .keepAlive, .question, .reseat, .reseated,
             .formerAsked, .recovered, .logs, .copies:
             .control
+        case .answer(_, let bytes): Priority(ofResponse: bytes)
         case .batch, .downlink, .former, .told, .carried: .data
         }
     }
+}
+
+extension Priority {
+    /// Lets a short response, such as that to a wanted check, overtake queued lists and reports.
+    init(ofResponse bytes: [UInt8]) { self = bytes.count <= 64 << 10 ? .control : .data }
 }
 
 extension RaftMessage {

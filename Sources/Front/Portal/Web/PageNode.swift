@@ -18,6 +18,7 @@ struct PageNode: Asking {
     /// Summary of the answers that one page has got.
     final class Answers: Sendable {
         let areIncomplete = Atomic(false)
+        let hasWritten = Atomic(false)
     }
 
     func ask(
@@ -46,8 +47,11 @@ struct PageNode: Asking {
         var caller = Caller(officer: systemAccount ?? "")
         caller.isTyping = query.removeValue(forKey: ImportedRow.mark) == nil
         let call = ServiceCall(operation, names: names, query: query, body: body?.bytes() ?? [], caller: caller)
-        let reply = await answering.answer(
-            Question(call, isOperator: systemAccount != nil, officer: try await present()))
+        let question = Question(call, isOperator: systemAccount != nil, officer: try await present())
+        if !operation.isRead, !operation.isInterruptible { answers.hasWritten.store(true, ordering: .relaxed) }
+        // A form can read a list between two writes, and must not stop there.
+        let client = answers.hasWritten.load(ordering: .relaxed) ? nil : ClientPresence.current
+        let reply = await ClientPresence.$current.withValue(client) { await answering.answer(question) }
         if reply.isIncomplete { answers.areIncomplete.store(true, ordering: .relaxed) }
         let json: JSONValue
         let problem: ProblemAnswer?

@@ -59,14 +59,24 @@ struct PageServer: Sendable {
             return PageFile.find(hash: parts[2], name: parts[3]).map { Response($0, to: request) }
         }
         guard let address = PageAddress(target: target) else { return nil }
-        do throws(ProblemAnswer) {
-            if let refusal = doorkeeper.refusal(of: request) ?? PageGuard.refusal(of: request) { throw refusal }
-            return try await withTaskExecutorPreference(QuestionThreads.pages.threads) {
-                () async throws(ProblemAnswer) in
-                try await page(address, request, context)
+        if let refusal = doorkeeper.refusal(of: request) ?? PageGuard.refusal(of: request) {
+            return problem(refusal, address.language, request)
+        }
+        let operations = PageMatch.find(address.segments, in: pages)?.page.operations ?? []
+        // A page below that of a check, such as `persons/list`, can parse a large file.
+        let isCheck = address.segments.count == 1 && operations.first?.workload == .checks
+        // A form can need a list to find duplicates, so only the forms of lists are interrupted.
+        let mayStop = request.method != .post || !operations.isEmpty && operations.allSatisfy(\.isInterruptible)
+        let client = mayStop && !isCheck ? await DisconnectWatch.client(of: context.channel) : nil
+        let pool = isCheck ? QuestionThreads.of(.findPersons) : .pages
+        return await ClientPresence.$current.withValue(client) {
+            await withTaskExecutorPreference(pool.threads) { () async -> Response in
+                do throws(ProblemAnswer) {
+                    return try await page(address, request, context)
+                } catch {
+                    return problem(error, address.language, request)
+                }
             }
-        } catch {
-            return problem(error, address.language, request)
         }
     }
 
