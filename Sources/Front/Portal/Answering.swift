@@ -51,7 +51,11 @@ package struct Answering: Sendable {
             }
             if !row.traits.contains(.needsNoLeader), await node.asksLeader() {
                 guard !isForwarded else { throw NodeError.movedLead.problem }
+                if let reply = await answerAtFollower(question) { return reply }
                 return try await forward(question)
+            }
+            if !isTerritory, !isForwarded, question.call.operation == .feedFacts {
+                return try await answerFeed(question)
             }
             if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
@@ -76,7 +80,7 @@ package struct Answering: Sendable {
     }
 
     /// Throws if a query for personal data has no basis or purpose, and a decision of the centre requires them.
-    private func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
+    func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
         let given = [("basis", call.caller.basis), ("purpose", call.caller.purpose)]
         guard let missing = given.first(where: { !$0.1.isReason })?.0,
             !node.answersLooksWithoutBasis

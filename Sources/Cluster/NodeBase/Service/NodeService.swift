@@ -66,6 +66,23 @@ package protocol NodeService: Sendable {
     /// Sets the function that answers forwarded queries at the centre. `asker` comes from the certificate of the
     /// session.
     func onForwarded(_ answer: @escaping @Sendable (_ request: [UInt8], _ asker: Asker) async -> [UInt8])
+
+    // Linearizable reads at any member of the centre
+    /// Runs `body` once this follower's store is current. Returns nil if the request must be forwarded instead.
+    func readAtFollower<Value: Sendable>(_ body: @Sendable () async -> Value?) async -> Value?
+    /// Runs `body` once this node's store is current. Throws if no leader confirms that.
+    func readWithoutForwarding<Value: Sendable>(_ body: @Sendable () async -> Value) async throws(NodeError) -> Value
+}
+
+/// Reads of a node outside a Raft group.
+extension NodeService {
+    package func readAtFollower<Value: Sendable>(_ body: @Sendable () async -> Value?) async -> Value? { nil }
+
+    package func readWithoutForwarding<Value: Sendable>(
+        _ body: @Sendable () async -> Value
+    ) async throws(NodeError) -> Value {
+        await body()
+    }
 }
 
 /// Upload in progress. One task sends documents while another reads the outcomes.

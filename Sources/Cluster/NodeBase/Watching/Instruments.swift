@@ -9,6 +9,7 @@ package enum Instruments {
     private static let registered = Counter(label: "esep_documents_registered_total", factory: MetricStore.shared)
     private static let repeated = Counter(label: "esep_documents_repeated_total", factory: MetricStore.shared)
     private static let differences = Counter(label: "esep_state_differences_total", factory: MetricStore.shared)
+    private static let followerReads = Counter(label: "esep_follower_reads_total", factory: MetricStore.shared)
 
     /// Explanation of each name. `OPERATION` is an id of `ops/docs/reference/http-api.md`.
     package static let help = [
@@ -18,6 +19,7 @@ package enum Instruments {
         "esep_documents_repeated_total": "Resubmitted documents that were already registered.",
         "esep_documents_refused_total": "Refused documents by the first letter of the rule's code.",
         "esep_state_differences_total": "Times that this node found derived data to differ between voters.",
+        "esep_follower_reads_total": "Requests that this node served from its own store as a follower or learner.",
         "esep_requests_total": "Completed requests by operation and HTTP status.",
         "esep_request_duration_seconds": "Request latency until the end of the response, by operation.",
         "esep_log_messages_total": "Log messages by level.",
@@ -30,7 +32,7 @@ package enum Instruments {
     package static var families: [MetricFamily] {
         // A counter must exist before its first event, or Prometheus does not notice that event.
         for timer in [turn, commit] { _ = timer }
-        for counter in [registered, repeated, differences] { counter.increment(by: 0) }
+        for counter in [registered, repeated, differences, followerReads] { counter.increment(by: 0) }
         for letter in ["D", "J", "P", "V"] { refused(letter).increment(by: 0) }
         for level in ["warning", "error", "critical"] { logged(level).increment(by: 0) }
         return MetricStore.shared.families(help: help)
@@ -44,6 +46,8 @@ package enum Instruments {
 
     /// Counts a difference between the derived tables of the centre's members.
     package static func noteDifference() { differences.increment() }
+
+    package static func noteFollowerRead() { followerReads.increment() }
 
     /// Counts the outcomes of submitted documents.
     package static func count(_ outcomes: [SubmissionOutcome]) {

@@ -167,11 +167,12 @@ package final class Peers: Sendable {
     }
 
     /// Passes an officer's question to another node of the centre. Returns nil without a line or without an answer
-    /// within `patience`.
+    /// within `timeout`, which defaults to `patience`.
     ///
     /// - Parameter isAwaited: true while the answer is still wanted after the usual time.
     package func ask(
-        _ replica: ReplicaID, _ bytes: [UInt8], while isAwaited: @escaping @Sendable () -> Bool = { false }
+        _ replica: ReplicaID, _ bytes: [UInt8], timeout: Duration? = nil,
+        while isAwaited: @escaping @Sendable () -> Bool = { false }
     ) async -> [UInt8]? {
         guard let connection = newest(replica) else { return nil }
         let (number, reply) = questions.open()
@@ -180,7 +181,7 @@ package final class Peers: Sendable {
         connection.post(.uplink(.question(number: number, bytes: bytes)), .control)
         let questions = questions
         let giveUp = Task {
-            try await Task.sleep(for: Self.patience)
+            try await Task.sleep(for: timeout ?? Self.patience)
             while isAwaited() { try await Task.sleep(for: .seconds(1)) }
             questions.give(number, nil)
         }

@@ -11,7 +11,7 @@ import Wire
 
 /// Commits the acts of this node of the centre. An answer that names persons needs three steps
 /// (design, "National query"): read applied state, commit an access entry that names the subjects, then answer.
-package struct CentreActs {
+package struct CentreActs: Sendable {
     package let node: CentreNode
     let drafters: DrafterPool
 
@@ -44,6 +44,7 @@ package struct CentreActs {
     /// Returns an applied index from which an answer may be read. A leader has confirmed with a quorum that it still
     /// leads.
     package func vouched(_ scope: ReadScope = .journal) async throws(NodeError) -> UInt64 {
+        if scope == .cards, let read = FollowerReads.current { return read.confirmed.index }
         guard let index = await node.readable(scope) else {
             throw NodeError(
                 .noLeader, "The centre has no leader now, so it cannot answer.",
@@ -59,6 +60,7 @@ package struct CentreActs {
     /// quorum. A node that does not lead returns a confirmed index and no term. The access entry can need a new level
     /// of the group, so the answer also waits for a raise.
     package func leaderPosition() async throws(NodeError) -> (position: UInt64, term: Term?) {
+        if let read = FollowerReads.current { return (read.confirmed.index, nil) }
         let published = node.published
         guard let term = published.openTerm, !published.isRising else { return (try await vouched(), nil) }
         return (published.applied.number, term)
@@ -74,6 +76,11 @@ package struct CentreActs {
             isDefinite: false)
     }
 
+    /// The leader's contacts with the territories, for deciding whether their data are complete.
+    package var contacts: [AuthorNumber: CentreContact] {
+        FollowerReads.current?.confirmed.contacts ?? node.published.contacts
+    }
+
     // MARK: Access entries
 
     /// Commits the access entries of a query before its answer is sent. One entry holds a limited number of subjects. A
@@ -81,6 +88,9 @@ package struct CentreActs {
     package func journal(
         _ action: String, _ subjects: [SubjectNumber], at position: UInt64, terms: String, _ caller: Caller
     ) async throws(NodeError) {
+        if subjects.isEmpty, let read = FollowerReads.current {
+            return try await read.reads.audit(action, at: position, terms: terms, caller)
+        }
         if !subjects.isEmpty || AccessEntry.searches.contains(action) { try requireLostActs() }
         for group in LookPages.divide(subjects) {
             var entries: [AccessEntry] = []
@@ -93,6 +103,8 @@ package struct CentreActs {
 
     /// Throws while a reset or recovered centre does not know which data were destroyed after its last entry.
     package func requireLostActs() throws(NodeError) {
+        // The leader has checked this before it gave a read index.
+        guard FollowerReads.current == nil else { return }
         guard try NodeError.translated(node.store.rollback()) == nil else { throw .rolledBack }
         let isAwaiting = try NodeError.translating { () throws(StorageError) in try node.awaitsLostActs() }
         guard isAwaiting else { return }

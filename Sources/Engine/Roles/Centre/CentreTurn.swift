@@ -465,3 +465,13 @@ package struct CentreContact: Hashable, Sendable {
         return last - min(last, frontier)
     }
 }
+
+extension CentreContact {
+    /// Creates a follower's copy of the leader's contact, with only the values that decide completeness.
+    package init(isConnected: Bool, last: EntryIndex?, completeMilliseconds: UInt64?, isRestoring: Bool) {
+        self.init(isConnected: isConnected, heardMilliseconds: 0, refusal: nil)
+        self.last = last
+        self.completeMilliseconds = completeMilliseconds
+        self.isRestoring = isRestoring
+    }
+}

@@ -172,7 +172,7 @@ package struct QueryOperations {
         let edition = plan.fields.edition
         var coverage = QueryCoverage(
             territories: Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes).sorted(),
-            frontiers: position.frontiers, contacts: records.acts.node.published.contacts, edition: edition,
+            frontiers: position.frontiers, contacts: records.acts.contacts, edition: edition,
             today: SystemClock.today, stated: stated, starts: starts)
         let isByTime = plan.groups.contains { $0.column == plan.date.column }
         let ends = plan.periods.map { isByTime ? $0?.lowerBound ?? Day(.min) : $0?.upperBound ?? .last }

@@ -16,15 +16,12 @@ import TerritoryShard
 package struct ReportOperations {
     let store: CentreStore
     let law: LawInForce
-    let node: CentreNode
     let acts: CentreActs
     let decisions: DecisionOperations
 
-    package init(store: CentreStore, law: LawInForce, node: CentreNode, acts: CentreActs, decisions: DecisionOperations)
-    {
+    package init(store: CentreStore, law: LawInForce, acts: CentreActs, decisions: DecisionOperations) {
         self.store = store
         self.law = law
-        self.node = node
         self.acts = acts
         self.decisions = decisions
     }
@@ -64,7 +61,7 @@ package struct ReportOperations {
     }
 
     private func filedCounts(_ question: ReportQuestion) async throws(NodeError) -> ReportRunAnswer {
-        _ = try await acts.vouched()
+        _ = try await acts.vouched(.cards)
         let (form, period) = (question.form, question.period)
         guard let counts = FiledCounts(form: form, period: period, in: law.current.placed, law.catalogue) else {
             throw NodeError(
@@ -310,7 +307,7 @@ package struct ReportOperations {
         let behind = ReportCompleteness.behind(
             period,
             frontiers: position.frontiers.filter { question.territory == nil || $0.territory == question.territory },
-            contacts: node.published.contacts)
+            contacts: acts.contacts)
         let unnamed = behind.filter { !$0.isNamed(in: question.note) }
         guard unnamed.isEmpty else {
             let codes = Set(unnamed.map(\.territory)).sorted().joined(separator: ", ")

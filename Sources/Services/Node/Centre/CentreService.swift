@@ -373,7 +373,9 @@ extension CentreService {
     }
 
     private var questions: NodeQuestions {
-        NodeQuestions(node: node, signIns: signIns, heads: heads, nodeReports: nodeReports) {
+        NodeQuestions(
+            node: node, signIns: signIns, heads: heads, nodeReports: nodeReports, followerReads: followerReads
+        ) {
             self.answerer.withLock { $0 }?.call
         }
     }
@@ -414,7 +416,7 @@ extension CentreService {
     }
 
     var reports: ReportOperations {
-        ReportOperations(store: store, law: law, node: node, acts: acts, decisions: decisions)
+        ReportOperations(store: store, law: law, acts: acts, decisions: decisions)
     }
 
     var collections: CollectionDelivery {

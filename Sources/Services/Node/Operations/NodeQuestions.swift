@@ -10,6 +10,7 @@ struct NodeQuestions {
     let signIns: SignIns
     let heads: HeadOperations
     let nodeReports: KnownReports
+    let followerReads: FollowerReads
     /// Returns the function that answers by the HTTP API; nil if the API has not started yet.
     let answerer: @Sendable () -> (@Sendable ([UInt8], Asker) async -> [UInt8])?
 
@@ -23,6 +24,7 @@ struct NodeQuestions {
         }
         if question == KnownReports.question, case .centre = asker { return nodeReports.bytes }
         if question == LeaderCommit.question, case .centre = asker { return LeaderCommit.answer(at: node) }
+        if case .centre = asker, let response = await followerReads.respond(to: question) { return response }
         guard let answer = answerer() else { return nil }
         return await answer(question, asker)
     }
