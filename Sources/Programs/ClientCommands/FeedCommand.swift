@@ -18,7 +18,7 @@ package struct FeedCommand: Command {
                 --data centre-2 | psql analysis
 
             The feed is divided into pages. For an incremental update, pass the list of pages that the database \
-            already has. Only changed pages are printed:
+            already has. Only the changes are printed:
 
               psql analysis -Atc "TABLE esep.page" > pages &&
                 esep feed statistics --known pages --basis "order 12" \\
@@ -43,22 +43,20 @@ package struct FeedCommand: Command {
         let known = listed[0] == nil ? [:] : listed
         try await connection.withClient { client in
             Self.write(Self.beginning + Self.check(known))
-            var page: UInt64? = 0
+            var walk = FeedWalk(known: known)
             var ending = ""
-            while let asked = page, Console.hasReader {
+            while let asked = walk.page, Console.hasReader {
                 let answer: FeedAnswer = try await client.ask(
-                    .feedFacts,
-                    query: [("database", database), ("after", String(asked)), ("digest", known[asked])] + reasons.given)
+                    .feedFacts, query: [("database", database)] + walk.query + reasons.given)
                 if asked == 0 {
                     Self.write(Self.check(answer.position))
                     ending = Self.ending(answer)
                 }
                 Self.write(answer.sql)
-                // The centre has no records any more on a page whose records were joined to others.
-                let stored = known.keys.filter { $0 > asked }.min()
-                page = [answer.next, stored].compactMap(\.self).min()
+                walk.advance(by: answer)
             }
-            if page == nil { Self.write(ending) }
+            if let cursor = walk.cursor { Self.write(Self.storing(cursor: cursor)) }
+            if walk.page == nil { Self.write(ending) }
         }
         reasons.warnIfMissing()
     }
@@ -124,6 +122,16 @@ package struct FeedCommand: Command {
                 USING HINT = 'Wait, or ask another node. After a recovery of the centre: DELETE FROM esep.state;';
             END IF;
         END $$;
+
+        """
+    }
+
+    private static func storing(cursor: String) -> String {
+        """
+        BEGIN;
+        DELETE FROM esep.page WHERE page = \(FeedWalk.cursorPage);
+        INSERT INTO esep.page VALUES (\(FeedWalk.cursorPage), '\(cursor)');
+        COMMIT;
 
         """
     }

@@ -14,9 +14,10 @@ package struct CentreFacts {
     let store: CentreStore
 
     /// Low bits of a log address that differ within a page, which has up to 4,096 entries of one author.
-    private static let pageBits = 12
+    static let pageBits = 12
+    static let lastLine = 1 << pageBits - 1
 
-    package struct Card: Sendable {
+    package struct Card: Equatable, Sendable {
         /// Sender and document id, by which other cards refer to this one.
         package var name: String
         /// Day from which the card counts.
@@ -28,10 +29,18 @@ package struct CentreFacts {
         package var persons: [SubjectNumber?]
         /// Value in each column of the table.
         package var facts: [FactValue]
+        /// Offset of the record in its page, which never changes.
+        package var line = 0
     }
 
     /// Fact tables, ascending by card kind.
     package var tables: [FactTable] { store.tables.values.sorted { $0.kind < $1.kind } }
+
+    /// Catalogue and tables of one moment, and a number that changes whenever they do.
+    package var editions: (number: Int, catalogue: Catalogue, tables: [FactTable]) {
+        let law = store.law
+        return (law.editions, law.catalogue, law.tables.values.sorted { $0.kind < $1.kind })
+    }
 
     /// Returns the hash that numbers persons and cards for a database. It differs for each name of a database, and only
     /// the centre can compute it.
@@ -69,8 +78,29 @@ package struct CentreFacts {
         }
     }
 
+    /// Returns the cards on these ascending lines of a page, by kind.
+    package func cards(on page: Int64, lines: [ClosedRange<Int>]) throws(StorageError) -> [String: [Card]] {
+        guard let first = Self.addresses(of: page)?.lowerBound else { return [:] }
+        return try store.file.read { connection in
+            let persons = try store.persons(connection)
+            let closed = try ClosedCards(store: store, connection)
+            let tables = store.tables
+            var cards: [String: [Card]] = [:]
+            for range in lines {
+                let (low, high) = (first + Int64(range.lowerBound), first + Int64(range.upperBound))
+                let kinds = "SELECT DISTINCT kind FROM record WHERE at BETWEEN ? AND ?"
+                let used: [FactTable] = try connection.rows(kinds, low, high) { tables[$0.text(0)] }
+                for table in used {
+                    let found = try self.cards(in: table, at: low...high, persons, closed)
+                    if !found.isEmpty { cards[table.kind, default: []] += found }
+                }
+            }
+            return cards
+        }
+    }
+
     /// Returns nil for a page that no log can reach.
-    private static func addresses(of page: Int64) -> ClosedRange<Int64>? {
+    static func addresses(of page: Int64) -> ClosedRange<Int64>? {
         guard page >= 0, page < Int64.max >> pageBits else { return nil }
         let first = page << pageBits
         return first...(first + (1 << pageBits) - 1)
@@ -82,7 +112,7 @@ package struct CentreFacts {
         let columns = table.slots.map { "subject_\($0)" } + table.columns.map(\.quotedName)
         let rows = try persons.connection.statement(
             """
-            SELECT record.high, record.low, fact.name, fact.day, fact.territory, fact.sender, fact.is_late
+            SELECT record.high, record.low, fact.name, fact.day, fact.territory, fact.sender, fact.is_late, record.at
                 \(columns.map { ", fact." + $0 }.joined())
             FROM \(table.name) AS fact JOIN record ON record.at = fact.record
             WHERE fact.record BETWEEN ? AND ?
@@ -98,7 +128,8 @@ package struct CentreFacts {
             var card = Card(
                 name: rows.text(2), day: Day(Int32(clamping: rows.integer(3))), territory: rows.text(4),
                 sender: rows.text(5), isLate: rows.integer(6) != 0, persons: [], facts: [])
-            var column: Int32 = 7
+            card.line = Int(rows.integer(7)) & Self.lastLine
+            var column: Int32 = 8
             for _ in table.slots {
                 let subject = rows.optionalInteger(column).map { SubjectNumber(UInt64($0)) }
                 card.persons.append(try subject.map(persons.person(of:)))

@@ -15,6 +15,8 @@ struct FactNotes {
     private(set) var notes: [Note] = []
     /// True if any row can have changed.
     private(set) var isEverything = false
+    /// True while a destruction regroups persons.
+    var isDestroying = false
 
     mutating func noteRow(_ anchor: Int64, of table: FactTable) { notes.append(.row(anchor, table: table.name)) }
 

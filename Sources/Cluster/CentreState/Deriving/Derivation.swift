@@ -113,6 +113,7 @@ struct Derivation: CentreDuty {
         try NextTables(connection: connection).replacePresent()
         try apply.pastRows.restart()
         apply.factNotes.noteEverything()
+        try apply.feedChanges.restart()
         if law.persons == .deriving { try apply.personDerivation.end() }
         apply.counters.set(CentreCounters.rulesSince, Int64(apply.leaderMilliseconds))
         statements.sets = [.present]

@@ -210,6 +210,7 @@ struct RecordAssignment: CentreDuty {
     ///
     /// - Parameter kept: territory that opened the other record; nil for the first one.
     func unite(_ common: RecordID, openedBy opener: String, with kept: String?) throws -> [String] {
+        try apply.feedChanges.noteRestricted(common)
         let territories = names.shared.territories(meaning: common, openedBy: opener)
         for territory in territories {
             if let kept {
@@ -225,6 +226,7 @@ struct RecordAssignment: CentreDuty {
     }
 
     func share(_ common: RecordID, in territory: String, openedBy opener: String) throws {
+        try apply.feedChanges.noteRestricted(common)
         if names.shared.isEmpty { apply.preparer.names.territories = apply.authors.mapValues(\.territory) }
         apply.preparer.names.shared.insert(common, for: territory, openedBy: opener)
         let insert = try connection.statement(

@@ -18,6 +18,7 @@ struct RestrictionWork: CentreDuty {
     // MARK: Acts
 
     func take(_ act: PersonalAct) throws {
+        try apply.feedChanges.noteRecords(of: act)
         guard law.persons == .present, act.verb == .block || act.verb == .unblock,
             let matter = law.nation.personal.matters[act.number]
         else { return }
@@ -53,6 +54,7 @@ struct RestrictionWork: CentreDuty {
         let decide = try connection.statement(
             "UPDATE late_card SET block = ? WHERE record = ? AND subject = ? AND block IS NULL")
         for subject in decided { try decide.run(Int64(matter), anchor, Int64(subject.number)) }
+        try apply.feedChanges.note(anchor)
         if !persons.isEmpty, try isOpenSearch(record) { try raiseFinding(on: record, anchor) }
     }
 
@@ -240,6 +242,7 @@ struct RestrictionWork: CentreDuty {
         let insert = try connection.statement(
             "INSERT OR IGNORE INTO late_card(subject, record, matter) VALUES(?, ?, ?)")
         try insert.run(Int64(subject.number), anchor, Int64(matter))
+        try apply.feedChanges.note(anchor)
     }
 
     /// Returns all subjects of the persons on a card, for `noteCorrected`. Returns none if no act concerns anybody.
@@ -281,6 +284,7 @@ struct RestrictionWork: CentreDuty {
             """)
         try delete.run(anchor)
         if connection.changes > 0 {
+            try apply.feedChanges.note(anchor)
             let parts = law.nation.personal.closures(of: id).flatMap(\.parts)
             let stored = try CentreReading(store: store, connection: connection).record(anchor)
             return try note(anchor, except: stored.map { try persons(hiddenBy: parts, in: $0, record.kind) } ?? [])

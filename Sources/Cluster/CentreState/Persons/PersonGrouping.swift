@@ -33,6 +33,7 @@ struct PersonGrouping: CentreDuty {
                     former[subject] = place.person
                     if set == .present {
                         apply.factNotes.notePerson(of: subject)
+                        try apply.feedChanges.noteRecords(of: subject)
                         try apply.pastRows.keep(place.person, of: subject)
                     }
                     apply.knownPersons.forget()

@@ -325,6 +325,8 @@ extension PersonLinker {
             try delete.run(Int64(subject.number), anchor)
         }
         let changed = before.union(present).sorted()
+        apply.factNotes.isDestroying = true
+        defer { apply.factNotes.isDestroying = false }
         try grouping.settle(changed, by: nil)
     }
 

@@ -27,7 +27,10 @@ struct FactRows: CentreDuty {
     private func replace(_ row: StoredFactRow, isNew: Bool) throws {
         let isCounted = row.exists
         if !isCounted && isNew { return }
-        if statements.sets.contains(.present) { apply.factNotes.noteRow(row.anchor, of: row.table) }
+        if statements.sets.contains(.present) {
+            apply.factNotes.noteRow(row.anchor, of: row.table)
+            try apply.feedChanges.note(row.anchor)
+        }
         for set in statements.sets {
             let statement = try statements.facts(row.table, in: set)
             if !isNew { try statement.deletion.run(row.anchor) }

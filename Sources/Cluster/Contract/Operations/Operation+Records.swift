@@ -342,7 +342,9 @@ extension Operation {
             query: [
                 .required("database", "A name for the database. It determines the pseudonyms of persons there."),
                 .optional("after", "The value of next in the previous page."),
-                .optional("digest", "The digest with which the database stores this page."), .basis, .purpose,
+                .optional("digest", "The digest with which the database stores this page."),
+                .optional("since", "The stamp of the last complete feed. The response lists the pages changed since."),
+                .basis, .purpose,
             ], answer: .one(FeedAnswer.self)))
 
     static let reports = [

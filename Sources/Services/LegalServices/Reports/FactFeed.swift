@@ -4,22 +4,21 @@ import Contract
 import Law
 package import NodeBase
 import Storage
-package import StoreBase
 import Vault
 
 /// Operation by which a PostgreSQL database follows the facts of the centre.
 ///
 /// Page 0 has the tables and the meaning of their codes. Each other page has the cards of a part of a log. The
 /// transaction that writes a page also stores its digest. So a feed can be cut off at any place, and the next one sends
-/// only pages that are missing or differ.
+/// only pages that are missing or differ. From level 6 on, the digest of a page with cards is a stamp (`FeedHistory`),
+/// and only its changed lines are read and sent.
 package struct FactFeed {
     let store: CentreStore
-    let law: LawInForce
     let journal: FeedJournal
+    private let layouts = FeedLayouts()
 
-    package init(store: CentreStore, law: LawInForce, journal: any SignInJournal) {
+    package init(store: CentreStore, journal: any SignInJournal) {
         self.store = store
-        self.law = law
         self.journal = FeedJournal(journal)
     }
 
@@ -29,63 +28,115 @@ package struct FactFeed {
             let database = try call.required("database", "a name for the database")
             let page = try call.after()
             try await journal.note(database, isFirstPage: page == 0, call.caller, at: SystemClock.wallMilliseconds)
-            return .value(try answer(database, page, call.query["digest"]))
+            return .value(
+                try NodeError.translating { () throws(StorageError) in
+                    try answer(database, page, having: call.query["digest"], since: call.query["since"])
+                })
         }
     }
 
-    private func answer(_ database: String, _ page: Int64, _ digest: String?) throws(NodeError) -> FeedAnswer {
+    /// Statements that write a page, and the digest that they store.
+    private typealias Writing = (sql: String, digest: String)
+
+    private func answer(
+        _ database: String, _ page: Int64, having digest: String?, since: String?
+    ) throws(StorageError) -> FeedAnswer {
         let facts = store.facts
+        let (layout, numbering) = (layouts.current(facts), facts.numbering(for: database))
         // Read first, so that the page has everything up to this position.
-        let position = try NodeError.translating { () throws(StorageError) in try facts.position() }
-        let next = try NodeError.translating { () throws(StorageError) in try facts.page(after: page) }
-        let tables = facts.tables.map { FeedTable($0, in: law.catalogue) }
-        var sql = ""
-        if page == 0 {
-            let content = tables.map(\.definition).joined() + Self.codes(of: law.catalogue)
-            // A database that names no pages gets all of them. Its former cards can be closed by now.
-            let emptied = digest == nil ? tables.map(\.name) + ["esep.page", "esep.state"] : []
-            sql = Self.transaction(
-                page, content, then: emptied.map { "DELETE FROM \($0);\n" }.joined(), having: digest)
-        } else {
-            let cards = try NodeError.translating { () throws(StorageError) in try facts.cards(on: page) }
-            // A page without cards is nothing new for a database that does not have it.
-            if !cards.isEmpty || digest != nil {
-                let numbering = facts.numbering(for: database)
-                let rows = tables.compactMap { table in
-                    cards[table.kind].map { table.copy($0, on: page, numbering) }
-                }
-                sql = Self.transaction(
-                    page, rows.joined(), after: tables.map { $0.deletion(of: page) }.joined(), having: digest)
+        let history = try FeedHistory(store, key: numbering, layout: layout.rowDigest)
+        let position = if let history { history.position } else { try facts.position() }
+        let writing =
+            page == 0
+            ? Self.definitions(layout, having: digest)
+            : try cards(on: page, having: digest, layout.tables, numbering, history)
+        var answer = FeedAnswer(
+            sql: writing?.sql ?? "", next: try facts.page(after: page).map { UInt64($0) }, position: position.index,
+            moment: Moments.text(milliseconds: position.milliseconds))
+        answer.digest = writing?.digest
+        answer.stamp = history?.stamp
+        if let since { answer.changed = try history?.pages(changedSince: since)?.map { UInt64($0) } }
+        return answer
+    }
+
+    /// Returns page 0; nil if the database has it.
+    private static func definitions(_ layout: FeedLayout, having digest: String?) -> Writing? {
+        guard digest != layout.definitionDigest else { return nil }
+        // A database that names no pages gets all of them. Its former cards can be closed by now.
+        let emptied = digest == nil ? layout.tables.map(\.name) + ["esep.page", "esep.state"] : []
+        let deletions = emptied.map { "DELETE FROM \($0);\n" }.joined()
+        return transaction(0, layout.definitions + deletions, digest: layout.definitionDigest)
+    }
+
+    /// Returns a page with cards, or its changed lines; nil if the database is up to date.
+    private func cards(
+        on page: Int64, having digest: String?, _ tables: [FeedTable], _ numbering: ShortHash, _ history: FeedHistory?
+    ) throws(StorageError) -> Writing? {
+        func copy(_ cards: [String: [CentreFacts.Card]]) -> String {
+            tables.compactMap { table in cards[table.kind].map { table.copy($0, on: page, numbering) } }.joined()
+        }
+        if let history, let digest {
+            switch try history.change(of: page, since: digest) {
+            case .nothing: return nil
+            case .lines(let lines):
+                let rows = copy(try store.facts.cards(on: page, lines: lines))
+                return Self.patch(page, lines, of: tables, rows, from: digest, to: history.stamp)
+            case .everything: break
             }
         }
-        return FeedAnswer(
-            sql: sql, next: next.map { UInt64($0) }, position: position.index,
-            moment: Moments.text(milliseconds: position.milliseconds))
+        var cards = try store.facts.cards(on: page)
+        // A page without cards is nothing new for a database that does not have it.
+        if cards.isEmpty, digest == nil { return nil }
+        if history == nil { cards = cards.mapValues(Self.numberedConsecutively) }
+        let rows = copy(cards)
+        let own = history?.stamp ?? FeedLayout.digest(of: rows)
+        guard own != digest else { return nil }
+        return Self.transaction(page, tables.map { $0.deletion(of: page) }.joined() + rows, digest: own)
     }
 
-    /// Returns the transaction that writes a page; nothing if the database has the same content.
-    ///
-    /// - Parameters:
-    ///   - deletions: statements that delete the former content.
-    ///   - further: statements after the content. They do not count for its digest.
-    private static func transaction(
-        _ page: Int64, _ content: String, after deletions: String = "", then further: String = "",
-        having digest: String?
-    ) -> String {
-        let own = Hex.encode(Digest.of(Array(content.utf8)).bytes.prefix(16))
-        guard own != digest else { return "" }
-        return """
+    /// Numbers lines as the previous release does, so that all members compute equal digests during an upgrade.
+    private static func numberedConsecutively(_ cards: [CentreFacts.Card]) -> [CentreFacts.Card] {
+        var cards = cards
+        for line in cards.indices { cards[line].line = line }
+        return cards
+    }
+
+    private static func transaction(_ page: Int64, _ statements: String, digest: String) -> Writing {
+        let sql = """
             BEGIN;
             DELETE FROM esep.page WHERE page = \(page);
-            \(deletions)\(content)\(further)INSERT INTO esep.page VALUES (\(page), '\(own)');
+            \(statements)INSERT INTO esep.page VALUES (\(page), '\(digest)');
             COMMIT;
 
             """
+        return (sql, digest)
+    }
+
+    /// Returns the transaction that replaces some lines. If a concurrent feed has written the page, the page gets an
+    /// invalid digest, and the next feed replaces all its lines.
+    ///
+    /// - Parameter former: stamp that `FeedHistory` has accepted, and that therefore has only hexadecimal digits.
+    private static func patch(
+        _ page: Int64, _ lines: [ClosedRange<Int>], of tables: [FeedTable], _ rows: String, from former: String,
+        to stamp: String
+    ) -> Writing {
+        let single = lines.filter { $0.count == 1 }.map { String($0.lowerBound) }.joined(separator: ",")
+        let ranges = lines.filter { $0.count > 1 }.map { "line BETWEEN \($0.lowerBound) AND \($0.upperBound)" }
+        let test = (ranges + (single.isEmpty ? [] : ["line IN (\(single))"])).joined(separator: " OR ")
+        let deletions = tables.map { "DELETE FROM \($0.name) WHERE page = \(page) AND (\(test));\n" }.joined()
+        let sql = """
+            BEGIN;
+            UPDATE esep.page SET digest = CASE digest WHEN '\(former)' THEN '\(stamp)' ELSE '0' END \
+            WHERE page = \(page);
+            \(deletions)\(rows)COMMIT;
+
+            """
+        return (sql, stamp)
     }
 
     /// Returns the statements that write the codes of all editions, with their names in the newest one, and the
     /// settlements.
-    private static func codes(of catalogue: Catalogue) -> String {
+    static func codes(of catalogue: Catalogue) -> String {
         var codes: [[String?]] = []
         var settlements: [[String?]] = []
         var known: Set<[String]> = []

@@ -27,7 +27,7 @@ extension CentreService {
         findings.add(to: &handlers)
         reports.add(to: &handlers)
         QueryOperations(records: recordQueries, cards: cards).add(to: &handlers)
-        FactFeed(store: store, law: law, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
+        FactFeed(store: store, journal: CentreSignInJournal(acts: acts, peers: peers)).add(to: &handlers)
         ExportOperations(
             records: recordQueries, reports: reports, journal: CentreSignInJournal(acts: acts, peers: peers)
         )

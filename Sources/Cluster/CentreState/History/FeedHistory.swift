@@ -1,0 +1,139 @@
+import Records
+package import Storage
+import Synchronization
+package import Vault
+
+/// Finds the pages and lines of the feed that have changed since a stamp.
+///
+/// A stamp is a log position and a keyed hash of the history up to it. Every member accepts it, also after a restart or
+/// a snapshot. It is invalid after a recovery or a rollback, and for another database or layout.
+package struct FeedHistory {
+    /// Lines of a page that a database must replace.
+    package enum Change: Equatable, Sendable {
+        case nothing
+        /// Ascending ranges of `CentreFacts.Card.line`.
+        case lines([ClosedRange<Int>])
+        case everything
+    }
+
+    /// State of the logs at a position.
+    private struct Point {
+        var index: Int64
+        /// Address of the last entry of each author.
+        var frontiers: [AuthorNumber: Int64] = [:]
+        var milliseconds: UInt64 = 0
+        var stamp = ""
+    }
+
+    /// Changed lines above which a page is sent as a whole.
+    private static let lineLimit = 256
+    /// Longest list of changed pages.
+    private static let pageLimit = 50_000
+
+    private let store: CentreStore
+    private let key: ShortHash
+    private let layout: String
+    private let present: Point
+
+    /// Stamp for cards that are read after this value was created.
+    package var stamp: String { present.stamp }
+    /// Position of the stamp, and the leader's time there in Unix milliseconds.
+    package var position: (index: UInt64, milliseconds: UInt64) { (UInt64(present.index), present.milliseconds) }
+
+    /// Returns nil if the store keeps no changes yet.
+    ///
+    /// - Parameter layout: text that differs whenever equal cards give other rows in the database.
+    package init?(_ store: CentreStore, key: ShortHash, layout: String) throws(StorageError) {
+        // The tables can be one transaction ahead of the restrictions in memory. A stamp must not cover that one.
+        let index = Int64(store.settledIndex.load(ordering: .acquiring))
+        let point = try store.file.read { try Self.point(at: index, key, layout, $0) }
+        guard let point else { return nil }
+        self.store = store
+        self.key = key
+        self.layout = layout
+        present = point
+    }
+
+    /// Returns the changed pages, ascending. Returns nil if the stamp is invalid or the list is too long.
+    package func pages(changedSince stamp: String) throws(StorageError) -> [Int64]? {
+        try store.file.read { connection -> [Int64]? in
+            guard let since = try point(of: stamp, connection) else { return nil }
+            let changed: [Int64] = try connection.rows(
+                """
+                SELECT DISTINCT iif(record < 0, -record, record >> \(CentreFacts.pageBits))
+                FROM feed_change INDEXED BY feed_change_of_index WHERE idx > ? LIMIT ?
+                """, since.index, Int64(Self.pageLimit + 1)
+            ) { $0.integer(0) }
+            var pages = Set(changed)
+            for (author, last) in present.frontiers {
+                var covered = since.frontiers[author] ?? LogAddress(author: author, index: 0).packed
+                while pages.count <= Self.pageLimit, let at = try firstRecord(after: covered, upTo: last, connection) {
+                    pages.insert(at >> CentreFacts.pageBits)
+                    covered = at | Int64(CentreFacts.lastLine)
+                }
+            }
+            return pages.count <= Self.pageLimit ? pages.sorted() : nil
+        }
+    }
+
+    /// - Parameter stamp: stamp with which the database stores the page; nil if it lacks the page.
+    package func change(of page: Int64, since stamp: String?) throws(StorageError) -> Change {
+        guard let stamp, let addresses = CentreFacts.addresses(of: page) else { return .everything }
+        let (first, last) = (addresses.lowerBound, addresses.upperBound)
+        return try store.file.read { connection -> Change in
+            guard let since = try point(of: stamp, connection),
+                try !connection.holds("SELECT 1 FROM feed_change WHERE record = ? AND idx > ?", -page, since.index)
+            else { return .everything }
+            let covered = max(first - 1, since.frontiers[LogAddress(packed: first).author] ?? 0)
+            let firstNew = try firstRecord(after: covered, upTo: last, connection)
+            var lines: [ClosedRange<Int>] = try connection.rows(
+                "SELECT record - ?1 FROM feed_change WHERE record BETWEEN ?1 AND ?2 AND +idx > ?3 ORDER BY record",
+                first, firstNew.map { $0 - 1 } ?? last, since.index
+            ) { Int($0.integer(0))...Int($0.integer(0)) }
+            if let firstNew { lines.append(Int(firstNew - first)...CentreFacts.lastLine) }
+            if lines.count > Self.lineLimit { return .everything }
+            return lines.isEmpty ? .nothing : .lines(lines)
+        }
+    }
+
+    private func firstRecord(after covered: Int64, upTo last: Int64, _ connection: Connection) throws -> Int64? {
+        try connection.row("SELECT at FROM record WHERE at > ? AND at <= ? ORDER BY at LIMIT 1", covered, last) {
+            $0.integer(0)
+        }
+    }
+
+    /// Returns nil unless this store gives the same stamp to its position.
+    private func point(of stamp: String, _ connection: Connection) throws -> Point? {
+        guard let index = Int64(stamp.prefix(16), radix: 16), index <= present.index,
+            let point = try Self.point(at: index, key, layout, connection), point.stamp == stamp
+        else { return nil }
+        return point
+    }
+
+    private static func point(
+        at index: Int64, _ key: ShortHash, _ layout: String, _ connection: Connection
+    ) throws -> Point? {
+        var counters = CentreCounters(connection: connection)
+        let oldest = try counters.value(FeedChanges.oldest)
+        guard oldest > 0, index >= oldest else { return nil }
+        var point = Point(index: index)
+        var history = "stamp \(layout) \(index) \(try CentreStore.generation(connection))"
+        let rows = try connection.statement(
+            """
+            SELECT author, past_position.last, idx, leader FROM author CROSS JOIN past_position ON author = number
+            AND idx = (SELECT max(idx) FROM past_position WHERE author = number AND idx <= ?) ORDER BY idx, author
+            """)
+        rows.bind(index)
+        defer { rows.reset() }
+        while try rows.next() {
+            let author = AuthorNumber(UInt32(rows.integer(0)))
+            point.frontiers[author] = LogAddress(author: author, index: EntryIndex(rows.integer(1))).packed
+            point.milliseconds = UInt64(bitPattern: rows.integer(3))
+            for column: Int32 in 0..<4 { history += " \(rows.integer(column))" }
+        }
+        for word in [UInt64(index), key.hash(Array(history.utf8))] {
+            point.stamp += Hex.encode(withUnsafeBytes(of: word.bigEndian) { Array($0) })
+        }
+        return point
+    }
+}
