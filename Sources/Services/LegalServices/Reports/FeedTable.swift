@@ -83,14 +83,20 @@ struct FeedTable {
         return statements.map { $0 + "\n" }.joined()
     }
 
+    /// Text that differs whenever equal cards give other rows. Labels do not affect it.
+    var layout: String {
+        let forms = facts.map { $0.map { "\($0.form) \($0.isSet)" } ?? "-" }
+        return ([name, String(isNameless)] + columns.map(\.name) + forms).joined(separator: ",")
+    }
+
     func deletion(of page: Int64) -> String { "DELETE FROM \(name) WHERE page = \(page);\n" }
 
     /// Returns the statement that writes the cards of a page.
     func copy(_ cards: [CentreFacts.Card], on page: Int64, _ numbering: ShortHash) -> String {
         var rows: [[String?]] = []
-        for (line, card) in cards.enumerated() {
+        for card in cards {
             var cells: [String?] = [
-                String(page), String(line), numbering.number(of: card.name),
+                String(page), String(card.line), numbering.number(of: card.name),
                 FeedForm.day.text(.integer(Int64(card.day.number)), numbering), card.territory, card.sender,
                 card.isLate ? "t" : "f",
             ]
