@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// Cards that a database outside the centre gets.
-struct CentreFactsTests {
+@Suite(FollowedByFeed()) struct CentreFactsTests {
     private static let iin = "800507100014"
     private static let alan = StatedPerson("Дәуренов Алан Бекзатұлы", iin: iin)
     private static let oleg = StatedPerson("Петренко Олег Иванович", birth: "1881-01-09", iin: "800507100025")

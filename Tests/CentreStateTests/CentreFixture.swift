@@ -25,6 +25,7 @@ final class CentreFixture {
     private(set) var index: NodeIndex
     private var preparer: CentrePreparer
     private var next: UInt64 = 1
+    private var mirror = FeedMirror()
     private var ownStamp = Stamp(milliseconds: CentreFixture.noon)
     var leaderMilliseconds = CentreFixture.noon + 60_000
     /// False if territories that are seated from now on write the numbers of cases and acts in clear.
@@ -113,6 +114,7 @@ final class CentreFixture {
 
     /// Changes a file directly, without the store.
     func damage(_ sql: String, in file: String = "store.sqlite") throws {
+        mirror = FeedMirror()
         let database = try Connection(path: folder.appendingPathComponent(file).path)
         try database.execute("BEGIN IMMEDIATE; \(sql); COMMIT")
         try database.close()
@@ -142,7 +144,10 @@ final class CentreFixture {
             return CentreStore.Application.proposal(
                 LogPosition(index: LogIndex(next), term: 1), preparer.prepare(payload: proposal.encoded()))
         }
-        return try store.apply(applications)
+        let applied = try store.apply(applications)
+        // A rewound store has no facts until its persons are derived.
+        if FeedMirror.followsFixtures, rewoundAfter == nil { try mirror.follow(store) }
+        return applied
     }
 
     /// Encodes an entry of the centre itself, with a stamp after the previous one.

@@ -8,7 +8,7 @@ import Vault
 import Wire
 
 /// Tests of transferred records and closed bodies.
-@Suite struct CentreHolderTests {
+@Suite(FollowedByFeed()) struct CentreHolderTests {
     private let act = Decision.Act(
         number: "12-o", date: Day(year: 2026, month: 3, day: 1), basis: "CPC art. 187", officer: "operator")
 

@@ -7,7 +7,7 @@ import Testing
 import Wire
 
 /// Subjects of a card that is corrected from one person or organisation to another.
-struct CorrectedSubjectTests {
+@Suite(FollowedByFeed()) struct CorrectedSubjectTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
 

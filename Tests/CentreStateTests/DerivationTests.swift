@@ -13,7 +13,7 @@ import Vault
 import Wire
 
 /// Tests that a change of the law derives the rows that rest on it, and no others.
-struct DerivationTests {
+@Suite(FollowedByFeed()) struct DerivationTests {
     private static let february = Day(year: 2026, month: 2, day: 15)
     private static let today = Day(milliseconds: CentreFixture.noon)
 

@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// Tests of amendments whose opening is in the partner's log, while another territory has a card with the same id.
-struct EarlyAmendmentTests {
+@Suite(FollowedByFeed()) struct EarlyAmendmentTests {
     private let fixture: CentreFixture
     private let stranger: TestTerritory
     private let opener: TestTerritory

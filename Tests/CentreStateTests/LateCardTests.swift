@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// New cards of persons whose data an act has blocked or destroyed, and searches for these persons.
-struct LateCardTests {
+@Suite(FollowedByFeed()) struct LateCardTests {
     private static let iin = "800507100014"
     private static let ali = StatedPerson("Дәуренов Алан Бекзатұлы", iin: iin)
 

@@ -8,7 +8,7 @@ import Testing
 import Wire
 
 /// Subjects of the persons in a list, after a correction of one of them.
-struct ListLinkingTests {
+@Suite(FollowedByFeed()) struct ListLinkingTests {
     private static let (wrong, right, other) = ("850707100017", "850707100027", "520314100012")
 
     static func person(_ iin: String?, _ surname: String, _ birth: String, of list: Field) throws -> Value {

@@ -17,7 +17,7 @@ import Wire
 
 /// Tests that destroyed data cannot be read at the centre, and that nothing else changes. `MirrorOpening` opens every
 /// block without a key, so these tests show what the act alone closes.
-struct PersonalDataTests {
+@Suite(FollowedByFeed()) struct PersonalDataTests {
     /// Figures, accounts and records that stay when a person's data are destroyed.
     struct Rest: Equatable {
         var figures: [String]

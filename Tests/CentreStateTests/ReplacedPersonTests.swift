@@ -8,7 +8,7 @@ import Wire
 
 /// Tests that the number of an account entry never passes to somebody else when a card is corrected to another person
 /// (level 4).
-struct ReplacedPersonTests {
+@Suite(FollowedByFeed()) struct ReplacedPersonTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
 

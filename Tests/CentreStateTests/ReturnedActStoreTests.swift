@@ -11,7 +11,7 @@ import Uplink
 import Wire
 
 /// Tests that a recovered centre gets acts about personal data back from the territories.
-struct ReturnedActStoreTests {
+@Suite(FollowedByFeed()) struct ReturnedActStoreTests {
     private static func act(
         _ verb: PersonalAct.Verb, _ parts: [PersonalAct.Part] = [], isSigned: Bool = true
     ) -> Decision {

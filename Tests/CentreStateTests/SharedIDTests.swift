@@ -10,7 +10,7 @@ import Vault
 import Wire
 
 /// Tests of cards that have the sender and document id of another territory's record, and other content.
-struct SharedIDTests {
+@Suite(FollowedByFeed()) struct SharedIDTests {
     private let fixture: CentreFixture
     private let astana: TestTerritory
     private let almaty: TestTerritory

@@ -10,7 +10,7 @@ import Testing
 import Wire
 
 /// Tests of officials' decisions about subjects: links between subjects, and conflicts that wait for a decision.
-struct SubjectActTests {
+@Suite(FollowedByFeed()) struct SubjectActTests {
     private let fixture: CentreFixture
     private let almaty: TestTerritory
 

@@ -8,7 +8,7 @@ import TerritoryShard
 import Testing
 
 /// Tests that an act on one person of a list spares another one with the same birth date.
-struct TwinListDataTests {
+@Suite(FollowedByFeed()) struct TwinListDataTests {
     private static let (own, twin) = ("850707100017", "850707100027")
     private static let birth = "1985-07-07"
 

@@ -62,7 +62,8 @@ extension ProcessTests {
             }
             _ = try leader.done(["personal", "unblock", "1"] + Self.act)
             try untilTrue("the cards of the person return") {
-                _ = try database.follow(follower)
+                let changes = try database.follow(follower)
+                #expect(!changes.contains(/fact_\w+ WHERE page = \d+;/), "no page is sent as a whole")
                 return try database.content() == content
             }
 
@@ -159,7 +160,8 @@ private final class Analysis {
                 if try !database.texts(question).isEmpty { return false }
             } else if line.hasPrefix("COPY esep.") {
                 try Self.copy(line, &lines, database)
-            } else if ["BEGIN;", "COMMIT;"].contains(line) || line.hasPrefix("INSERT INTO esep.") {
+            } else if ["BEGIN;", "COMMIT;", "INSERT INTO esep.", "UPDATE esep."].contains(where: { line.hasPrefix($0) })
+            {
                 try database.execute(line.replacingOccurrences(of: "esep.", with: ""))
             } else if line.hasPrefix("DELETE FROM esep.") {
                 let statement = line.replacingOccurrences(of: "esep.", with: "")
@@ -181,6 +183,7 @@ private final class Analysis {
         let key = table.hasPrefix("fact_") ? ", PRIMARY KEY (page, line)" : ""
         // Without a type, SQLite would keep the number as a text, and no `DELETE` would find it.
         let typed = columns.replacing("\"page\"", with: "\"page\" INTEGER")
+            .replacing("\"line\"", with: "\"line\" INTEGER")
         try database.execute("CREATE TABLE IF NOT EXISTS \(table) (\(typed)\(key))")
         let marks = columns.split(separator: ",").map { _ in "?" }
         let insert = try database.statement(

@@ -1,6 +1,7 @@
 import Accounts
 import Consensus
 import Records
+import Roles
 import Storage
 import StoreBase
 import Wire
