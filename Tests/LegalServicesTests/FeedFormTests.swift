@@ -57,4 +57,14 @@ struct FeedFormTests {
         #expect(reference.text(.text(name), numbering) == numbering.number(of: name))
         #expect(numbering.number(of: name) != ShortHash(Token(high: 1, low: 3)).number(of: name))
     }
+
+    @Test func clickHouseGetsTextOnlyInQuotes() {
+        let cases: [(form: FeedForm, value: FactValue, isSet: Bool, literal: String)] = [
+            (.code, .text("NULL"), false, "'NULL'"), (.code, .absent, false, "NULL"), (.code, .absent, true, "[]"),
+            (.code, .text(",a',b,"), true, #"['a\x27','b']"#), (.integer, .text("now()"), false, "'now()'"),
+            (.flag, .integer(1), false, "1"), (.day, .integer(-1), false, "'1969-12-31'"),
+            (.decimal(scale: 2), .integer(-1_250), false, "-12.50"),
+        ]
+        for one in cases { #expect(one.form.clickHouseLiteral(one.value, isSet: one.isSet, numbering) == one.literal) }
+    }
 }

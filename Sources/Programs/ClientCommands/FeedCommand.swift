@@ -7,7 +7,7 @@ import Terminal
 package struct FeedCommand: Command {
     package static let configuration = CommandConfiguration(
         commandName: "feed",
-        abstract: "Export pseudonymised card data as SQL, to keep a PostgreSQL database up to date.",
+        abstract: "Export pseudonymised card data as SQL, to keep a PostgreSQL or ClickHouse database up to date.",
         discussion: """
             The database gets a commented table for each card kind, and the names of all codes. It gets no personal \
             names, case numbers or free text. Each person appears as a number, but the date, place and article in a \
@@ -26,21 +26,78 @@ package struct FeedCommand: Command {
 
             Each page is one transaction. After an interruption, run the same two commands again. A feed without a \
             list first empties the tables.
+
+            For ClickHouse, run these commands for each server. Omit the list in the first feed:
+
+              clickhouse-client -q "SELECT page, digest FROM esep.page" > pages &&
+                esep feed statistics --format clickhouse --known pages \\
+                --basis "order 12" --purpose research --data centre-2 |
+                split -C 64M --filter 'clickhouse-client -n'
+
+            Recent versions of that client also need --allow_replace_partition_from_empty_source=1.
             """)
+
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case postgresql, clickhouse
+    }
 
     @Argument(help: "A fixed name for the database. A different name produces different pseudonyms.")
     var database: String
     @Option(help: ArgumentHelp("File with the pages that the database has. Default: none.", valueName: "file"))
     var known: String?
+    @Option(help: "The target database.")
+    var format = Format.postgresql
+    @Option(help: ArgumentHelp("For ClickHouse: this server's shard and the number of shards: 1/2.", valueName: "n/m"))
+    var shard: String?
+    @Option(help: ArgumentHelp("With --shard: the cluster's name in ClickHouse's remote_servers.", valueName: "name"))
+    var cluster: String?
     @OptionGroup var reasons: BasisOptions
     @OptionGroup var connection: Connection
 
     package init() {}
 
+    package func validate() throws {
+        guard shard != nil || cluster != nil else { return }
+        guard format == .clickhouse else { throw ValidationError("--shard and --cluster need --format clickhouse.") }
+        guard let shard, cluster?.isEmpty == false else { throw ValidationError("Give both --shard and --cluster.") }
+        guard FeedShard(shard) != nil else {
+            throw ValidationError("--shard is the server's shard and the number of shards, such as 1/2 or 2/2.")
+        }
+    }
+
     package func execute() async throws {
-        let listed = try self.known.map(Self.pages) ?? [:]
+        let listed = try self.known.map(pages) ?? [:]
         // Without page 0, the node empties the database first. So it must send all pages.
         let known = listed[0] == nil ? [:] : listed
+        switch format {
+        case .postgresql: try await feedPostgreSQL(known)
+        case .clickhouse: try await feedClickHouse(known)
+        }
+        reasons.warnIfMissing()
+    }
+
+    private func feedClickHouse(_ known: [UInt64: String]) async throws {
+        let target: [(String, String?)] = [("database", database), ("format", format.rawValue), ("shard", shard)]
+        try await connection.withClient { client in
+            var script = ClickHouseScript(
+                known: known, cluster: cluster, shard: shard.flatMap { FeedShard($0) },
+                run: UInt64.random(in: 0...UInt64.max), write: Self.write)
+            var layout: String?
+            while script.walk.page != nil, Console.hasReader {
+                let answer: FeedAnswer = try await client.ask(
+                    .feedFacts, query: target + script.walk.query + reasons.given)
+                layout = layout ?? answer.layout
+                guard answer.layout != nil, answer.layout == layout else {
+                    throw Failure(
+                        "The node's edition or release does not match the start of the feed. The feed is incomplete.",
+                        remedy: "Export the list of pages again, and repeat the feed at an upgraded node.", exit: 1)
+                }
+                script.advance(by: answer)
+            }
+        }
+    }
+
+    private func feedPostgreSQL(_ known: [UInt64: String]) async throws {
         try await connection.withClient { client in
             Self.write(Self.beginning + Self.check(known))
             var walk = FeedWalk(known: known)
@@ -58,20 +115,24 @@ package struct FeedCommand: Command {
             if let cursor = walk.cursor { Self.write(Self.storing(cursor: cursor)) }
             if walk.page == nil { Self.write(ending) }
         }
-        reasons.warnIfMissing()
     }
 
     private static func write(_ sql: String) { Console.write(Array(sql.utf8), to: STDOUT_FILENO) }
 
-    /// Reads the digests of pages, as `psql -At` prints them: `268435456|0f1e…`.
-    private static func pages(_ path: String) throws -> [UInt64: String] {
+    /// Reads the digests of pages, as `psql -At` prints them: `268435456|0f1e…`. ClickHouse prints a tab instead.
+    private func pages(_ path: String) throws -> [UInt64: String] {
+        let (separator, command): (Character, String) =
+            switch format {
+            case .postgresql: ("|", #"psql DATABASE -Atc "TABLE esep.page""#)
+            case .clickhouse: ("\t", #"clickhouse-client -q "SELECT page, digest FROM esep.page""#)
+            }
         var pages: [UInt64: String] = [:]
         for line in String(decoding: try fileBytes(path), as: UTF8.self).split(separator: "\n") {
-            let cells = line.split(separator: "|")
+            let cells = line.split(separator: separator)
             guard cells.count == 2, let page = UInt64(cells[0]), cells[1].allSatisfy(\.isHexDigit) else {
                 throw Failure(
                     "\(path) is no list of pages: it has the line \(line.prefix(80)). Nothing was printed.",
-                    remedy: "Write it with: psql DATABASE -Atc \"TABLE esep.page\" > \(path)", exit: 64)
+                    remedy: "Write it with: \(command) > \(path)", exit: 64)
             }
             pages[page] = String(cells[1])
         }

@@ -337,13 +337,15 @@ extension Operation {
         "feedFacts",
         .get(
             "/v1/feed", .operatorHere,
-            "Export pseudonymised card data, without names or case numbers, as SQL for PostgreSQL.",
+            "Export pseudonymised card data, without names or case numbers, for PostgreSQL or ClickHouse.",
             traits: [.needsCentre, .needsNoLeader, .isLong],
             query: [
                 .required("database", "A name for the database. It determines the pseudonyms of persons there."),
                 .optional("after", "The value of next in the previous page."),
                 .optional("digest", "The digest with which the database stores this page."),
                 .optional("since", "The stamp of the last complete feed. The response lists the pages changed since."),
+                .optional("format", oneOf: ["postgresql", "clickhouse"], "The target database. Default: postgresql."),
+                .optional("shard", "For ClickHouse: return only the cards of this shard, such as 1/2."),
                 .basis, .purpose,
             ], answer: .one(FeedAnswer.self)))
 

@@ -6,7 +6,7 @@ package import NodeBase
 import Storage
 import Vault
 
-/// Operation by which a PostgreSQL database follows the facts of the centre.
+/// Operation by which a PostgreSQL or ClickHouse database follows the facts of the centre.
 ///
 /// Page 0 has the tables and the meaning of their codes. Each other page has the cards of a part of a log. The
 /// transaction that writes a page also stores its digest. So a feed can be cut off at any place, and the next one sends
@@ -27,11 +27,28 @@ package struct FactFeed {
             try call.caller.requireNation()
             let database = try call.required("database", "a name for the database")
             let page = try call.after()
+            let target = try Target(format: call.query["format"], shard: call.query["shard"])
             try await journal.note(database, isFirstPage: page == 0, call.caller, at: SystemClock.wallMilliseconds)
             return .value(
                 try NodeError.translating { () throws(StorageError) in
-                    try answer(database, page, having: call.query["digest"], since: call.query["since"])
+                    try answer(database, page, having: call.query["digest"], since: call.query["since"], for: target)
                 })
+        }
+    }
+
+    private struct Target {
+        let isClickHouse: Bool
+        let shard: FeedShard?
+
+        init(format: String?, shard text: String?) throws(NodeError) {
+            let shard = text.flatMap { FeedShard($0) }
+            guard text == nil || (format == "clickhouse" && shard != nil) else {
+                throw NodeError(
+                    .invalid, "The shard is invalid.", remedy: "Use format=clickhouse and a shard such as 1/2.",
+                    field: "shard")
+            }
+            isClickHouse = format == "clickhouse"
+            self.shard = shard
         }
     }
 
@@ -39,24 +56,50 @@ package struct FactFeed {
     private typealias Writing = (sql: String, digest: String)
 
     private func answer(
-        _ database: String, _ page: Int64, having digest: String?, since: String?
+        _ database: String, _ page: Int64, having digest: String?, since: String?, for target: Target
     ) throws(StorageError) -> FeedAnswer {
         let facts = store.facts
         let (layout, numbering) = (layouts.current(facts), facts.numbering(for: database))
         // Read first, so that the page has everything up to this position.
         let history = try FeedHistory(store, key: numbering, layout: layout.rowDigest)
         let position = if let history { history.position } else { try facts.position() }
-        let writing =
-            page == 0
-            ? Self.definitions(layout, having: digest)
-            : try cards(on: page, having: digest, layout.tables, numbering, history)
         var answer = FeedAnswer(
-            sql: writing?.sql ?? "", next: try facts.page(after: page).map { UInt64($0) }, position: position.index,
+            sql: "", next: try facts.page(after: page).map { UInt64($0) }, position: position.index,
             moment: Moments.text(milliseconds: position.milliseconds))
-        answer.digest = writing?.digest
+        if target.isClickHouse {
+            answer.layout = layout.rowDigest
+            if page == 0 {
+                let own = layout.rowDigest + layout.definitionDigest
+                answer.digest = own == digest ? nil : own
+                answer.tables = layout.clickHouse.definitions + (own == digest ? [] : layout.clickHouse.dictionaries)
+            } else if target.shard?.contains(UInt64(clamping: page)) != false {
+                let changed = try rows(on: page, having: digest, layout.clickHouse, numbering, history)
+                answer.tables = changed?.tables
+                answer.digest = changed?.digest
+            }
+        } else {
+            let writing =
+                page == 0
+                ? Self.definitions(layout, having: digest)
+                : try cards(on: page, having: digest, layout.tables, numbering, history)
+            answer.sql = writing?.sql ?? ""
+            answer.digest = writing?.digest
+        }
         answer.stamp = history?.stamp
         if let since { answer.changed = try history?.pages(changedSince: since)?.map { UInt64($0) } }
         return answer
+    }
+
+    /// Returns a whole page for ClickHouse; nil if the database is up to date.
+    private func rows(
+        on page: Int64, having digest: String?, _ tables: ClickHouseTables, _ numbering: ShortHash,
+        _ history: FeedHistory?
+    ) throws(StorageError) -> (tables: [FeedAnswer.Table], digest: String)? {
+        if try history?.change(of: page, since: digest) == .nothing { return nil }
+        let filled = tables.rows(try store.facts.cards(on: page), on: page, numbering)
+        if filled.isEmpty, digest == nil { return nil }
+        let own = history?.stamp ?? FeedLayout.digest(of: filled.map { $0.name + $0.rows.joined() }.joined())
+        return own == digest ? nil : (filled, own)
     }
 
     /// Returns page 0; nil if the database has it.
@@ -134,9 +177,11 @@ package struct FactFeed {
         return (sql, stamp)
     }
 
-    /// Returns the statements that write the codes of all editions, with their names in the newest one, and the
-    /// settlements.
-    static func codes(of catalogue: Catalogue) -> String {
+    static let codeColumns = ["list", "code", "en", "kk", "ru"]
+    static let settlementColumns = ["id", "en", "kk", "ru", "region", "latitude", "longitude", "population"]
+
+    /// Returns the codes and settlements of all editions, with their names in the newest one.
+    static func names(in catalogue: Catalogue) -> (codes: [[String?]], settlements: [[String?]]) {
         var codes: [[String?]] = []
         var settlements: [[String?]] = []
         var known: Set<[String]> = []
@@ -153,6 +198,12 @@ package struct FactFeed {
                 ])
             }
         }
+        return (codes, settlements)
+    }
+
+    /// Returns the statements that write the codes and settlements.
+    static func codes(of catalogue: Catalogue) -> String {
+        let (codes, settlements) = names(in: catalogue)
         return """
             CREATE TABLE IF NOT EXISTS esep.code (list text, code text, en text, kk text, ru text, \
             PRIMARY KEY (list, code));
@@ -164,9 +215,7 @@ package struct FactFeed {
             DELETE FROM esep.settlement;
 
             """
-                + CopyText.statement("esep.code", ["list", "code", "en", "kk", "ru"], codes)
-                + CopyText.statement(
-                    "esep.settlement",
-                    ["id", "en", "kk", "ru", "region", "latitude", "longitude", "population"], settlements)
+                + CopyText.statement("esep.code", codeColumns, codes)
+                + CopyText.statement("esep.settlement", settlementColumns, settlements)
     }
 }

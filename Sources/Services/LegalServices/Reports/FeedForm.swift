@@ -53,14 +53,19 @@ enum FeedForm: Hashable {
         }
     }
 
-    /// Returns the elements of a set, which is stored as `,A,B,`, as an array of PostgreSQL.
-    func array(_ value: FactValue, _ numbering: ShortHash) -> String? {
+    /// Returns the elements of a set, which is stored as `,A,B,`.
+    func elements(_ value: FactValue, _ numbering: ShortHash) -> [String]? {
         guard case .text(let set) = value else { return nil }
         let isWord = self == .code || self == .card
-        let elements = set.split(separator: ",").compactMap { element -> String? in
+        return set.split(separator: ",").compactMap { element -> String? in
             let word = String(element)
             return text(isWord ? .text(word) : Int64(word).map(FactValue.integer) ?? .absent, numbering)
         }
+    }
+
+    /// Returns a set as an array of PostgreSQL.
+    func array(_ value: FactValue, _ numbering: ShortHash) -> String? {
+        guard let elements = elements(value, numbering) else { return nil }
         let quoted = elements.map { "\"" + $0.escaping(["\\": "\\\\", "\"": "\\\""]) + "\"" }
         return "{" + quoted.joined(separator: ",") + "}"
     }

@@ -9,6 +9,7 @@ struct FeedLayout: Sendable {
     private static let version = 1
 
     let tables: [FeedTable]
+    let clickHouse: ClickHouseTables
     /// Content of page 0.
     let definitions: String
     let definitionDigest: String
@@ -17,6 +18,7 @@ struct FeedLayout: Sendable {
 
     init(_ facts: [FactTable], in catalogue: Catalogue) {
         tables = facts.map { FeedTable($0, in: catalogue) }
+        clickHouse = ClickHouseTables(tables, in: catalogue)
         definitions = tables.map(\.definition).joined() + FactFeed.codes(of: catalogue)
         definitionDigest = Self.digest(of: definitions)
         let days = catalogue.editions.map(\.from)

@@ -4,27 +4,28 @@ import Law
 import Storage
 import Vault
 
-/// Table of a card kind in a PostgreSQL database, without names and without numbers of cases or acts.
+/// Table of a card kind in an external database, without names and without numbers of cases or acts.
 struct FeedTable {
-    private struct Column {
+    struct Column {
         var name: String
         var type: String
         var comment: String
     }
 
     /// Form of a fact. A set has an array.
-    private struct Fact {
+    struct Fact {
         var form: FeedForm
         var isSet: Bool
     }
 
     let kind: String
+    let shortName: String
     /// Name with its schema.
-    let name: String
-    private let comment: String
+    var name: String { "esep." + shortName }
+    let comment: String
     /// True if the cards leave without their persons. The columns stay, so that the queries of analysts still run.
     private let isNameless: Bool
-    private var columns = [
+    private(set) var columns = [
         Column(name: "card", type: "bigint", comment: "Number of the card. References of other cards have it, too."),
         Column(name: "counted_on", type: "date", comment: "Day from which the card counts in report forms."),
         Column(name: "territory", type: "text", comment: "Territory for which the card counts: list region."),
@@ -32,11 +33,11 @@ struct FeedTable {
         Column(name: "is_late", type: "boolean", comment: "True if the card came after its term."),
     ]
     /// Facts in the order of the centre's columns; nil for a fact that stays at the centre.
-    private var facts: [Fact?] = []
+    private(set) var facts: [Fact?] = []
 
     init(_ table: FactTable, in catalogue: Catalogue) {
         kind = table.kind
-        name = "esep." + table.feedName
+        shortName = table.feedName
         let kinds = Array(catalogue.editions.compactMap { $0.kind(table.kind) }.reversed())
         comment = ([table.kind] + (kinds.first.map { [$0.labels.all] } ?? [])).joined(separator: ": ")
         isNameless = catalogue.kindsWithoutPersonsInFeed.contains(table.kind)
@@ -83,18 +84,29 @@ struct FeedTable {
         return statements.map { $0 + "\n" }.joined()
     }
 
+    /// Text that differs whenever equal cards give other rows. Labels do not affect it.
+    var layout: String {
+        let forms = facts.map { $0.map { "\($0.form) \($0.isSet)" } ?? "-" }
+        return ([name, String(isNameless)] + columns.map(\.name) + forms).joined(separator: ",")
+    }
+
     func deletion(of page: Int64) -> String { "DELETE FROM \(name) WHERE page = \(page);\n" }
+
+    /// Returns the values of the person columns.
+    func pseudonyms(in card: CentreFacts.Card, _ numbering: ShortHash) -> [String?] {
+        card.persons.map { isNameless ? nil : $0.map { numbering.number(of: String($0.number)) } }
+    }
 
     /// Returns the statement that writes the cards of a page.
     func copy(_ cards: [CentreFacts.Card], on page: Int64, _ numbering: ShortHash) -> String {
         var rows: [[String?]] = []
-        for (line, card) in cards.enumerated() {
+        for card in cards {
             var cells: [String?] = [
-                String(page), String(line), numbering.number(of: card.name),
+                String(page), String(card.line), numbering.number(of: card.name),
                 FeedForm.day.text(.integer(Int64(card.day.number)), numbering), card.territory, card.sender,
                 card.isLate ? "t" : "f",
             ]
-            cells += card.persons.map { isNameless ? nil : $0.map { numbering.number(of: String($0.number)) } }
+            cells += pseudonyms(in: card, numbering)
             for (fact, value) in zip(facts, card.facts) {
                 guard let fact else { continue }
                 cells.append(fact.isSet ? fact.form.array(value, numbering) : fact.form.text(value, numbering))
