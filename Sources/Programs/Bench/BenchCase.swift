@@ -34,7 +34,7 @@ struct BenchSizes {
     var corrections: Int
     /// Documents of each of the twenty territories in the case `many`.
     var each: Int
-    /// Entries of 1 KB that the centre commits in each round of the case `centre`.
+    /// Checks of each kind in each round of the case `centre`.
     var commits: Int
     /// Persons whose data are destroyed in the case `destroy`, and other documents at the centre.
     var destroyed: Int
@@ -51,7 +51,7 @@ struct BenchSizes {
     static let small = BenchSizes(
         registration: 100_000, single: 10_000, catchup: 40_000, nation: 70_000, facts: 500_000, accounts: 70_000,
         offline: 60_000,
-        rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 30_000,
+        rebuild: 20_000, merge: 50_000, corrections: 10_000, each: 2_000, commits: 5_000,
         destroyed: 2_000, beside: 20_000, peers: 20_000, starts: 1_000_000, large: 500_000, years: 100_000)
     static let full = BenchSizes(
         registration: 1_000_000, single: 50_000, catchup: 200_000, nation: 500_000, facts: 5_000_000,

@@ -13,6 +13,8 @@ import Terminal
 ///
 /// The leader runs in this process, because a request over HTTP would need two officers. The time begins when the
 /// second officer has agreed. It ends when all three nodes have deleted the keys.
+///
+/// The audit log is almost empty. `ops/bench country` measures a destruction with a million audit entries.
 struct DestroyBench {
     let stage: Stage
     let sizes: BenchSizes
@@ -138,7 +140,7 @@ struct DestroyBench {
             }
         }
         return Figure(
-            .destroy, "one person, \(Self.blocksOfOne) blocks, until the centre's receipt",
+            .destroy, "one person, \(Self.blocksOfOne) blocks, short audit log, slowest of \(seconds.count)",
             Samples(seconds).quantile(1),
             "s", goal: .atMost(2))
     }
@@ -159,7 +161,8 @@ struct DestroyBench {
         let meanwhile = try await measured
         return [
             Figure(
-                .destroy, "many persons, until every node's receipt", Double(records.count) / seconds, "persons/s",
+                .destroy, "many persons, short audit log, until every node's receipt", Double(records.count) / seconds,
+                "persons/s",
                 goal: .atLeast(Self.goalPersons / Self.goalSeconds)),
             Figure(.destroy, "one act about \(Limits.expiredRecords) persons, p50", acts.median, "ms"),
             Figure(.destroy, "registration meanwhile, p50", meanwhile.median, "ms"),

@@ -14,11 +14,11 @@ struct EtcdPeer {
     init(on stage: Stage, nodes: Int) throws {
         folder = stage.path("etcd")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-        let base = UInt16.random(in: 20_000..<31_000)
-        clientPorts = (0..<nodes).map { base + UInt16($0) * 2 }
-        let group = (0..<nodes).map { "etcd-\($0)=https://127.0.0.1:\(base + UInt16($0) * 2 + 1)" }
+        let peerPorts = try (0..<nodes).map { _ in try LoopbackPort.reserve() }
+        clientPorts = try (0..<nodes).map { _ in try LoopbackPort.reserve() }
+        let group = (0..<nodes).map { "etcd-\($0)=https://127.0.0.1:\(peerPorts[$0])" }
         for number in 0..<nodes {
-            let peer = "https://127.0.0.1:\(base + UInt16(number) * 2 + 1)"
+            let peer = "https://127.0.0.1:\(peerPorts[number])"
             let client = "http://127.0.0.1:\(clientPorts[number])"
             stage.end(
                 with: try PeerProgram.start(

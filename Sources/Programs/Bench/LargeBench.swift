@@ -20,6 +20,7 @@ struct LargeBench {
     /// Pauses between acts, in milliseconds. An act ends the open transaction, so some pauses let it reach full length.
     private static let pauses = [10, 40, 20, 100, 10, 30, 700, 20, 60, 10]
 
+    private var real: Int { max(1, sizes.large / Self.growth) }
     private var backlog: Int { max(100, min(30_000, sizes.large / 10)) }
 
     /// Cost of a card in one backlog, in seconds.
@@ -45,10 +46,11 @@ struct LargeBench {
         }
         try territory.start()
         let acts = try await actsDuringBacklog(from: territory, at: centre)
+        let stored = "\(DisplayText.grouped(UInt64(real))) cards, padded to \(DisplayText.grouped(UInt64(sizes.large)))"
         func each(_ one: [Double], of other: [Double]) -> [Double] { zip(one, other).map { $0 / $1 } }
         return [
             Figure(
-                .large, "backlog beside \(DisplayText.grouped(UInt64(sizes.large))) cards", "cards/s",
+                .large, "backlog beside \(stored)", "cards/s",
                 rounds: large.map { 1 / $0.time }, beside: "an empty centre", empty.map { 1 / $0.time }
             ) { .atLeast(0.8 * $0) },
             Figure(
@@ -65,7 +67,6 @@ struct LargeBench {
 
     /// Registers the real cards and adds the copies. Both nodes are stopped afterwards.
     private func grow(_ centre: StageNode, by territory: StageNode) async throws {
-        let real = max(1, sizes.large / Self.growth)
         BenchRun.showStep("large: \(real) real cards")
         try await territory.withClient { client in
             for (run, first) in stride(from: 0, to: real, by: Self.cardsOfCircle).enumerated() {

@@ -102,11 +102,13 @@ struct NationBench {
         try await untilTrue("an empty backlog") { try await log(client).backlog == 0 }
     }
 
-    /// Checks a condition every 20 ms, for at most ten minutes.
-    static func untilTrue(_ what: String, _ holds: () async throws -> Bool) async throws {
-        for _ in 0..<30_000 {
+    /// Checks a condition repeatedly, for at most ten minutes.
+    static func untilTrue(
+        _ what: String, every pause: Duration = .milliseconds(20), _ holds: () async throws -> Bool
+    ) async throws {
+        for _ in 0..<Int(Duration.seconds(600) / pause) {
             if try await holds() { return }
-            try await Task.sleep(for: .milliseconds(20))
+            try await Task.sleep(for: pause)
         }
         throw Failure("Waited ten minutes without success for \(what).")
     }

@@ -12,7 +12,7 @@ struct PostgresPeer {
     /// - Parameter settings: settings of the server, as `name=value`.
     init(on stage: Stage, settings: [String] = []) async throws {
         folder = stage.path("postgres")
-        let (port, password) = (UInt16.random(in: 20_000..<32_000), UUID().uuidString)
+        let (port, password) = (try LoopbackPort.reserve(), UUID().uuidString)
         address = "host=127.0.0.1 port=\(port) user=esep dbname=postgres sslmode=disable passfile='\(folder)/pass'"
         try PeerProgram.run(
             "install", ["-d", "-m", "700"] + (getuid() == 0 ? ["-o", Self.account] : []) + [folder])

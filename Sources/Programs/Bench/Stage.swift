@@ -94,12 +94,11 @@ final class Stage {
 
     // MARK: Nodes
 
-    /// Starts a centre, and creates it first if a kept folder has none. Its port is below the range from which outgoing
-    /// connections get theirs.
+    /// Starts a centre, and creates it first if a kept folder has none.
     func centre() throws -> StageNode {
-        let node = StageNode(name: "centre-1", directory: path("centre-1"), servesNetwork: servesNetwork)
+        let node = try StageNode(name: "centre-1", directory: path("centre-1"), servesNetwork: servesNetwork)
         if !FileManager.default.fileExists(atPath: path("centre-1")) {
-            let port = UInt16.random(in: 20_000..<32_000)
+            let port = try LoopbackPort.reserve()
             try Self.run(
                 [
                     "node", "init", "--role", "centre", "--data", path("centre-1"), "--listen", "127.0.0.1:\(port)",
@@ -117,13 +116,13 @@ final class Stage {
         let first = try first ?? centre()
         var nodes = [first]
         for number in 2...3 {
-            let node = StageNode(
+            let node = try StageNode(
                 name: "centre-\(number)", directory: path("centre-\(number)"), servesNetwork: servesNetwork)
             let token = try Self.run(["cluster", "token", "--role", "centre", "--data", first.directory])
             try Self.run(
                 [
                     "node", "join", "--token", token.trimmingCharacters(in: .whitespacesAndNewlines), "--data",
-                    node.directory, "--name", node.name, "--listen", "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))",
+                    node.directory, "--name", node.name, "--listen", "127.0.0.1:\(try LoopbackPort.reserve())",
                 ] + node.networkOptions)
             self.nodes.add(node)
             try node.start()
@@ -193,7 +192,7 @@ final class Stage {
     ///   earlier ones.
     func territory(_ code: String, of centre: StageNode, number: Int = 1) throws -> StageNode {
         let name = code.lowercased() + "-\(number)"
-        let node = StageNode(name: name, directory: path(name), servesNetwork: servesNetwork)
+        let node = try StageNode(name: name, directory: path(name), servesNetwork: servesNetwork)
         if !FileManager.default.fileExists(atPath: path(name)) {
             let token = try Self.run(
                 ["cluster", "token", "--territory", code, "--data", centre.directory], errors: errors)
@@ -211,11 +210,11 @@ final class Stage {
     /// Starts two partners of a territory. Returns the first one when both are paired.
     func partners(_ code: String, of centre: StageNode) async throws -> StageNode {
         let first = try territory(code, of: centre)
-        let address = "127.0.0.1:\(UInt16.random(in: 20_000..<32_000))"
+        let address = "127.0.0.1:\(try LoopbackPort.reserve())"
         try Self.run(["node", "address", address, "--data", first.directory])
         first.end()
         try first.start()
-        let second = StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
+        let second = try StageNode(name: code.lowercased() + "-2", directory: path(code.lowercased() + "-2"))
         let token = try Self.run(
             ["cluster", "token", "--territory", code, "--data", centre.directory], errors: .nullDevice)
         // A new centre needs a moment for the level of partners.
@@ -357,16 +356,17 @@ final class StageNode: Sendable {
     let name: String
     let directory: String
     private let servesNetwork: Bool
-    private let port = UInt16.random(in: 20_000..<32_000)
+    private let port: UInt16
     private let process = Mutex<Process?>(nil)
     private let isClosed = OfflineBench.Flag()
 
     static let program = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? "esep"
 
-    init(name: String, directory: String, servesNetwork: Bool = false) {
+    init(name: String, directory: String, servesNetwork: Bool = false) throws {
         self.name = name
         self.directory = directory
         self.servesNetwork = servesNetwork
+        port = servesNetwork ? try LoopbackPort.reserve() : 0
     }
 
     /// Address of the API of a node that serves the network.

@@ -53,7 +53,7 @@ struct TerritoryBench {
         return figures
     }
 
-    /// Adds the limits of a stream: the same rows by SQLite alone, and the same bytes by LZ4 and AES-GCM alone.
+    /// Adds the limits of a stream: the same rows by SQLite alone, and the same bytes by LZ4 and AES-GCM-SIV alone.
     private func withInserts(_ figures: [Figure], documents: Int, _ territory: StageNode) throws -> [Figure] {
         let inserted =
             Double(documents) / (try MachineLimits.secondsToInsert(rowsOf: territory.store, in: stage.folder))
@@ -78,7 +78,7 @@ struct TerritoryBench {
             Figure(
                 .registration, "LZ4 alone", Double(sealing.bytes) / sealing.packSeconds / 1_000_000, "MB/s"),
             Figure(
-                .registration, "AES-256-GCM alone", Double(sealing.packedBytes) / sealing.sealSeconds / 1_000_000,
+                .registration, "AES-256-GCM-SIV alone", Double(sealing.packedBytes) / sealing.sealSeconds / 1_000_000,
                 "MB/s"),
         ]
     }

@@ -9,7 +9,7 @@ struct BenchCommand: Command {
         discussion: """
             Starts its own nodes in a temporary folder and stops them afterwards. Each result is shown with its goal \
             and with the machine's limit in the same run: SQLite inserts of the same rows in one transaction, fsyncs \
-            per second, LZ4 and AES-GCM on the same bytes. Only a release build gives meaningful results.
+            per second, LZ4 and AES-GCM-SIV on the same bytes. Only a release build gives meaningful results.
 
               registration   one NDJSON stream at an offline territory: documents per second, early and late
               single         single documents over HTTP, 16 clients and one
@@ -24,7 +24,7 @@ struct BenchCommand: Command {
               merge          corrections from other authors, merged in memory and into a full shard
               law            catalogue loaded, documents checked, a card compared with 50,000; without a node
               many           twenty territories reconnect at once, each with a backlog
-              centre         1 KB audited reads from h2load at three voters; against etcd, if installed
+              centre         wanted checks with three voters and twenty territories; against etcd, if installed
               destroy        personal data destroyed at a centre of three, while a territory registers documents
               starts         centre start-up and person queries, with the search index of a million cards
               large          a backlog at a large centre and at an empty one; admin operations during a backlog; new \
