@@ -67,6 +67,7 @@ def check_costs(countries: list[Country], is_hit: bool) -> list[tuple[float, flo
     The cheapest of the alternating rounds counts, so that neither warm-up nor ageing distorts a comparison.
     """
     def measure(country: Country) -> tuple[float, float]:
+        country.checker.session()
         before = processor_ms(country.checker.node)
         centre = cost(country.centre, lambda: country.check(CHECKS_PER_ROUND, is_hit))
         return centre / CHECKS_PER_ROUND, (centre + processor_ms(country.checker.node) - before) / CHECKS_PER_ROUND

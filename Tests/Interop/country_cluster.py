@@ -14,7 +14,7 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
-from nodes import Cluster, Node, free_port, wait_until
+from nodes import Cluster, Node, free_port, proof, wait_until
 
 TERRITORIES = [f"KZ-{n}" for n in (75, 10, 11, 15, 19, 23, 27, 31, 33, 35, 39, 43, 47, 55, 59, 61, 62, 63, 71, 79)]
 HOME = TERRITORIES[0]
@@ -72,13 +72,21 @@ class Officer:
     def __init__(self, node: Node, account: Json) -> None:
         self.node, self.account = node, account
         self.token, self.renewal = "", 0.0
-        command = ["officer", "list", "--json", "--data", node.directory]
-        wait_until("the node knows the officer", lambda: account["officer"]["login"] in node.cluster.run(*command))
-        self.session()
+
+    def sign_in(self) -> str:
+        # A new password reaches a territory a moment after the account.
+        for pause in (0, 1, 2, 4, 31):
+            time.sleep(pause)
+            request = {"login": self.account["officer"]["login"]} | proof(self.account)
+            status, response = self.node.ask("POST", "/v1/sign-in", request)
+            if status == 201:
+                break
+        expect("the officer can sign in", status == 201, response)
+        return str(response["session"])
 
     def session(self) -> str:
         if time.monotonic() > self.renewal:
-            self.token = self.node.sign_in(self.account)
+            self.token = self.sign_in()
         self.renewal = time.monotonic() + SESSION_SECONDS
         return self.token
 
