@@ -34,6 +34,8 @@ extension CentreFixture {
         DELETE FROM late_card; DELETE FROM restricted_person;
         UPDATE subject SET person = NULL, core = NULL, matter = NULL, death = NULL;
         UPDATE link SET event = NULL;
+        DROP TABLE IF EXISTS audit_term; DROP TABLE IF EXISTS audit_block; DROP TABLE IF EXISTS audit_count;
+        DELETE FROM counter WHERE name = 'audit indexed';
         DROP TABLE IF EXISTS feed_change; DELETE FROM counter WHERE name = 'oldest feed position';
         DELETE FROM counter WHERE name IN ('persons', 'oldest position');
         DELETE FROM level; INSERT INTO level VALUES(3, 'esep 3.0.0', 0);

@@ -35,6 +35,8 @@ package final class CentreStore: Sendable {
     let likeness = LikenessMemory()
     let columns = PresentColumns()
     let pendingNotes = PendingFactNotes()
+    /// Last applied index whose decisions `law` contains.
+    let settledIndex = Atomic<UInt64>(0)
     let searchPairs = SearchPairMemory()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
@@ -89,6 +91,7 @@ package final class CentreStore: Sendable {
             for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.make(in: connection) }
             if !isReadOnly {
                 try FactTable.dropIndexesOfDates(in: connection)
+                try ListIndexes.make(in: connection)
                 for index in CentreSchema.laterIndexes { try connection.execute(index) }
                 for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) { try table.makeIndexes(in: connection) }
             }
@@ -108,6 +111,8 @@ package final class CentreStore: Sendable {
             return try select.next() && select.integer(0) != 0
         }
         hasClosures.withLock { $0 = isAnyClosed }
+        let lastApplied = try file.read { try Self.applied($0) }
+        settledIndex.store(lastApplied.number, ordering: .releasing)
         opening.learn(law.catalogue)
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
@@ -337,6 +342,7 @@ package final class CentreStore: Sendable {
         }
         applied.durable = LogIndex(file.durableMark)
         if let law { holder.replace(with: law) }
+        if let last = applied.entries.last { settledIndex.store(last.mark.index.number, ordering: .releasing) }
         levelInForce.raise(to: applied.level)
         do {
             try index.insert(

@@ -8,6 +8,7 @@ package struct Answering: Sendable {
     let territory: String?
     let handlers: Handlers
     let certificate = GivenCertificate()
+    let forwardedClients = ForwardedClients()
 
     package init(node: any NodeService) {
         self.node = node
@@ -23,7 +24,7 @@ package struct Answering: Sendable {
         do throws(ProblemAnswer) {
             try await asked { () async throws(NodeError) in try question.call.caller.requireJournalable() }
             let admitted = try await judge(question)
-            return await QuestionThreads.of(question.row).answer {
+            return await QuestionThreads.answer(question.call.operation) {
                 await answer(admitted, isForwarded: isForwarded)
             }
         } catch {
@@ -147,7 +148,7 @@ package struct Answering: Sendable {
 
     func forward(_ question: Question) async throws(ProblemAnswer) -> Reply {
         let answer = try await asked { () async throws(NodeError) in
-            try await node.forward(Forwarding.bytes(question))
+            try await send(question)
         }
         guard let reply = Forwarding.reply(answer) else {
             throw NodeError(.inner, "The centre's answer could not be read.", remedy: "Compare the versions.").problem

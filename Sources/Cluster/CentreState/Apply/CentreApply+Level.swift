@@ -27,6 +27,7 @@ extension CentreApply {
             try EventOrder.sortByScope(in: connection)
             try pastRows.begin()
         }
+        try feedChanges.restart()
         try derivation.followRaise(since: before, isFromBelowFour: isFromBelowFour)
         if isFromBelowFour, level >= .fourth { try downlinkPacking.begin() }
         for matter in law.nation.personal.destroyed where isFromBelowFive { try fingerprints.note(matter) }

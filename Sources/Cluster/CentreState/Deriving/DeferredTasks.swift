@@ -74,7 +74,14 @@ struct DeferredTasks: CentreDuty {
     func forgetAll(about anchor: Int64) throws {
         // Voters of release 4 also delete a walk that has reached the record.
         let kept = apply.level >= .fifth ? DeferredWork.walks.map { "'\($0.rawValue)'" }.joined(separator: ", ") : ""
-        try connection.statement("DELETE FROM due WHERE record = ? AND code NOT IN (\(kept))").run(anchor)
+        // The key begins with the day, so this seeks once for each day that has tasks.
+        try connection.statement(
+            """
+            WITH RECURSIVE days(one) AS (SELECT min(day) FROM due
+                UNION ALL SELECT (SELECT min(day) FROM due WHERE day > one) FROM days WHERE one NOTNULL)
+            DELETE FROM due WHERE day IN days AND record = ? AND code NOT IN (\(kept))
+            """
+        ).run(anchor)
     }
 
     func waits(_ work: DeferredWork) throws -> Bool {

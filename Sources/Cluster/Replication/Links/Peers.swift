@@ -386,7 +386,7 @@ package final class Peers: Sendable {
         case .uplink(.question(let number, let bytes)):
             Task {
                 let answer = await handlers.question(bytes, replica, name)
-                connection.post(.uplink(.answer(number: number, bytes: answer)))
+                connection.post(.uplink(.answer(number: number, bytes: answer)), Priority(ofResponse: answer))
             }
         case .uplink(.answer(let number, let bytes)): questions.give(number, bytes)
         default:

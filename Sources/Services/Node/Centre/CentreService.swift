@@ -202,6 +202,7 @@ final class CentreService: SignalledNode {
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }
+        group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
     }
 
     /// Ends the work on the files after all tasks, and carries out what the next start needs.
