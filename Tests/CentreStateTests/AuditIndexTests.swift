@@ -4,8 +4,10 @@ import Law
 import Records
 import Roles
 import Storage
+import StoreBase
 import StoreFixtures
 import Testing
+import Vault
 import Wire
 
 /// The fixture starts without an index, so that each test can compare the index with a scan.
@@ -159,5 +161,32 @@ struct AuditIndexTests {
         if !isIndexedFirst { try fixture.raise() }
         #expect(try find() == (Found(), 0))
         #expect(try fixture.rows("SELECT at FROM audit_block").isEmpty)
+
+        let destroyed = try fixture.store.erasures.orders(after: 0, limit: 99).map(\.leaf)
+        let restored = try CentreFixture(at: nil, opening: NewerKeyring(destroyed: Set(destroyed)))
+        try restored.replay(fixture.history, inGroupsOf: 3, reopening: false)
+        for query in ["audit_term", "audit_block", "audit_count"].map({ "SELECT * FROM " + $0 }) {
+            #expect(try restored.rows(query) == fixture.rows(query), "a replay without the keys ends with equal rows")
+        }
     }
+}
+
+/// Decryptor that already lacks the keys of audit log blocks which a later entry destroys.
+private struct NewerKeyring: BlockDecryptor {
+    let destroyed: Set<UInt64>
+
+    func open(_ entry: AccessEntry, at address: LogAddress, salt: UInt64) -> [Write]? {
+        var rest = entry
+        if let block = entry.block, destroyed.contains(block.leaf) { rest.block = nil }
+        if let terms = entry.terms, destroyed.contains(terms.leaf) { rest.terms = nil }
+        return MirrorOpening().open(rest, at: address, salt: salt)
+    }
+
+    func open(_ entry: DocumentEntry, at address: LogAddress, salt: UInt64) -> [OpenedBlock] {
+        MirrorOpening().open(entry, at: address, salt: salt)
+    }
+
+    func leafKey(author: AuthorNumber, leaf: UInt64) -> Secret? { MirrorOpening().leafKey(author: author, leaf: leaf) }
+
+    func learn(_ catalogue: Catalogue) {}
 }
