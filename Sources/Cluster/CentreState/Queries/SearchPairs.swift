@@ -43,10 +43,12 @@ extension CentreSubjects {
         let types = store.catalogue.allAccountTypes.filter { $0.states.contains { $0.code == StoredAccount.wanted } }
         var found: [SubjectNumber: (record: Serial, day: Day)] = [:]
         for type in Set(types.map(\.code)).sorted() {
+            // Without the subquery, SQLite ignores the index of open entries and reads the ended ones, too.
             let select = try connection.statement(
                 """
-                SELECT subject, year, serial, opened FROM account
-                WHERE type = ? AND state = ? AND is_ended = 0 AND +subject > 0
+                SELECT subject, year, serial, opened FROM account WHERE (type, scope, subject) IN (
+                    SELECT type, scope, subject FROM account
+                    WHERE type = ? AND state = ? AND is_ended = 0 AND +subject > 0)
                 """)
             select.bind(type, StoredAccount.wanted)
             while try select.next() {
