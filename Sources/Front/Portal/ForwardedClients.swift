@@ -36,7 +36,7 @@ final class ForwardedClients: Sendable {
 extension Answering {
     /// Forwards a request. Cancels an interruptible one if its client leaves, or if no response arrives.
     func send(_ question: Question) async throws(NodeError) -> [UInt8] {
-        guard let client = ClientPresence.current, question.call.operation.isInterruptible else {
+        guard let client = ClientPresence.current, question.call.operation.isInterruptible, node.featureLevel >= 6 else {
             return try await node.forward(Forwarding.bytes(question))
         }
         // A follower falls back to the leader after an interrupted count.
@@ -57,8 +57,6 @@ extension Answering {
 
     /// Ignores failures: without a cancellation, the other node just completes the request.
     private func cancel(_ ticket: String) async {
-        let status = await QuestionThreads.of(.showNode).threads.run { try? await node.quickStatus().level }
-        guard let level = status ?? nil, level >= 6 else { return }
         _ = try? await node.forward(ForwardedClients.cancellation(of: ticket))
     }
 }

@@ -6,7 +6,7 @@ package import NodeBase
 ///     {"method":"POST","segments":["v1","persons","find"],"query":[],"officer":"root"}\n{"iin":…}
 ///     {"status":200,"type":"application/json"}\n{"freshness":…}
 package enum Forwarding {
-    /// - Parameter ticket: name under which the request can be cancelled. Earlier releases ignore it.
+    /// - Parameter ticket: name under which the request can be cancelled.
     package static func bytes(_ question: Question, ticket: String? = nil) -> [UInt8] {
         let call = question.call
         var head: [JSONValue.Member] = [
