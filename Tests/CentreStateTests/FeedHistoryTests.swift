@@ -75,7 +75,7 @@ import Wire
         // The reset centre is first behind the stamp, then at its position, then beyond it.
         for _ in 0..<3 {
             var copy = mirror
-            #expect(try copy.follow(reset.store) == (2, 20))
+            #expect(try copy.follow(reset.store) == (2, 10), "the other page has a stamp from before the loss")
             try reset.apply([.own([])])
         }
     }
