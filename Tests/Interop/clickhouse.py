@@ -86,7 +86,7 @@ def expect_form(source):
 
 def register(territory, kind, seed, **fields):
     """Registers one card. Returns the card and its number."""
-    generated = map(json.loads, cluster.generate("KZ-75", 20, seed, kind=kind, days=0).splitlines())
+    generated = map(json.loads, cluster.generate("KZ-75", 20, seed, kind=kind).splitlines())
     card = next(one for one in generated if one["form_code"] == kind) | fields
     path = folder / f"card-{seed}.ndjson"
     path.write_text(json.dumps(card) + "\n")
@@ -111,7 +111,7 @@ def destroy(centre, source, iin):
 
 def check_changes(centre, territory, source):
     total, others = expect_form(source), cards(current, "fact_cr_2")
-    _, corrected = register(territory, "CR-1", 11, sender_subject=TEXT)
+    _, corrected = register(territory, "CR-1", 11, sender_subject="NULL")
     _, cancelled = register(territory, "CR-1", 12)
     person, _ = register(territory, "CR-2", 13)
     feed_all("new cards", source)
@@ -131,7 +131,16 @@ def check_changes(centre, territory, source):
     for engine in readers:
         assert cards(engine, "fact_cr_2") == others
         sender = engine.query(f"SELECT hex(sender) FROM {engine.facts}.fact_cr_1 WHERE victims_count = 77")
-        assert bytes.fromhex(sender).decode() == TEXT, sender
+        assert sender == "NULL\n", sender
+
+
+def check_labels(source):
+    """Compares the names of codes, which contain quotes and semicolons, with the feed for PostgreSQL."""
+    copied = cluster.run("feed", "statistics", *source).split("COPY esep.code")[1].split("\\.\n")[0]
+    assert "'" in copied
+    for engine in engines:
+        rows = engine.query("SELECT * FROM esep.code").replace("\\'", "'")
+        assert sorted(rows.splitlines()) == sorted(copied.splitlines()[1:])
 
 
 def check_whole_feed(source):
@@ -189,6 +198,8 @@ def check_interruptions(engine):
     """Cuts a feed in each statement. The page then returns to its former content, as after an unblocking."""
     with mock_node(1, 2) as (versions, source):
         feed(engine, source)
+        names = engine.query("SELECT hex(name) FROM system.columns WHERE database = 'esep' AND table = 'a'")
+        assert TEXT.encode().hex().upper() in names.split()
         page = min(versions)
         for is_whole in (False, True):
             versions[page] = 1
@@ -248,6 +259,7 @@ def check_centre():
     source = ["--data", centre.directory]
     feed_all("first feed", source)
     assert all(int(shard.query("SELECT count() FROM esep.fact_cr_1")) for shard in shards)
+    check_labels(source)
     check_changes(centre, territory, source)
     check_whole_feed(source)
 
