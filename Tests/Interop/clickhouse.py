@@ -130,7 +130,7 @@ def check_changes(centre, territory, source):
     assert expect_form(source) == total + 1
     for engine in readers:
         assert cards(engine, "fact_cr_2") == others
-        sender = engine.query(f"SELECT hex(sender) FROM {engine.facts}.fact_cr_1 WHERE victims_count = 77")
+        sender = engine.query(f"SELECT sender FROM {engine.facts}.fact_cr_1 WHERE victims_count = 77")
         assert sender == "NULL\n", sender
 
 
