@@ -8,6 +8,7 @@ package struct Answering: Sendable {
     let territory: String?
     let handlers: Handlers
     let certificate = GivenCertificate()
+    let forwardedClients = ForwardedClients()
 
     package init(node: any NodeService) {
         self.node = node
@@ -23,7 +24,7 @@ package struct Answering: Sendable {
         do throws(ProblemAnswer) {
             try await asked { () async throws(NodeError) in try question.call.caller.requireJournalable() }
             let admitted = try await judge(question)
-            return await QuestionThreads.of(question.row).answer {
+            return await QuestionThreads.answer(question.call.operation) {
                 await answer(admitted, isForwarded: isForwarded)
             }
         } catch {
@@ -51,7 +52,11 @@ package struct Answering: Sendable {
             }
             if !row.traits.contains(.needsNoLeader), await node.asksLeader() {
                 guard !isForwarded else { throw NodeError.movedLead.problem }
+                if let reply = await answerAtFollower(question) { return reply }
                 return try await forward(question)
+            }
+            if !isTerritory, !isForwarded, question.call.operation == .feedFacts {
+                return try await answerFeed(question)
             }
             if isTerritory, question.call.operation == .findPersons { return await findPersons(question) }
             let isHeld = question.call.operation == .listFindings && question.call.query["held"] == "true"
@@ -76,7 +81,7 @@ package struct Answering: Sendable {
     }
 
     /// Throws if a query for personal data has no basis or purpose, and a decision of the centre requires them.
-    private func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
+    func requireBasis(_ call: ServiceCall) async throws(ProblemAnswer) {
         let given = [("basis", call.caller.basis), ("purpose", call.caller.purpose)]
         guard let missing = given.first(where: { !$0.1.isReason })?.0,
             !node.answersLooksWithoutBasis
@@ -143,7 +148,7 @@ package struct Answering: Sendable {
 
     func forward(_ question: Question) async throws(ProblemAnswer) -> Reply {
         let answer = try await asked { () async throws(NodeError) in
-            try await node.forward(Forwarding.bytes(question))
+            try await send(question)
         }
         guard let reply = Forwarding.reply(answer) else {
             throw NodeError(.inner, "The centre's answer could not be read.", remedy: "Compare the versions.").problem

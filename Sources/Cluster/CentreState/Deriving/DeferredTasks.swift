@@ -42,6 +42,8 @@ enum DeferredWork: String {
     case unread
     /// Delete the fingerprints of this destroyed matter (`FingerprintWork`).
     case fingerprints
+    /// Index the next entries of the audit log (`AuditIndex`).
+    case audit
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
@@ -72,7 +74,14 @@ struct DeferredTasks: CentreDuty {
     func forgetAll(about anchor: Int64) throws {
         // Voters of release 4 also delete a walk that has reached the record.
         let kept = apply.level >= .fifth ? DeferredWork.walks.map { "'\($0.rawValue)'" }.joined(separator: ", ") : ""
-        try connection.statement("DELETE FROM due WHERE record = ? AND code NOT IN (\(kept))").run(anchor)
+        // The key begins with the day, so this seeks once for each day that has tasks.
+        try connection.statement(
+            """
+            WITH RECURSIVE days(one) AS (SELECT min(day) FROM due
+                UNION ALL SELECT (SELECT min(day) FROM due WHERE day > one) FROM days WHERE one NOTNULL)
+            DELETE FROM due WHERE day IN days AND record = ? AND code NOT IN (\(kept))
+            """
+        ).run(anchor)
     }
 
     func waits(_ work: DeferredWork) throws -> Bool {
@@ -107,6 +116,7 @@ struct DeferredTasks: CentreDuty {
             case .packing: try apply.downlinkPacking.pack(former: key.anchor, of: key.path)
             case .unread: try apply.unread.readAgain(key.anchor, key.path)
             case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
+            case .audit: try AuditIndex(apply: apply).backfill()
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

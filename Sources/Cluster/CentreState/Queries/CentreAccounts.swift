@@ -121,16 +121,26 @@ package struct CentreAccounts {
             $0.integer(0)
         }
         guard let anchor = found else { return [] }
-        let record = try CentreReading(store: store, connection: connection).record(anchor).flatMap(store.describe)
+        let stored = try CentreReading(store: store, connection: connection).record(anchor)
+        let record = stored.flatMap(store.describe)
         let claimed = Set(record?.claims.map { $0.scope.sealed(by: store.blind) } ?? []).filter { scope in
             scope.type == wanted.type
         }
         let holds = "SELECT 1 FROM account_event WHERE type = ? AND scope = ? AND record = ?"
         let scopes = try claimed.sorted().filter { try connection.holds(holds, $0.type, $0.key, anchor) }
         if !scopes.isEmpty, try InPlaceDerivation.percent(connection) == nil { return scopes }
+        if let stored, record != nil, claimed.isEmpty, try statesAllEvents(stored, connection) { return [] }
         // Events have no index by record. The card does not lead to those by former rules, or of an unread block.
         let all = "SELECT DISTINCT scope FROM account_event WHERE type = ? AND record = ? ORDER BY scope"
         return try connection.rows(all, wanted.type, anchor) { AccountScope(type: wanted.type, key: $0.text(0)) }
+    }
+
+    /// True if nothing can have changed a record's claims since its events were stored. A mistyped number usually leads
+    /// to such a record, and must not cause a scan.
+    private func statesAllEvents(_ record: CentreReading.Record, _ connection: Connection) throws -> Bool {
+        try record.closure == nil && record.documents.count == 1 && record.documents[0].unread.isEmpty
+            && InPlaceDerivation.percent(connection) == nil && TableSet.all(in: connection) == [.present]
+            && !connection.holds("SELECT 1 FROM proceeding WHERE record = ?", record.anchor)
     }
 
     /// Returns the account entries of one scope with their histories.
@@ -155,13 +165,19 @@ package struct CentreAccounts {
     package func openCounts() throws(StorageError) -> [String: UInt64] {
         try file.readDerived { connection in
             let day = try CentreStore.day(connection)
-            let rows = try connection.statement(
-                """
-                SELECT type, COUNT(*) FROM account WHERE is_ended = 0 AND (until IS NULL OR until >= ?) GROUP BY type
-                """)
-            rows.bind(Int64(day.number))
+            // Two ranges of an index hold the open entries of a type. Ended and expired entries are not read.
+            let open = "SELECT count(*) FROM account WHERE type = ?1 AND is_ended = 0"
+            let count = "SELECT (\(open) AND until IS NULL) + (\(open) AND until >= ?2)"
+            func type(after last: String) throws -> String? {
+                try connection.row("SELECT type FROM account WHERE type > ? ORDER BY type LIMIT 1", last) { $0.text(0) }
+            }
             var counts: [String: UInt64] = [:]
-            while try rows.next() { counts[rows.text(0)] = UInt64(rows.integer(1)) }
+            var last = ""
+            while let next = try type(after: last) {
+                let found = try connection.row(count, next, Int64(day.number)) { UInt64($0.integer(0)) }
+                if found != 0 { counts[next] = found }
+                last = next
+            }
             return counts
         }
     }

@@ -202,6 +202,7 @@ final class CentreService: SignalledNode {
         group.addTask(executorPreference: BlockingThread.erasures) { await self.cards.tendForms() }
         group.addTask { await returned.tendReturnedActs() }
         group.addTask { await late.tendLateCards() }
+        group.addTask(executorPreference: BlockingThread.indexing) { await self.recordQueries.tendConflicts() }
     }
 
     /// Ends the work on the files after all tasks, and carries out what the next start needs.
@@ -373,7 +374,9 @@ extension CentreService {
     }
 
     private var questions: NodeQuestions {
-        NodeQuestions(node: node, signIns: signIns, heads: heads, nodeReports: nodeReports) {
+        NodeQuestions(
+            node: node, signIns: signIns, heads: heads, nodeReports: nodeReports, followerReads: followerReads
+        ) {
             self.answerer.withLock { $0 }?.call
         }
     }
@@ -414,7 +417,7 @@ extension CentreService {
     }
 
     var reports: ReportOperations {
-        ReportOperations(store: store, law: law, node: node, acts: acts, decisions: decisions)
+        ReportOperations(store: store, law: law, acts: acts, decisions: decisions)
     }
 
     var collections: CollectionDelivery {
