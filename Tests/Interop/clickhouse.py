@@ -111,7 +111,7 @@ def destroy(centre, source, iin):
 
 def check_changes(centre, territory, source):
     total, others = expect_form(source), cards(current, "fact_cr_2")
-    _, corrected = register(territory, "CR-1", 11, sender_subject="NULL")
+    _, corrected = register(territory, "CR-1", 11, sender_subject="007--1e3")
     _, cancelled = register(territory, "CR-1", 12)
     person, _ = register(territory, "CR-2", 13)
     feed_all("new cards", source)
@@ -131,7 +131,7 @@ def check_changes(centre, territory, source):
     for engine in readers:
         assert cards(engine, "fact_cr_2") == others
         sender = engine.query(f"SELECT sender FROM {engine.facts}.fact_cr_1 WHERE victims_count = 77")
-        assert sender == "NULL\n", sender
+        assert sender == "007--1e3\n", sender
 
 
 def check_labels(source):

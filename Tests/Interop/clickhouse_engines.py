@@ -44,8 +44,8 @@ class Server:
         return subprocess.check_output([*self.client, "-q", sql], text=True, stdin=subprocess.DEVNULL)
 
     def load(self, script):
-        """Returns the error, or an empty string. Small parts show that the script needs no session."""
-        command = ["split", "-C", "2M", "--filter", " ".join([*self.client, "-n"])]
+        """Returns the error, or an empty string."""
+        command = ["split", "-l", "10", "--filter", " ".join([*self.client, "-n"])]
         done = subprocess.run(command, input=script, capture_output=True, check=False)
         return done.stderr.decode(errors="replace") if done.returncode else ""
 

@@ -32,7 +32,7 @@ package struct FeedCommand: Command {
               clickhouse-client -q "SELECT page, digest FROM esep.page" > pages &&
                 esep feed statistics --format clickhouse --known pages \\
                 --basis "order 12" --purpose research --data centre-2 |
-                split -C 64M --filter 'clickhouse-client -n'
+                split -l 10 --filter 'clickhouse-client -n'
 
             Recent versions of that client also need --allow_replace_partition_from_empty_source=1.
             """)
