@@ -28,6 +28,7 @@ CHECKS_PER_ROUND = 160
 CHECK_SHARE = 0.01
 CARD_READ_SHARE = 0.1
 LIST_CLIENTS = 6
+LIST_RECORDS = 1_000
 LIST_SECONDS = 3
 OUTCOMES = {"hit": True, "miss": False}
 
@@ -174,6 +175,8 @@ class Benchmark:
         reads = round(count * CARD_READ_SHARE) // len(TERRITORIES)
         searches = (count - 2 * checks) // len(TERRITORIES) - reads
         registrars = {code: self.country.add_officer(f"clerk-{code[3:]}", "registrar", code) for code in TERRITORIES}
+        for registrar in registrars.values():
+            registrar.session()
 
         def request(paths_of: Callable[[str], list[str]], each: int) -> None:
             def load(code: str) -> int:
@@ -204,9 +207,12 @@ class Benchmark:
             self.results.ratio(f"audit log, {name}: after to before", after, before[name], 2)
 
     def check_behind_lists(self) -> None:
-        [(sender, _)] = Counter(card["sender_subject"] for card in self.country.cards).most_common(1)
-        path = f"/v1/records?sender={sender}&limit=1000"
-        alone = median_cost(self.centre, lambda: expect("cards are listed", self.supervisor.ask(path)["records"]), 3)
+        # A list of a few records costs no more than a check, so it could not show a wait.
+        sender = f"{HOME}-ADM-11"
+        self.country.register(HOME, "AD-1", LIST_RECORDS, sender_subject=sender)
+        path = f"/v1/records?sender={sender}&limit={LIST_RECORDS}"
+        expect("the list is full", len(self.supervisor.ask(path)["records"]) == LIST_RECORDS)
+        alone = median_cost(self.centre, lambda: self.supervisor.ask(path), 3)
         costs = []
         with ThreadPoolExecutor(1) as pool:
             end = time.monotonic() + LIST_SECONDS
@@ -275,8 +281,8 @@ def main() -> int:
         benchmark.compare_checks(old_program)
         benchmark.search_old_case(options.cards)
         benchmark.grow_audit_log(options.count)
-        benchmark.check_behind_lists()
         benchmark.feed()
+        benchmark.check_behind_lists()
         benchmark.report_at_follower()
     return 2 if results.misses_target else 0
 

@@ -135,13 +135,13 @@ class Country:
         self.cluster.run("centre", "member", "add", name, *leader)
         return node
 
-    def register(self, code: str, kind: str, count: int) -> list[Json]:
-        """Registers generated cards, and returns them once the centre has them."""
+    def register(self, code: str, kind: str, count: int, **fields: str) -> list[Json]:
+        """Registers generated cards with the given fields, and returns them once the centre has them."""
         lines = self.cluster.generate(code, count, next(self.seeds), kind)
-        outcome = self.territories[code].register(lines)
+        cards = [json.loads(line) | fields for line in lines.splitlines()]
+        outcome = self.territories[code].register("".join(json.dumps(card) + "\n" for card in cards))
         expect("all cards are registered", outcome["accepted"] == count, outcome)
         wait_until("the centre has all cards", lambda: self.territories[code].backlog() == 0, 600)
-        cards = [json.loads(line) for line in lines.splitlines()]
         self.cards += cards
         return cards
 
