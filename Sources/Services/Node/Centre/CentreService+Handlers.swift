@@ -11,6 +11,7 @@ import Roles
 import Storage
 import StoreBase
 import TerritoryShard
+import Wire
 
 /// Operations of a node of the centre. It has a handler for each operation.
 extension CentreService {
@@ -62,6 +63,8 @@ extension CentreService {
     }
 
     func requireCurrentOfficers() throws(NodeError) { try acts.requireCurrentOfficers() }
+
+    var featureLevel: UInt32 { levelInForce.current.number }
 
     /// Signs a certificate for the network API of another node.
     private func issueCertificate(_ call: ServiceCall) async throws(NodeError) -> Answer {

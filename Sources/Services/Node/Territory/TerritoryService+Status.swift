@@ -106,6 +106,8 @@ extension TerritoryService {
 
     func requireCurrentOfficers() throws(NodeError) {}
 
+    var featureLevel: UInt32 { levelInForce.current.number }
+
     func asksLeader() async -> Bool { false }
 
     /// Does nothing: only the centre answers forwarded queries.
