@@ -467,6 +467,27 @@ static const unsigned char o_5_cr_1[] = {
 static const unsigned char o_5_code_lists[] = {
 #embed "Released/5/code_lists.json"
 };
+static const unsigned char o_5_breach[] = {
+#embed "Released/5/BREACH.json"
+};
+static const unsigned char o_5_casefile[] = {
+#embed "Released/5/CASEFILE.json"
+};
+static const unsigned char o_5_incident[] = {
+#embed "Released/5/INCIDENT.json"
+};
+static const unsigned char o_5_outcome[] = {
+#embed "Released/5/OUTCOME.json"
+};
+static const unsigned char o_5_pl_1[] = {
+#embed "Released/5/PL-1.json"
+};
+static const unsigned char o_5_review[] = {
+#embed "Released/5/REVIEW.json"
+};
+static const unsigned char o_5_suggestion[] = {
+#embed "Released/5/SUGGESTION.json"
+};
 static const unsigned char o_5_inspection[] = {
 #embed "Released/5/INSPECTION.json"
 };
@@ -480,6 +501,13 @@ static const unsigned char o_5_rules[] = {
 static const struct esep_law_file released[] = {
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},
     {"5", "code_lists.json", o_5_code_lists, sizeof o_5_code_lists},
+    {"5", "BREACH.json", o_5_breach, sizeof o_5_breach},
+    {"5", "CASEFILE.json", o_5_casefile, sizeof o_5_casefile},
+    {"5", "INCIDENT.json", o_5_incident, sizeof o_5_incident},
+    {"5", "OUTCOME.json", o_5_outcome, sizeof o_5_outcome},
+    {"5", "PL-1.json", o_5_pl_1, sizeof o_5_pl_1},
+    {"5", "REVIEW.json", o_5_review, sizeof o_5_review},
+    {"5", "SUGGESTION.json", o_5_suggestion, sizeof o_5_suggestion},
     {"5", "INSPECTION.json", o_5_inspection, sizeof o_5_inspection},
     {"5", "envelope.json", o_5_envelope, sizeof o_5_envelope},
     {"5", "rules.json", o_5_rules, sizeof o_5_rules},
