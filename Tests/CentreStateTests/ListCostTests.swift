@@ -20,6 +20,8 @@ struct ListCostTests {
                 INSERT INTO record VALUES(\(row), 0, 0, 'WN-1', 'KZ-10', 2026, \(row), 0, 0, NULL);
                 INSERT INTO finding VALUES(\(row), \(row), 'X001', 1, '', '', 1, \(withdrawn), 'COURT');
                 INSERT INTO account VALUES('3', 'z\(row)', 0, 2026, \(row), 0, 'WANTED', 0, 500, NULL, NULL, 0);
+                INSERT INTO fact_wn_1(record, day, territory, sender, name, is_late)
+                    VALUES(\(row), 0, 'KZ-10', 'COURT-\(row % 2)', '', 1);
                 INSERT INTO proceeding VALUES(\(row), 'CLAIM', 'OPEN', 0, \(row == 9_003 ? "7" : "NULL"), 0, 0, 0)
                 """)
         }
@@ -36,6 +38,9 @@ struct ListCostTests {
             INSERT INTO account SELECT '3', 'a' || n, 0, 2026, n, 0, 'WANTED', n % 2, 1, NULL, 2, 0 FROM other;
             INSERT INTO account_event(type, scope, record, part, effect, state, subject, day, year, serial, stamp,
                 cancelled) SELECT '3', 'a' || n, n, 0, 1, 'WANTED', 0, 1, 2026, n, 0, 0 FROM other;
+            INSERT INTO amendment SELECT n, n, 2026, n, 0 FROM other;
+            INSERT INTO fact_wn_1(record, day, territory, sender, name, is_late)
+                SELECT n, 0, 'KZ-75', 'POLICE', '', 1 FROM other;
             INSERT INTO proceeding SELECT n, 'REQUEST', 'OPEN', 0, NULL, 0, 0, 0 FROM other
             """)
     }
@@ -88,6 +93,50 @@ struct ListCostTests {
             let rest = try accounts.list(filter, after: first.last?.key, limit: 2)
             #expect((first + rest).map(\.key.scope) == ["z9001", "z9002", "z9003"])
         }
+    }
+
+    @Test func lateCardsSkipOtherSendersAndTerritories() throws {
+        func list(_ filter: FindingFilter) throws -> [UInt32] {
+            try fixture.store.findings.lateCards(filter).map(\.number.serial)
+        }
+        try expectConstantCost { () throws in
+            #expect(try list(.init(territory: "KZ-10")) == [9_001, 9_002, 9_003])
+            #expect(try list(.init(body: "COURT-1")) == [9_001, 9_003])
+            #expect(try list(.init(territory: "KZ-10", body: "POLICE")).isEmpty)
+            #expect(try list(.init(limit: 2)) == [1, 2])
+        }
+    }
+
+    @Test func registersSkipOtherStates() throws {
+        try fixture.damage("UPDATE account SET state = 'FOUND' WHERE serial > 9001")
+        try expectConstantCost { () throws in
+            for type in ["3", nil] {
+                let page = try fixture.store.accounts.list(.init(type: type, state: "FOUND"), after: nil, limit: 5)
+                #expect(page.map(\.key.scope) == ["z9002", "z9003"])
+            }
+        }
+    }
+
+    @Test func retiringAnOfficeSkipsTheRecordsOfOthers() throws {
+        let abai = try fixture.seat("KZ-10")
+        abai.register("CR-1", "offence", [("case_no", .text("10-1"))])
+        try fixture.send(abai)
+        try expectConstantCost { () throws in
+            #expect(try fixture.store.recordsEverHeld(by: "KZ-10") == 1)
+            #expect(try fixture.store.recordsEverHeld(by: "KZ-75") == 0)
+        }
+    }
+
+    /// SQLite counts a table in one step, so a row that bypasses the store reveals a scan instead.
+    @Test func theRecordCountFollowsCommitsWithoutAScan() throws {
+        let fixture = try CentreFixture()
+        let abai = try fixture.seat("KZ-10")
+        abai.register("CR-1", "offence", [("case_no", .text("10-1"))])
+        try fixture.send(abai)
+        try fixture.damage("INSERT INTO record VALUES(9001, 0, 0, 'WN-1', 'KZ-10', 2026, 9001, 0, 0, NULL)")
+        #expect(try fixture.store.counts().records == 1)
+        try fixture.reopen(withoutIndex: false) { try fixture.damage("DELETE FROM record WHERE at = 9001") }
+        #expect(try fixture.store.counts().records == 1)
     }
 
     @Test func aMistypedRegisterNumberReadsNoOtherEvents() throws {

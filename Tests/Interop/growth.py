@@ -49,13 +49,13 @@ EXPECTED_GROWTH = {
     "feedFacts next page": "has up to 4,096 cards",
     "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
+    "listConflicts": "compares up to 2,000 wanted persons again after new cards",
+    "showDesk at the centre": "compares up to 100 wanted persons again after new cards",
     # These have no index. ops/docs/reference/growth.md lists them as limits.
     "listRecords no such day": "LIMIT: scans up to 20,000 entries",
     "listRecords no such sender": "LIMIT: scans up to 20,000 entries",
     "listRecords no such kind at the territory": "LIMIT: scans up to 20,000 entries",
-    "listFindings no such body": "LIMIT: scans late cards and intake warnings",
-    "listFindings no such territory": "LIMIT: scans late cards",
-    "changeBody (dry run)": "LIMIT: scans all records, once for a retired office",
+    "listFindings no such body": "LIMIT: scans intake warnings",
 }
 
 Check = str | Callable[[Any], Any]

@@ -37,6 +37,7 @@ package final class CentreStore: Sendable {
     let pendingNotes = PendingFactNotes()
     /// Last applied index whose decisions `law` contains.
     let settledIndex = Atomic<UInt64>(0)
+    let recordCount = RecordCount()
     let searchPairs = SearchPairMemory()
     package let conflictIndex = ConflictIndex()
     private let indexTrouble = Mutex<StorageError?>(nil)
@@ -113,6 +114,7 @@ package final class CentreStore: Sendable {
         hasClosures.withLock { $0 = isAnyClosed }
         let lastApplied = try file.read { try Self.applied($0) }
         settledIndex.store(lastApplied.number, ordering: .releasing)
+        try file.read(recordCount.load)
         opening.learn(law.catalogue)
         let named = try file.read { try RecordNames(readingFrom: $0) }
         names.withLock { $0 = named }
@@ -382,12 +384,15 @@ package final class CentreStore: Sendable {
         defer { conflictIndex.endTransaction() }
         do {
             var last: UInt64?
+            var recordChange: Int64 = 0
             let (applied, indexing, names, table, law, sums) = try file.turn(synced: false, mark: last) { connection in
                 let work = try CentreApply(store: self, connection: connection)
                 let applied = try work.perform(entries) { try more() }
                 last = applied.entries.last?.mark.index.number
+                recordChange = work.recordChange
                 return (applied, work.indexing, work.preparer.names, work.likeness.table, work.changedLaw, work.sums)
             }
+            recordCount.add(recordChange, applied: last)
             lastSums.withLock { $0 = Array(($0 + sums).suffix(StateComparison.sent)) }
             self.names.withLock { $0 = names }
             if let table { likeness.keep(table) }

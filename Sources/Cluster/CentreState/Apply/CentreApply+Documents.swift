@@ -68,6 +68,7 @@ extension CentreApply {
         let opens = document.entry.act.opens
         try RecordRows(statements: statements).insert(
             document, id: id, anchor: entry.at.packed, territory: author.territory, number: serial, day: accepted)
+        recordChange += 1
         indexing.learn(
             IndexedDocument(
                 at: entry.at, entry: document.entry, content: document.content, record: id, anchor: entry.at,

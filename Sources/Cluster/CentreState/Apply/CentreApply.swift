@@ -51,6 +51,8 @@ final class CentreApply {
     var numberTokens: [String: String] = [:]
     /// Matters that have destroyed other data of these persons, as far as the present entry has grouped them.
     var destroyedBeside: [SubjectNumber: Set<UInt32>] = [:]
+    /// Records that this transaction has inserted, less those that it has deleted.
+    var recordChange: Int64 = 0
     var judging = Judging()
     var likeness = Liking()
     var tree: TreeRows

@@ -130,6 +130,7 @@ struct RecordJoining: CentreDuty {
             if Self.moving.contains(statement) { change.bind(at: 2, kept) }
             try change.run()
         }
+        apply.recordChange -= 1
         try apply.deferredTasks.forgetAll(about: anchor)
         // The index goes on leading to the former record. A rebuilt index must do the same.
         try PersonalWork(apply: apply).keepTerms(terms, of: anchor)

@@ -41,9 +41,9 @@ extension CentreAccounts {
                 if try isNarrow(filter, connection) {
                     Self.byDay + " AND (+type, scope, subject) > (?8, ?9, ?10) ORDER BY +type"
                 } else if filter.type == nil {
-                    "(type, scope, subject) > (?8, ?9, ?10) ORDER BY type"
+                    byState(filter) + "(type, scope, subject) > (?8, ?9, ?10) ORDER BY type"
                 } else {
-                    "type = ?1 AND (scope, subject) > (?9, ?10) ORDER BY type"
+                    byState(filter) + "type = ?1 AND (scope, subject) > (?9, ?10) ORDER BY type"
                 }
             let rows = try select(
                 "\(Self.columns), coalesce(\(Self.territory), '')", filter, and: range + ", scope, subject LIMIT ?11",
@@ -83,6 +83,15 @@ extension CentreAccounts {
     /// Returns the codes of the territories that have or had a node.
     package func territories() throws(StorageError) -> Set<String> {
         try file.read { Set(try CentreAuthor.all($0).values.map(\.territory)) }
+    }
+
+    /// Returns a condition for the index of states. It is empty for a state that entries also reach by expiry,
+    /// because that state is not stored.
+    private func byState(_ filter: AccountFilter) -> String {
+        let isStored = !law.nation.catalogue.allAccountTypes.contains {
+            $0.termState == filter.state && (filter.type ?? $0.code) == $0.code
+        }
+        return filter.state != nil && isStored ? "state || '' = ?2 AND " : ""
     }
 
     private static let byDay = "opened BETWEEN ?5 AND ?6 AND (?1 IS NULL OR type = ?1)"

@@ -106,13 +106,28 @@ package struct CentreFindingList {
     }
 
     /// Returns the query for the late cards in a fact table. Parameters: territory, sender, limit.
+    ///
+    /// The index has a sorted run for each sender and territory. The query seeks to the matching runs and merges them.
     package static func query(forLateCardsIn table: String) -> String {
-        """
-        SELECT fact.sender, fact.territory, record.year, record.serial, fact.day
-        FROM \(table) AS fact CROSS JOIN record ON record.at = fact.record
-        WHERE fact.is_late = 1 AND (?1 IS NULL OR fact.territory = ?1) AND (?2 IS NULL OR fact.sender = ?2)
-        ORDER BY fact.record LIMIT ?3
-        """
+        let late = "FROM \(table) WHERE is_late = 1"
+        let first = "SELECT min(record) \(late) AND sender = s AND territory = t"
+        return """
+            WITH RECURSIVE senders(s) AS (
+                SELECT coalesce(?2, (SELECT min(sender) \(late)))
+                UNION ALL SELECT (SELECT min(sender) \(late) AND sender > s) FROM senders WHERE s NOTNULL AND ?2 ISNULL
+            ), runs(s, t) AS (
+                SELECT s, coalesce(?1, (SELECT min(territory) \(late) AND sender = s)) FROM senders
+                UNION ALL SELECT s, (SELECT min(territory) \(late) AND sender = s AND territory > t) FROM runs
+                WHERE t NOTNULL AND ?1 ISNULL
+            ), page(s, t, anchor) AS (
+                SELECT s, t, (\(first)) FROM runs
+                UNION ALL SELECT s, t, (\(first) AND record > anchor) FROM page WHERE anchor NOTNULL
+                ORDER BY 3 NULLS LAST LIMIT ?3
+            )
+            SELECT s, t, record.year, record.serial, fact.day
+            FROM page CROSS JOIN \(table) AS fact ON fact.record = anchor CROSS JOIN record ON record.at = anchor
+            ORDER BY anchor
+            """
     }
 
     /// Returns cards that arrived after their deadline (V006), by card kind and record. Later corrections do not remove

@@ -72,10 +72,8 @@ extension CentreStore {
 
     package func counts() throws(StorageError) -> (records: UInt64, entries: UInt64) {
         try file.read { connection in
-            let select = try connection.statement(
-                "SELECT (SELECT COUNT(*) FROM record), (SELECT SUM(last) FROM author)")
-            defer { select.reset() }
-            return try select.next() ? (UInt64(select.integer(0)), UInt64(select.integer(1))) : (0, 0)
+            let records = try recordCount.read(connection)
+            return (records, try connection.row("SELECT SUM(last) FROM author") { UInt64($0.integer(0)) } ?? 0)
         }
     }
 

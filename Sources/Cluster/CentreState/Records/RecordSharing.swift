@@ -119,7 +119,7 @@ struct RecordSharing: CentreDuty {
         else { return .refused(code: "handed", reason: "all records of \(act.territory) were handed over") }
         let heir = try apply.registry().heir(of: act.territory)
         let anchors: [Int64] = try connection.rows(
-            "\(CentreStore.everHeld(after: "?2")) ORDER BY 1 LIMIT \(Self.handedAtOnce)",
+            CentreStore.everHeld(after: "?2", limit: Self.handedAtOnce),
             act.territory, handed
         ) { $0.integer(0) }
         for anchor in anchors {
@@ -262,12 +262,21 @@ extension CentreStore {
     /// Returns a query for the anchors of records that the territory of the first parameter may hold. The territory
     /// opened the record, first or after others, or was given the record. The column `territory` does not tell this: it
     /// names the territory for which the record counts.
-    static func everHeld(after anchor: String) -> String {
-        let own = "IN (SELECT number FROM author WHERE territory = ?1)"
-        let opened = "SELECT at FROM record WHERE at >> 40 \(own) AND at > \(anchor)"
-        let joined = "SELECT record FROM amendment WHERE at >> 40 \(own) AND record > \(anchor)"
-        let given = "SELECT record FROM holding WHERE territory = ?1 AND record > \(anchor)"
-        return [opened, joined, given].joined(separator: " UNION ")
+    ///
+    /// - Parameter limit: greatest number of anchors, which ascend; -1 for all.
+    static func everHeld(after anchor: String, limit: Int = -1) -> String {
+        """
+        SELECT at FROM (
+            SELECT at FROM author CROSS JOIN record
+                ON at > max(\(anchor), (number << 40) - 1) AND at < (number + 1) << 40
+            WHERE author.territory = ?1 ORDER BY number, at LIMIT \(limit))
+        UNION SELECT record FROM author CROSS JOIN amendment ON record IN (
+            SELECT DISTINCT record FROM amendment WHERE at >> 40 = +author.number AND record > \(anchor)
+            ORDER BY record LIMIT \(limit))
+        WHERE author.territory = ?1
+        UNION SELECT record FROM holding WHERE territory = ?1 AND record > \(anchor)
+        ORDER BY 1 LIMIT \(limit)
+        """
     }
 
     /// Returns the number of records that a territory opened or was given, released ones included.

@@ -120,8 +120,8 @@ package struct FactTable: Sendable {
 
     /// Indexes: the end of the name, and the text after the name of the table.
     private var indexes: [(suffix: String, text: String)] {
-        // With all that the list of late cards shows. A body with few of them would wait for a look at all cards.
-        let late = "(record, is_late, territory, sender, day) WHERE is_late = 1"
+        // A single index serves every filter of late cards, because each index of each kind slows down a start.
+        let late = "(sender, territory, record, is_late) WHERE is_late = 1"
         return [("day", "(day)"), ("late", late)]
     }
 

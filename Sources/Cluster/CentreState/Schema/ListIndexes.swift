@@ -13,6 +13,9 @@ enum ListIndexes {
         ("finding_listed_by_body", "finding", "(severity, withdrawn IS NULL, body, record)"),
         ("account_open", "account", "(type, until, state, opened, is_ended) WHERE is_ended = 0"),
         ("account_of_day", "account", "(opened)"),
+        // The expression keeps queries for open entries on `account_open`.
+        ("account_of_state", "account", "(state || '', type, scope, subject)"),
+        ("amendment_of_author", "amendment", "(at >> 40, record)"),
         ("proceeding_listed", "proceeding", "(\(CentreProceedings.lastDay)) WHERE closed = 0"),
         ("proceeding_listed_by_code", "proceeding", "(code, \(CentreProceedings.lastDay)) WHERE closed = 0"),
     ]
