@@ -65,7 +65,8 @@ struct PagingTests {
                 let order = isNewestFirst ? numbers.reversed() : numbers
                 let all = try await Self.pages(of: place, kind: "WN-1", isNewestFirst)
                 #expect(all.lines == order)
-                #expect(try await Self.pages(of: place, kind: "CR-1", isNewestFirst).lines.isEmpty)
+                let other = try await Self.pages(of: place, kind: "CR-1", isNewestFirst)
+                #expect(other.lines.isEmpty && other.pages <= 2, "records of other kinds are not read")
                 let none = try await Self.pages(of: place, kind: "WN-1", sender: "NONE", isNewestFirst)
                 #expect(none.lines.isEmpty && none.pages >= 4, "12 records, 3 on a page")
             }

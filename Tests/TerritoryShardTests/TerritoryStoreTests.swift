@@ -53,6 +53,23 @@ import Wire
         #expect(try StoreBench(scratch).store.recovered == state)
     }
 
+    @Test func aListByKindSkipsOtherKindsInBothOrders() throws {
+        let scratch = try Scratch()
+        var bench = try StoreBench(scratch)
+        _ = try bench.submit((0..<9).map { Fixture.draft($0) })
+        let (store, log) = (bench.store, AuthorNumber(4))
+        func list(_ kind: String, after index: EntryIndex?, isNewestFirst: Bool) throws -> [EntryIndex] {
+            let last = index.map { LogAddress(author: log, index: $0) }
+            return try store.candidates(ofKind: kind, in: log, after: last, isNewestFirst: isNewestFirst, limit: 2)
+                .map(\.index)
+        }
+        #expect(try list("CR-1", after: nil, isNewestFirst: false) == [1, 4])
+        #expect(try list("CR-1", after: 4, isNewestFirst: false) == [7])
+        #expect(try list("CR-1", after: nil, isNewestFirst: true) == [7, 4])
+        #expect(try list("CR-1", after: 4, isNewestFirst: true) == [1])
+        #expect(try list("WN-1", after: nil, isNewestFirst: true).isEmpty)
+    }
+
     @Test func amendmentsAreLinkedToTheirRecord() throws {
         let scratch = try Scratch()
         var bench = try StoreBench(scratch)

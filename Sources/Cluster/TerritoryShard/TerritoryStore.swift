@@ -61,6 +61,7 @@ package final class TerritoryStore: Sendable {
         if try file.read(FormerNumbers.areUnread) {
             try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
+        if !isReadOnly, try file.read(KindIndex.isMissing) { try file.turn(synced: false) { try KindIndex.make($0) } }
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
     }

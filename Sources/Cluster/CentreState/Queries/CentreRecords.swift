@@ -215,7 +215,7 @@ package struct CentreRecords {
         isNewestFirst: Bool = false, limit: Int = .max, mayMatch: (ListedRecord) -> Bool = { _ in true }
     ) throws(StorageError) -> (lines: [ListedRecord], next: Int64?) {
         try store.file.read { connection in
-            let part = isNewestFirst ? Self.partByNumber : Self.partByAddress
+            let part = isNewestFirst ? Self.partByNumber(territory: territory, kind: kind) : Self.partByAddress
             var start = place ?? (isNewestFirst ? .max : 0)
             if !isNewestFirst {
                 let first = try Self.nextCandidate(after: start, territory: territory, kind: kind, connection)
@@ -226,6 +226,7 @@ package struct CentreRecords {
                 "SELECT count(*), \(isNewestFirst ? "min" : "max")(place) FROM (\(part))")
             defer { ends.reset() }
             ends.bind(start, Int64(scanned))
+            if isNewestFirst, let value = kind ?? territory { ends.bind(at: kind == nil ? 3 : 4, value) }
             let next = try ends.next() && ends.integer(0) == scanned ? ends.integer(1) : nil
             // CROSS JOIN fixes the order of the tables: SQLite reads the searched part first.
             let select = try connection.statement(
@@ -340,9 +341,18 @@ package struct CentreRecords {
     }
 
     private static let partByAddress = "SELECT at, at AS place FROM record WHERE at > ?1 ORDER BY at LIMIT ?2"
-    /// Corrections have confirmed numbers, too, which lead to the same record. `list` skips them.
-    private static let partByNumber =
-        "SELECT record AS at, number AS place FROM confirmed WHERE number < ?1 ORDER BY number DESC LIMIT ?2"
+
+    /// Selects by the kind (fourth parameter) if there is one, or else by the territory (third parameter).
+    private static func partByNumber(territory: String?, kind: String?) -> String {
+        guard kind != nil || territory != nil else {
+            // Corrections have confirmed numbers, too, which lead to the same record. `list` skips them.
+            return "SELECT record AS at, number AS place FROM confirmed WHERE number < ?1 ORDER BY number DESC LIMIT ?2"
+        }
+        return """
+            SELECT at, year << 32 | serial AS place FROM record
+            WHERE \(kind == nil ? "territory = ?3" : "kind = ?4") AND place < ?1 ORDER BY place DESC LIMIT ?2
+            """
+    }
 
     /// Returns the subjects that a record describes, ascending.
     package func subjects(of anchor: Int64) throws(StorageError) -> [SubjectNumber] {

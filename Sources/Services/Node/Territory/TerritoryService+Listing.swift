@@ -31,6 +31,7 @@ extension TerritoryService {
             if let candidates {
                 return try page(of: candidates.filter { logs.contains($0.author) }, after: after, filter)
             }
+            if let kind = filter.kind { return try page(ofKind: kind, in: logs, after: after, filter) }
             return try filter.isNewestFirst
                 ? newest(filter, of: logs, after: after) : oldest(filter, of: logs, after: after)
         }
@@ -93,6 +94,35 @@ extension TerritoryService {
             else { continue }
             guard lines.count < filter.limit else { return RecordPage(lines: lines, next: lines.last?.at) }
             lines.append(line)
+        }
+        return RecordPage(lines: lines)
+    }
+
+    private func page(
+        ofKind kind: String, in logs: [AuthorNumber], after: LogAddress?, _ filter: RecordFilter
+    ) throws(NodeError) -> RecordPage {
+        var lines: [RecordPage.Line] = []
+        var left = filter.scanned
+        var last = after
+        var unread = (filter.isNewestFirst ? logs.sorted(by: >) : logs.sorted())[...]
+        while let log = unread.first {
+            let start = last
+            let candidates = try NodeError.translated(
+                node.store.candidates(
+                    ofKind: kind, in: log, after: start, isNewestFirst: filter.isNewestFirst,
+                    limit: max(1, filter.entriesAtOnce)))
+            if candidates.isEmpty { unread.removeFirst() }
+            for at in candidates {
+                let isAmended = try amended(after: LogAddress(packed: at.packed - 1), among: 1).contains(at)
+                if let stored = try NodeError.translated(node.store.entry(at)),
+                    let line = try line(stored.bytes, at: at, isAmended: isAmended, filter)
+                {
+                    lines.append(line)
+                }
+                last = at
+                left -= 1
+                if lines.count >= filter.limit || left <= 0 { return RecordPage(lines: lines, next: at) }
+            }
         }
         return RecordPage(lines: lines)
     }
