@@ -113,12 +113,21 @@ class Bench:
         """Returns the processor time of nodes in milliseconds. The clock's id is that of clock_getcpuclockid(3)."""
         return sum(time.clock_gettime(~node.process.pid << 3 | 2) for node in nodes) * 1000
 
+    def settle(self) -> None:
+        """Waits for a quiet moment, so that work left by the previous request does not count for the next one."""
+        for _ in range(500):
+            start = self.clock(*self.both)
+            time.sleep(0.01)
+            if self.clock(*self.both) - start < 0.5:
+                return
+
     def record(self, at: Node, name: str, milliseconds: float) -> None:
         row = self.times[name, "centre" if at is self.centre else "territory"]
         row[self.stage] = min(milliseconds, row.get(self.stage, milliseconds))
 
     def measure(self, at: Node, name: str, check: Check = bool, content: Any = None, **values: Any) -> Any:
         """Measures the operation that is the first word of `name`. `check` can name a member that must not be empty."""
+        self.settle()
         before = self.clock(*self.both)
         result = self.send(at, name.split()[0], content, **values)
         is_done = result.get(check) if isinstance(check, str) else check(result)
