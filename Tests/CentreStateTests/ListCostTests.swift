@@ -172,6 +172,22 @@ struct ListCostTests {
         }
     }
 
+    @Test func theNewestRecordsSkipOtherTerritoriesAndKinds() throws {
+        let year: Int64 = 2026 << 32
+        func next(_ territory: String?, _ kind: String?, after place: Int64? = nil) throws -> Int64? {
+            let records = fixture.store.records
+            return try records.list(territory: territory, kind: kind, after: place, scanned: 2, isNewestFirst: true)
+                .next.map { $0 - year }
+        }
+        try expectConstantCost { () throws in
+            #expect(try next("KZ-10", nil) == 9_002)
+            #expect(try next("KZ-10", "WN-1") == 9_002)
+            #expect(try next(nil, "WN-1", after: year + 9_002) == nil)
+            #expect(try next("KZ-75", nil, after: year + 10) == 8)
+            #expect(try next(nil, "AD-1", after: year + 10) == 8)
+        }
+    }
+
     @Test func anOlderStoreGetsEachIndexOnce() throws {
         let fixture = try CentreFixture()
         let count = "SELECT count(*) FROM sqlite_schema WHERE type = 'index'"

@@ -8,6 +8,8 @@ enum ListIndexes {
     private static let all: [(name: String, table: String, text: String)] = [
         ("record_of_territory", "record", "(territory)"),
         ("record_of_kind", "record", "(kind)"),
+        ("record_newest_of_territory", "record", "(territory, year << 32 | serial)"),
+        ("record_newest_of_kind", "record", "(kind, year << 32 | serial)"),
         ("finding_listed", "finding", "(severity, withdrawn IS NULL, record)"),
         ("finding_listed_by_code", "finding", "(severity, withdrawn IS NULL, code, record)"),
         ("finding_listed_by_body", "finding", "(severity, withdrawn IS NULL, body, record)"),
