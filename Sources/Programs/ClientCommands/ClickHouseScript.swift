@@ -14,6 +14,7 @@ struct ClickHouseScript {
 
     /// A table with 25,000 pages has about 100 partitions, and a swap copies at most a million cards.
     private static let partitionPages: UInt64 = 256
+    private static let unusedPartition = String(UInt64.max)
     /// Bytes of rows that are collected for one `INSERT`. Many small inserts overload the server's merges.
     private static let insertBytes = 1 << 20
     private static let pageTable = Table(
@@ -77,7 +78,7 @@ struct ClickHouseScript {
         if !known.isEmpty { checkList() }
         if known[0]?.hasPrefix(first.layout ?? "") != true { recreate(tables) }
         // Recent servers need a setting for an empty source. Fail in the first feed, not at the first destruction.
-        swap(Self.pageTable.name, partition: String(UInt64.max))
+        swap(Self.pageTable.name, partition: Self.unusedPartition)
         guard let digest = first.digest else { return }
         for table in tables where !table.hasPages { replace(table) }
         list([(0, digest, 0)])
@@ -145,7 +146,11 @@ struct ClickHouseScript {
             if let table = pending[name]?.table { insert(table) }
         }
         list(pages.map { ($0.number, "0", 0) })
-        for name in names { replace(pages, in: name) }
+        for name in names {
+            replace(pages, in: name)
+            // Any drop makes a recent server delete the replaced files now, instead of minutes later.
+            if hasFormerRows { emit("ALTER TABLE \(Self.live(name)) DROP PARTITION ID '\(Self.unusedPartition)'") }
+        }
         list(pages)
         (pages, pending) = ([], [:])
     }
