@@ -36,7 +36,8 @@ final class ForwardedClients: Sendable {
 extension Answering {
     /// Forwards a request. Cancels an interruptible one if its client leaves, or if no response arrives.
     func send(_ question: Question) async throws(NodeError) -> [UInt8] {
-        guard let client = ClientPresence.current, question.call.operation.isInterruptible, node.featureLevel >= 6 else {
+        guard let client = ClientPresence.current, question.call.operation.isInterruptible, node.featureLevel >= 6
+        else {
             return try await node.forward(Forwarding.bytes(question))
         }
         // A follower falls back to the leader after an interrupted count.
