@@ -50,11 +50,11 @@ EXPECTED_GROWTH = {
     "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
     "listConflicts": "compares up to 2,000 wanted persons again after new cards",
-    "showDesk at the centre": "compares up to 100 wanted persons again after new cards",
+    # A territory adds the lines of the centre's desk to its own.
+    "showDesk": "compares up to 100 wanted persons again after new cards",
     # These have no index. ops/docs/reference/growth.md lists them as limits.
     "listRecords no such day": "LIMIT: scans up to 20,000 entries",
     "listRecords no such sender": "LIMIT: scans up to 20,000 entries",
-    "listRecords no such kind at the territory": "LIMIT: scans up to 20,000 entries",
     "listFindings no such body": "LIMIT: scans intake warnings",
 }
 
