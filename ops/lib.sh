@@ -319,11 +319,18 @@ optimised_simulate() {
     printf '%s/simulate' "$(swift build "${optimised[@]}" --show-bin-path)"
 }
 
-# The simulator over a copy of the sources with the planted bugs in it.
-planted_simulate() {
-    local copy=$root/.build-planted
+# Builds products from a copy of the sources with the planted bugs in it, and prints their folder. The copy has only
+# the test modules that the direct tests are in.
+build_planted() { # PRODUCT…
+    local copy=$root/.build-planted modules product
     Tests/Planted/plant "$copy/package" >&2 || return
-    cp ops/libraries.json "$copy/package/Package.resolved"
-    ESEP_CHECKS=1 build_quick "$copy/build" simulate --package-path "$copy/package" --product simulate || return
-    printf '%s/build/release/simulate' "$copy"
+    if ! same_versions "$copy/package/Package.resolved" 2>/dev/null; then
+        cp ops/libraries.json "$copy/package/Package.resolved"
+    fi
+    modules=$(sed -nE 's/^\w+ (\w+)Tests\..*/\1/p' Tests/Seeds/planted-unfound.txt | sort -u | paste -sd ' ')
+    for product in "$@"; do
+        ESEP_CHECKS=1 ESEP_TESTS=$modules build_quick "$copy/build" "$product" --package-path "$copy/package" \
+            --product "$product" || return
+    done
+    printf '%s/build/release' "$copy"
 }

@@ -95,4 +95,19 @@ import Wire
         try fixture.send(present)
         #expect(try numbers(of: present.author) == [0, 2])
     }
+
+    @Test(arguments: [0, 1]) func aNewSeatEndsOnlyTheLogOfTheNodeThatRequestedIt(requester: Int) throws {
+        let nodes = try [fixture.seat("KZ-75"), fixture.seat("KZ-75")].map(\.author)
+        let outcome = try fixture.own(
+            .control(
+                .reseated(
+                    secretHash: [1], name: "n", territory: "KZ-75", former: nodes[requester], cause: .behind,
+                    author: AuthorNumber(0), seat: 0)))
+        guard case .seated(_, let successor, _) = outcome else {
+            Issue.record("the node got no new seat: \(outcome)")
+            return
+        }
+        #expect(try fixture.store.seat(of: nodes[requester])?.successor == successor)
+        #expect(try fixture.store.seat(of: nodes[1 - requester])?.successor == nil)
+    }
 }

@@ -71,6 +71,20 @@ import Wire
         #expect(!again.immediateEffects.contains { if case .drawSeed = $0 { true } else { false } })
     }
 
+    /// The lost entries can be in a bundle that the centre has not seen yet, so the centre would accept a hello.
+    @Test(arguments: [1, 3] as [EntryIndex]) func aLogShorterThanItsLastReportRequestsANewSeat(reported: EntryIndex)
+        throws
+    {
+        var bench = TerritoryBench()
+        _ = bench.submit(TerritoryBench.draft("a"))
+        bench.role = Territory(seat: TerritoryBench.seat, state: bench.role.state, told: reported)
+        _ = bench.run(.seed(try #require(Secret([UInt8](repeating: 7, count: 32)))))
+        let requests = bench.run(.linkUp(Session(1))).effectsAfterCommit.compactMap { effect -> EntryIndex? in
+            if case .send(_, .reseat(let reseat)) = effect { reseat.last } else { nil }
+        }
+        #expect(requests == (reported > 1 ? [reported] : []))
+    }
+
     @Test(arguments: [0, 3] as [UInt64]) func aNodeReportsWhetherEarlierEntriesMayFollow(aside: UInt64) {
         var state = Territory.genesis(of: TerritoryBench.seat)
         state.aside = aside

@@ -20,13 +20,17 @@ struct SeatClaimTests {
             bench.link(claiming, pass: pass, drawn: 2)
             return bench
         }
+        try requestSeat(&bench, showing: pass)
+        return bench
+    }
+
+    private func requestSeat(_ bench: inout CentreBench, showing shown: [UInt8]) throws {
         let request = Reseat(
             cluster: CentreBench.cluster, version: UplinkLimits.version, author: CentreBench.territory.number, last: 0,
             cause: .behind, treeSeed: try #require(Secret([UInt8](repeating: 3, count: Secret.byteCount))),
-            wallMilliseconds: bench.moment.wallMilliseconds, pass: pass)
+            wallMilliseconds: bench.moment.wallMilliseconds, pass: shown)
         bench.give(.linkUp(claiming, CentrePeer(name: "kz-75-1", territory: "KZ-75"), pass: pass))
         bench.give(.received(claiming, .reseat(request)))
-        return bench
     }
 
     private func keepAlive(_ bench: inout CentreBench, writtenAgo: UInt64 = 0) {
@@ -66,6 +70,22 @@ struct SeatClaimTests {
         #expect(bench.sent(claiming) == [])
         bench.give(.linkDown(open), .tick)
         #expect(isGranted(bench))
+    }
+
+    /// The store returns the same seat for the same secret, because the first response can be lost.
+    @Test(arguments: [false, true]) func aSeatIsGrantedAgainOnlyUntilANodeHasUsedIt(isUsed: Bool) throws {
+        var bench = try CentreBench(territories: 2)
+        bench.give()
+        if isUsed { bench.link(open, place: 1) }
+        try requestSeat(&bench, showing: [])
+        try #require(isGranted(bench))
+        let answer = Reseated(author: bench.seats[1].author.number, seat: 2, formers: [])
+        bench.give(.reseated(claiming, answer))
+        let isFenced = bench.sent(claiming).contains {
+            if case .refused(let refusal) = $0 { refusal.code == .cloned } else { false }
+        }
+        #expect(isFenced == isUsed)
+        #expect(bench.sent(claiming).contains(.reseated(answer)) == !isUsed)
     }
 
     @Test func everySeatInUseIsWatchedAndContinuesOnlyItsOwnLogs() throws {

@@ -58,9 +58,9 @@ struct Planted {
             }
         }
         for fault in faults { Simulate.say(fault) }
-        Simulate.say("no seed is known for: \(unfound.joined(separator: ", "))")
+        Simulate.say("left to direct tests: \(unfound.joined(separator: ", "))")
         Simulate.say(
-            "planted bugs: \(caught) caught by their seeds, \(unfound.count) not found, \(faults.count) faults")
+            "planted bugs: \(caught) caught by their seeds, \(unfound.count) without a seed, \(faults.count) faults")
         return faults.isEmpty
     }
 

@@ -11,10 +11,6 @@ package enum PlantedNodeBug: String, CaseIterable, Sendable {
     case fullTurnNotUndone
     /// Entries that the index lacks after a start are not added.
     case indexNotCompleted
-    /// Copies of one directory ask for a new seat with the same secret, and get the same author number.
-    case seedSharedByCopies
-    /// A new seat deletes the mark file, so its first start trusts copied files.
-    case placeForgottenAtSeat
     /// The first start creates the mark file, instead of the join. Copies from between the two assign equal numbers.
     case placeUnknownBeforeStart
     /// A voter votes although its directory was restored from a copy.

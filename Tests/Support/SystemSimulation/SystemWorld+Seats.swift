@@ -150,8 +150,7 @@ extension SystemWorld {
     }
 
     func seatSeed(of host: TerritoryHost) -> Secret? {
-        let isShared = host.isInPlace || nodeBug == .seedSharedByCopies
-        let name = SeedName(author: host.seat.author.number, place: isShared ? nil : host.placeFile)
+        let name = SeedName(author: host.seat.author.number, place: host.isInPlace ? nil : host.placeFile)
         if host.seeds[name] == nil {
             host.seeds[name] = Secret((0..<32).map { _ in UInt8(truncatingIfNeeded: chance.next()) })
         }
@@ -163,7 +162,7 @@ extension SystemWorld {
         guard host.identity.seat == host.seat else { return }
         var seat = host.seat
         (seat.author, seat.seat) = (AuthorNumber(answer.author), answer.seat)
-        try host.begin(as: NodeIdentityFile(seat: seat, formers: answer.formers), planted: nodeBug)
+        try host.begin(as: NodeIdentityFile(seat: seat, formers: answer.formers))
         say("\(host.label) has a new seat: author \(answer.author), seat \(answer.seat)")
         // From now on, the centre may refuse every other machine of this territory.
         let isClosing = closings[host.place] != nil

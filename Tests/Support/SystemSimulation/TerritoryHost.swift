@@ -237,10 +237,10 @@ final class TerritoryHost {
     }
 
     /// Stores the new identity and then a new mark file, as `TerritoryReseating.reseat` does.
-    func begin(as identity: NodeIdentityFile, planted: PlantedNodeBug?) throws {
+    func begin(as identity: NodeIdentityFile) throws {
         self.identity = identity
         guard let store else { return }
-        if planted == .placeForgottenAtSeat { try store.keep(nil) } else { try makePlace(store) }
+        try makePlace(store)
         synced = disk.committedLogBytes(Self.file) ?? 0
     }
 

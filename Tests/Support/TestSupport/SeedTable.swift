@@ -2,7 +2,7 @@ import Foundation
 
 /// Tables in `Tests/Seeds`. Each line has a seed or a name, and then a text about it.
 package enum SeedTable {
-    /// List of the planted bugs that no seed finds, each with the reason.
+    /// List of the planted bugs that no seed finds, each with its direct test.
     package static let unfound = "planted-unfound.txt"
 
     static func url(_ name: String) -> URL { Repository.root.appendingPathComponent("Tests/Seeds/\(name)") }

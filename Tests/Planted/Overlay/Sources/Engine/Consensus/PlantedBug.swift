@@ -1,3 +1,5 @@
+import Glibc
+
 /// Planted bugs of the replica. One is switched on at a time.
 package enum PlantedBug: String, CaseIterable, Sendable {
     /// A repeated answer counts as the vote of another voter (R4).
@@ -58,6 +60,11 @@ package enum PlantedBug: String, CaseIterable, Sendable {
     case logCutForFollowers
     /// The answer to a heartbeat waits for every write under way, so slow disks of followers depose their leader.
     case heartbeatWaitsForEntries
+}
+
+extension PlantedBug {
+    /// Bug that is switched on for a direct test.
+    static let fromEnvironment = getenv("PLANTED_BUG").flatMap { Self(rawValue: String(cString: $0)) }
 }
 
 extension Replica {

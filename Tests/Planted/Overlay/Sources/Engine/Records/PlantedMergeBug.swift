@@ -1,3 +1,5 @@
+import Glibc
+
 /// Planted bugs of the merge. One is switched on at a time.
 package enum PlantedMergeBug: String, CaseIterable, Sendable {
     /// A dot that is replaced before its value arrives is forgotten, so the value returns.
@@ -13,8 +15,10 @@ package enum PlantedMergeBug: String, CaseIterable, Sendable {
 }
 
 extension PlantedMergeBug {
+    /// Bug that is switched on for a direct test.
+    static let fromEnvironment = getenv("PLANTED_BUG").flatMap { Self(rawValue: String(cString: $0)) }
     /// Planted bug of the simulated run in this task.
-    @TaskLocal package static var current: PlantedMergeBug?
+    @TaskLocal package static var current: PlantedMergeBug? = fromEnvironment
 }
 
 func isPlanted(_ bug: PlantedMergeBug) -> Bool { PlantedMergeBug.current == bug }

@@ -1,3 +1,5 @@
+import Glibc
+
 /// Planted bugs of the roles. One is switched on at a time.
 package enum PlantedRoleBug: String, CaseIterable, Sendable {
     /// The territory shows that it knows a pass before the pass is stored.
@@ -73,8 +75,10 @@ package enum PlantedRoleBug: String, CaseIterable, Sendable {
 }
 
 extension PlantedRoleBug {
+    /// Bug that is switched on for a direct test.
+    static let fromEnvironment = getenv("PLANTED_BUG").flatMap { Self(rawValue: String(cString: $0)) }
     /// Planted bug of the simulated run in this task.
-    @TaskLocal package static var current: PlantedRoleBug?
+    @TaskLocal package static var current: PlantedRoleBug? = fromEnvironment
 }
 
 func isPlanted(_ bug: PlantedRoleBug) -> Bool { PlantedRoleBug.current == bug }

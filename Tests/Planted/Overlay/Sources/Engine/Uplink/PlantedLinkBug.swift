@@ -1,3 +1,5 @@
+import Glibc
+
 /// Planted bugs of the link. One is switched on at a time.
 package enum PlantedLinkBug: String, CaseIterable, Sendable {
     /// The centre sends a frontier as soon as a batch arrives, before the batch is applied.
@@ -22,8 +24,10 @@ package enum PlantedLinkBug: String, CaseIterable, Sendable {
 }
 
 extension PlantedLinkBug {
+    /// Bug that is switched on for a direct test.
+    static let fromEnvironment = getenv("PLANTED_BUG").flatMap { Self(rawValue: String(cString: $0)) }
     /// Planted bug of the simulated run in this task.
-    @TaskLocal package static var current: PlantedLinkBug?
+    @TaskLocal package static var current: PlantedLinkBug? = fromEnvironment
 }
 
 func isPlanted(_ bug: PlantedLinkBug) -> Bool { PlantedLinkBug.current == bug }

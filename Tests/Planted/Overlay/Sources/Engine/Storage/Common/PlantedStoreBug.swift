@@ -1,3 +1,5 @@
+import Glibc
+
 /// Planted bugs of the stores. One is switched on at a time.
 package enum PlantedStoreBug: String, CaseIterable, Sendable {
     /// The last territory that opened a record is its only holder.
@@ -83,11 +85,17 @@ package enum PlantedStoreBug: String, CaseIterable, Sendable {
     case newestKindRead
     /// An edition can add a card kind that a later edition lacks.
     case laterEditionIgnored
+    /// Copies of one directory ask for a new seat with the same secret, and get the same author number.
+    case seedSharedByCopies
+    /// A new seat forgets the mark of the directory, so its first start trusts copied files.
+    case placeForgottenAtSeat
 }
 
 extension PlantedStoreBug {
+    /// Bug that is switched on for a direct test.
+    static let fromEnvironment = getenv("PLANTED_BUG").flatMap { Self(rawValue: String(cString: $0)) }
     /// Planted bug of the simulated run in this task.
-    @TaskLocal package static var current: PlantedStoreBug?
+    @TaskLocal package static var current: PlantedStoreBug? = fromEnvironment
 }
 
 package func isPlanted(_ bug: PlantedStoreBug) -> Bool { PlantedStoreBug.current == bug }
