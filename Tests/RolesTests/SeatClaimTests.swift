@@ -74,7 +74,7 @@ struct SeatClaimTests {
 
     /// The store returns the same seat for the same secret, because the first response can be lost.
     @Test(arguments: [false, true]) func aSeatIsGrantedAgainOnlyUntilANodeHasUsedIt(isUsed: Bool) throws {
-        var bench = try CentreBench(territories: 2)
+        var bench = try CentreBench(territories: 2) { $0[0].successor = $0[1].author }
         bench.give()
         if isUsed { bench.link(open, place: 1) }
         try requestSeat(&bench, showing: [])
