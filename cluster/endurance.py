@@ -18,6 +18,7 @@ from nodes import TODAY, Cluster, Node, free_port, wait_until
 
 ROUND_SECONDS = 10
 MIB = 1 << 20
+REASONS = ("--basis", "drill", "--purpose", "drill")
 Sample = dict[str, float]
 
 
@@ -33,6 +34,11 @@ class Load:
     def run(self, node: Node, *words: str) -> str:
         self.requests += 1
         return self.cluster.run(*words, "--data", node.directory)
+
+    def expect(self, text: str, node: Node, *words: str) -> None:
+        """Runs an audited command, whose output must contain the text."""
+        if text not in (output := self.run(node, *words, *REASONS)):
+            sys.exit(f"esep {' '.join(words)} at {node.directory} does not show {text}:\n{output[:2000]}")
 
     def join(self, name: str, role: list[str], *options: str) -> Node:
         token = self.run(self.centre, "cluster", "token", *role).split()[0]
@@ -95,7 +101,8 @@ class Load:
         number = json.loads(self.get(node, "/v1/documents", body=offence)[0])["number"]
         self.get(node, f"/v1/records/{number}/corrections", body={"reason": "ERR", "fields": {"victims_count": 77}})
         notice = json.loads(self.cluster.generate(code, 1, 2 * seed + 1, "WN-1").splitlines()[0])
-        self.get(node, "/v1/documents", body=notice)
+        wanted = json.loads(self.get(node, "/v1/documents", body=notice)[0])["number"]
+        self.run(node, "record", "unsent")
         wait_until("an empty backlog", lambda: node.backlog() == 0)
         query = {name: notice["person"][name] for name in ("surname", "name")} | {"basis": "drill", "purpose": "drill"}
         if not json.loads(self.get(node, "/v1/persons/find", 30, query)[-1])["subjects"]:
@@ -103,11 +110,35 @@ class Load:
         self.get(node, f"/v1/reports/1-M?period={TODAY.year}&indicator=1M.01")
         self.get(node, "/v1/territory", 30)
         self.browse(node, code)
+        person = ("--surname", query["surname"], "--name", query["name"])
+        self.expect(wanted, node, "record", "search", *person, "--json")
+        self.expect(number, node, "record", "search", "--case", offence["case_no"], "--json")
+        self.expect("victims_count", node, "record", "show", number, "--json")
+
+    def query_the_centre(self) -> None:
+        """Asks the leader, both followers and a territory. Lists are limited, so that their sizes stay the same."""
+        for node in self.cluster.nodes[:4]:
+            self.expect("KZ-75", node, "query", "CR-1", "--by", "territory", "--by", "month", "--json")
+            self.expect("KZ-75", node, "query", "WN-1", "--where", "territory=KZ-75", "--list", "--limit", "20")
+        for node in self.cluster.nodes[:3]:
+            self.get(node, f"/v1/reports/1-M?period={TODAY.year}&indicator=1M.01")
+            self.expect("KZ-10", node, "account", "list", "--territory", "KZ-10", "--open", "--limit", "20", "--json")
+            self.expect("person.find", node, "journal", "show", "--action", "person.find", "--limit", "20", "--json")
+        self.run(self.centre, "cluster", "status")
+
+    def read_everything(self) -> None:
+        self.expect("victims_count", self.centre, "record", "export")
+        self.expect("COPY ", self.cluster.nodes[1], "feed", "drill")
+        self.expect("INSERT ", self.cluster.nodes[2], "feed", "drill", "--format", "clickhouse")
 
     def round(self, number: int) -> None:
         self.requests = 0
         for place, (node, code) in enumerate(self.territories):
             self.work_at(node, code, 3 * number + place)
+        self.query_the_centre()
+        # These costs follow the store. They are rare enough to leave the medians of processor time alone.
+        if number % 12 == 1:
+            self.read_everything()
         for node in self.cluster.nodes:
             self.get(node, "/metrics", 3)
         # Each node has one backup in six rounds. A change of leader makes all territories reconnect.
@@ -125,9 +156,11 @@ def sample(node: Node) -> Sample:
         sys.exit(f"{node.directory} has ended with status {node.process.returncode}")
     process = Path("/proc", str(node.process.pid))
     status = dict(re.findall(r"(\w+):\s+(\d+)", (process / "status").read_text()))
-    # A thread's stack is a mapping of the stack limit's size after a guard page.
+    # A thread's stack is a mapping of the stack limit's size after a guard page. A heap can have that size, but
+    # follows the much larger reserve of another heap.
     maps = re.findall(r"(?m)^\w+-\w+ (\S+) .*\nSize: +(\d+).*\n(?:.*\n)*?Rss: +(\d+)", (process / "smaps").read_text())
-    stacks = [int(rss) for at, (_, size, rss) in enumerate(maps) if size == "256" and maps[at - 1][0] == "---p"]
+    guard = ("---p", str(resource.getpagesize() >> 10))
+    stacks = [int(rss) for at, (_, size, rss) in enumerate(maps) if size == "256" and maps[at - 1][:2] == guard]
     ticks = (process / "stat").read_text().rpartition(")")[2].split()[11:13]
     folder = Path(node.directory)
     return {
