@@ -36,6 +36,8 @@ extension CentreFixture {
         UPDATE link SET event = NULL;
         DROP TABLE IF EXISTS audit_term; DROP TABLE IF EXISTS audit_block; DROP TABLE IF EXISTS audit_count;
         DELETE FROM counter WHERE name = 'audit indexed';
+        DROP TABLE IF EXISTS record_term; DROP TABLE IF EXISTS record_term_by_number;
+        DELETE FROM counter WHERE name = 'records indexed';
         DROP TABLE IF EXISTS feed_change; DELETE FROM counter WHERE name = 'oldest feed position';
         DELETE FROM counter WHERE name IN ('persons', 'oldest position');
         DELETE FROM level; INSERT INTO level VALUES(3, 'esep 3.0.0', 0);

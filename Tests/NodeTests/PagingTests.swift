@@ -67,7 +67,11 @@ struct PagingTests {
                 #expect(all.lines == order)
                 let other = try await Self.pages(of: place, kind: "CR-1", isNewestFirst)
                 #expect(other.lines.isEmpty && other.pages <= 2, "records of other kinds are not read")
-                let none = try await Self.pages(of: place, kind: "WN-1", sender: "NONE", isNewestFirst)
+                let sender = try await place.records(RecordFilter(limit: 1)).records.first?.sender
+                let sent = try await Self.pages(of: place, kind: nil, first: .init(sender: sender), isNewestFirst)
+                #expect(sender != nil && sent.lines == order)
+                // No index has an empty number.
+                let none = try await Self.pages(of: place, kind: "WN-1", first: .init(numbers: [""]), isNewestFirst)
                 #expect(none.lines.isEmpty && none.pages >= 4, "12 records, 3 on a page")
             }
         }
@@ -77,9 +81,9 @@ struct PagingTests {
 
     /// Reads all pages of a list.
     private static func pages(
-        of node: any RunningNode, kind: String, sender: String? = nil, _ isNewestFirst: Bool
+        of node: any RunningNode, kind: String?, first: FirstDocument = .init(), _ isNewestFirst: Bool
     ) async throws -> (lines: [String], pages: Int) {
-        var filter = RecordFilter(kind: kind, limit: 2, first: FirstDocument(sender: sender))
+        var filter = RecordFilter(kind: kind, limit: 2, first: first)
         filter.scanned = 3
         filter.isNewestFirst = isNewestFirst
         var lines: [String] = []

@@ -22,6 +22,7 @@ package final class TerritoryStore: Sendable {
     /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
     private let toldMark: ReportedMark
+    let hasTermIndex: Bool
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
     private let logs: Mutex<[FormerProgress]>
@@ -62,6 +63,10 @@ package final class TerritoryStore: Sendable {
             try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
         if !isReadOnly, try file.read(KindIndex.isMissing) { try file.turn(synced: false) { try KindIndex.make($0) } }
+        if !isReadOnly, try !file.read(EntryTermIndex.exists) {
+            try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }
+        }
+        hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
     }
@@ -94,6 +99,7 @@ package final class TerritoryStore: Sendable {
                 try JournalIndex(connection: connection)
                     .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
             }
+            try EntryTermIndex(connection: connection).advance(newEntries: turn.appended.count + turn.taken.count)
             return writer.memory
         }
         memory.withLock { $0 = after }

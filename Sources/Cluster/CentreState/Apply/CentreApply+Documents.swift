@@ -69,6 +69,9 @@ extension CentreApply {
         try RecordRows(statements: statements).insert(
             document, id: id, anchor: entry.at.packed, territory: author.territory, number: serial, day: accepted)
         recordChange += 1
+        try RecordTermIndex(apply: self).add(
+            RecordTerm.all(of: document.entry, at: entry.stamp) + [.kind(document.entry.kind, in: author.territory)],
+            anchor: entry.at.packed, number: serial.packed)
         indexing.learn(
             IndexedDocument(
                 at: entry.at, entry: document.entry, content: document.content, record: id, anchor: entry.at,
@@ -178,6 +181,9 @@ extension CentreApply {
         let changed = preparer.describe(record.documents + [added], accounted: counted.day, stepValues: stepValues)
         try RecordRows(statements: statements)
             .update(anchor, status: RecordStatus(changed), day: counted.day, territory: counted.territory)
+        let terms = (record.documents + [added]).flatMap { RecordTerm.all(of: $0.entry, at: $0.stamp) }
+        try RecordTermIndex(apply: self)
+            .add(terms + [.kind(record.kind, in: counted.territory)], anchor: anchor, number: number.packed)
         if added.entry.act == .cancel { try placing.withdrawFindings(naming: anchor) }
         guard let changed else { return [] }
         let previous = preparer.describe(record, stepValues: stepValues)

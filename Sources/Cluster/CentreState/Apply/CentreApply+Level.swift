@@ -20,6 +20,7 @@ extension CentreApply {
         try insert.run(Int64(level.number), raise.software, at.packed)
         let (isFromBelowFour, isFromBelowFive, before) = (raised < .fourth, raised < .fifth, law.nation)
         if raised < .sixth, level >= .sixth { try AuditIndex(apply: self).begin() }
+        if raised < .sixth, level >= .sixth { try RecordTermIndex(apply: self).begin() }
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()

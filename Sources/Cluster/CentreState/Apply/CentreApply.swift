@@ -47,6 +47,9 @@ final class CentreApply {
     /// Closed bodies.
     var retired: Set<String>
     var handed = SubmissionCounts()
+    /// Bits that `RecordTermIndex` has not stored yet.
+    var termsByAnchor = TermBitmaps()
+    var termsByNumber = TermBitmaps()
     /// Tokens of the numbers that this transaction has stored or looked up.
     var numberTokens: [String: String] = [:]
     /// Matters that have destroyed other data of these persons, as far as the present entry has grouped them.
@@ -404,6 +407,7 @@ final class CentreApply {
 
     private func finish(_ applied: LogIndex) throws {
         try counters.save()
+        try RecordTermIndex(apply: self).save()
         try handed.save(connection)
         handed = SubmissionCounts()
         let update = try connection.statement("UPDATE applied SET idx = ?, stamp = ?, leader = ? WHERE id = 1")

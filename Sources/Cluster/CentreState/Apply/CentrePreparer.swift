@@ -191,7 +191,7 @@ package struct CentrePreparer: Sendable {
         record.named = references?.fields.compactMap(record.values.text) ?? []
         record.referring = references?.domains.map { blind.token($0, name) } ?? []
         guard record.isCounted else { return record }
-        record.keys += record.doubts(by: blind)
+        record.keys += record.doubts(by: blind, under: law.nation)
         record.facts = record.kind.facts(of: record.values)
         if let closure { record.keepFacts(closure) }
         if isNew { record.asking = asking(about: record, plan) }

@@ -7,6 +7,8 @@ import Wire
 extension NationLaw {
     /// True if the centre's index finds records by the ids of their documents.
     var indexesDocumentIDs: Bool { level >= .sixth }
+    /// True if the centre's index finds intake warnings by sender.
+    var indexesDoubtSenders: Bool { level >= .sixth }
 }
 
 extension CentrePreparer {

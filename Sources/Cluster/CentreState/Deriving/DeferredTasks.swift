@@ -44,6 +44,8 @@ enum DeferredWork: String {
     case fingerprints
     /// Index the next entries of the audit log (`AuditIndex`).
     case audit
+    /// Index the next records (`RecordTermIndex`).
+    case recordTerms = "record terms"
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
     static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
@@ -117,6 +119,7 @@ struct DeferredTasks: CentreDuty {
             case .unread: try apply.unread.readAgain(key.anchor, key.path)
             case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
             case .audit: try AuditIndex(apply: apply).backfill()
+            case .recordTerms: try RecordTermIndex(apply: apply).backfill()
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }

@@ -127,7 +127,9 @@ struct InPlaceDerivation: CentreDuty {
         guard try !apply.unread.note(stored.documents, of: anchor),
             let record = try reading.describe(stored, apply.preparer)
         else {
-            return try apply.indexing.learnNew(apply.preparer.idTokens(of: stored.documents), leadTo: UInt64(anchor))
+            let doubts = apply.preparer.describe(stored)?.doubts(by: store.blind, under: law.nation) ?? []
+            let tokens = apply.preparer.idTokens(of: stored.documents) + doubts
+            return try apply.indexing.learnNew(tokens, leadTo: UInt64(anchor))
         }
         // The judge would otherwise open the record again for the tests of other records.
         apply.remember(record, stored)

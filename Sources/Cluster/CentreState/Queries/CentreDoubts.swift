@@ -1,6 +1,7 @@
 package import Law
 import Records
 package import Storage
+import StoreBase
 import Vault
 
 /// Finds records with doubtful values through the index. Each record is read again, so a corrected record is not
@@ -18,7 +19,10 @@ package struct CentreDoubts {
                 && !(filter.leavesOutNotes && edition.rule($0)?.isNote == true)
         }
         let kinds = filter.kind.map { [$0] } ?? edition.kinds.map(\.code)
-        let tokens = codes.flatMap { code in kinds.map { store.blind.token(DoubtKey.domain, DoubtKey.text(code, $0)) } }
+        // Older records get the terms with their sender in the derivation after the raise.
+        var sender = store.law.nation.indexesDoubtSenders ? filter.body : nil
+        if sender != nil, try store.derivedPercent() != nil { sender = nil }
+        let tokens = codes.flatMap { code in kinds.map { store.blind.token(doubt: code, kind: $0, sender: sender) } }
         if tokens.isEmpty || filter.limit == 0 { return [] }
         var lines: [FindingLine] = []
         for addresses in try store.file.read({ try Self.addresses(of: filter.territory, $0) }) {
@@ -53,8 +57,7 @@ package struct CentreDoubts {
         }
     }
 
-    /// Returns true if the facts of a record name another sender. They are read many times faster than the record, and
-    /// the index has the doubts of all senders.
+    /// Returns true if the facts of a record name another sender. They are read many times faster than the record.
     private func isOfOther(than body: String?, _ anchor: Int64, _ connection: Connection) throws -> Bool {
         guard let body else { return false }
         let record = try connection.statement("SELECT kind FROM record WHERE at = ?")
@@ -91,17 +94,20 @@ package struct CentreDoubts {
     }
 }
 
-/// Search term for records of one kind with a doubt of one code.
-private enum DoubtKey {
-    static let domain = "doubt"
-
-    static func text(_ code: String, _ kind: String) -> String { code + "|" + kind }
+extension BlindIndexKey {
+    /// Returns the token for records of one kind with a doubt of one code. A nil sender means all senders.
+    fileprivate func token(doubt code: String, kind: String, sender: String?) -> Token {
+        token("doubt", sender.map { "\(code)|\(kind)|\($0)" } ?? "\(code)|\(kind)")
+    }
 }
 
 extension DescribedRecord {
     /// Tokens that find the record by the codes of its doubts.
-    func doubts(by blind: BlindIndexKey) -> [Token] {
+    func doubts(by blind: BlindIndexKey, under law: NationLaw) -> [Token] {
         let found = edition.doubts(about: written, kind: kind, accounted: accounted)
-        return Set(found.map(\.code)).sorted().map { blind.token(DoubtKey.domain, DoubtKey.text($0, kind.code)) }
+        return Set(found.map(\.code)).sorted().flatMap { code -> [Token] in
+            let senders: [String?] = law.indexesDoubtSenders ? [nil, sender] : [nil]
+            return senders.map { blind.token(doubt: code, kind: kind.code, sender: $0) }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package import Law
 package import Records
+package import StoreBase
 
 /// Search for records.
 package struct RecordFilter: Hashable, Sendable {
@@ -46,6 +47,11 @@ package struct RecordFilter: Hashable, Sendable {
     package func mayMatch(registered stamp: Stamp, senders: [String]) -> Bool {
         if let day = first.day, day != Day(milliseconds: stamp.milliseconds) { return false }
         return first.sender.map { wanted in senders.contains { LookAlikes.readSame(wanted, $0) } } ?? true
+    }
+
+    /// Terms that every record has if it passes `mayMatch`.
+    package var plaintextTerms: [RecordTerm] {
+        [first.day.map(RecordTerm.day), first.sender.map(RecordTerm.sender)].compactMap(\.self)
     }
 
     /// Returns index terms of which every matching record has one; nil if the search names no number or plate.

@@ -215,10 +215,16 @@ package struct RecordQueries {
         var lines: [RecordListAnswer.Line] = []
         var left = filter.scanned
         while left > 0 {
-            let scanned = filter.entriesAtOnce
+            let start = try NodeError.translating { () throws(StorageError) in
+                try store.records.seek(
+                    filter.plaintextTerms, territory: filter.territory, kind: filter.kind, after: place,
+                    isNewestFirst: filter.isNewestFirst)
+            }
+            guard let start else { return RecordListAnswer(records: lines, next: nil) }
+            let scanned = min(start.count, filter.entriesAtOnce)
             let part = try NodeError.translating { () throws(StorageError) in
                 try store.records.list(
-                    territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: place,
+                    territory: filter.territory, kind: filter.kind, holder: filter.reach.holder, after: start.after,
                     scanned: scanned, isNewestFirst: filter.isNewestFirst,
                     limit: filter.needsDecryption ? .max : filter.limit - lines.count
                 ) { row in

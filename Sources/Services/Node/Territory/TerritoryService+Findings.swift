@@ -25,9 +25,17 @@ extension TerritoryService {
             for finding in page where lines.count < skip + limit {
                 if let line = try line(of: finding, call) { lines.append(line) }
             }
-            last = page.last
+            last = try NodeError.translated(skipping(after: page.last, to: call.query["body"]))
         } while last != nil && lines.count < skip + limit
         return Array(lines.dropFirst(skip))
+    }
+
+    /// Moves the cursor of the findings past the cards of other senders.
+    private func skipping(after last: TakenFinding?, to sender: String?) throws(StorageError) -> TakenFinding? {
+        guard let last, let sender else { return last }
+        let next = try node.store.seek([.sender(sender)], after: last.at.packed - 1, isNewestFirst: false)
+        let at = LogAddress(packed: next.map { $0.after + 1 } ?? .max)
+        return at == last.at ? last : TakenFinding(at: at, code: "", field: "", severity: last.severity)
     }
 
     /// Returns nil if the card has another kind or sender than the request. The test needs no decryption.

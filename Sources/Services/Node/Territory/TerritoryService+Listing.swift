@@ -31,7 +31,7 @@ extension TerritoryService {
             if let candidates {
                 return try page(of: candidates.filter { logs.contains($0.author) }, after: after, filter)
             }
-            if let kind = filter.kind { return try page(ofKind: kind, in: logs, after: after, filter) }
+            if filter.kind != nil || !filter.plaintextTerms.isEmpty { return try page(in: logs, after: after, filter) }
             return try filter.isNewestFirst
                 ? newest(filter, of: logs, after: after) : oldest(filter, of: logs, after: after)
         }
@@ -99,7 +99,7 @@ extension TerritoryService {
     }
 
     private func page(
-        ofKind kind: String, in logs: [AuthorNumber], after: LogAddress?, _ filter: RecordFilter
+        in logs: [AuthorNumber], after: LogAddress?, _ filter: RecordFilter
     ) throws(NodeError) -> RecordPage {
         var lines: [RecordPage.Line] = []
         var left = filter.scanned
@@ -109,8 +109,8 @@ extension TerritoryService {
             let start = last
             let candidates = try NodeError.translated(
                 node.store.candidates(
-                    ofKind: kind, in: log, after: start, isNewestFirst: filter.isNewestFirst,
-                    limit: max(1, filter.entriesAtOnce)))
+                    with: filter.plaintextTerms, kind: filter.kind, in: log, after: start,
+                    isNewestFirst: filter.isNewestFirst, limit: max(1, filter.entriesAtOnce)))
             if candidates.isEmpty { unread.removeFirst() }
             for at in candidates {
                 let isAmended = try amended(after: LogAddress(packed: at.packed - 1), among: 1).contains(at)
@@ -197,8 +197,12 @@ extension TerritoryService {
         let after = filter.after.flatMap { Int64($0) }
         let rows = try NodeError.translating { () throws(StorageError) -> [TerritoryStore.KnownTransfer] in
             guard let candidates else {
+                let start = try node.store.seek(
+                    filter.plaintextTerms, after: after ?? (filter.isNewestFirst ? .max : 0),
+                    isNewestFirst: filter.isNewestFirst)
+                guard let start else { return [] }
                 return try node.store.held(
-                    from: territory, after: after, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
+                    from: territory, after: start.after, limit: filter.limit, isNewestFirst: filter.isNewestFirst)
             }
             return try candidates.filter { filter.lists($0, after: after.map { LogAddress(packed: $0) }) }
                 .map { at throws(StorageError) in try node.store.held(opening: at) }.compactMap(\.self)
