@@ -75,6 +75,7 @@ struct PagingTests {
                 #expect(none.lines.isEmpty && none.pages >= 4, "12 records, 3 on a page")
             }
         }
+        await #expect(throws: NodeError.self) { try await node.records(RecordFilter(after: "-1", limit: 1)) }
         try await territory.stop()
         try await centre.close()
     }

@@ -16,6 +16,8 @@ extension TerritoryService {
         guard filter.reach.includesShard(of: node.seat.territory) else {
             return RecordListAnswer(records: [], next: nil)
         }
+        // No address is negative.
+        if let text = filter.after, text.contains("-") { throw .wrongCursor(text) }
         let candidates = try NodeError.translated(indexed(filter))
         if let territory = filter.territory, territory != node.seat.territory {
             return try held(filter, from: territory, among: candidates)
