@@ -31,7 +31,7 @@ package final class CentreStore: Sendable {
     /// Anchors of some records that this process could not open in full (`UnreadRecords`).
     let seenUnread = Mutex<Set<Int64>>([])
     let names = Mutex(RecordNames())
-    /// Table of likely pairs of records. After an undone transaction, the next one reads the table again.
+    /// Table of likely pairs of records. After a failed transaction, the next one reads the table again.
     let likeness = LikenessMemory()
     let columns = PresentColumns()
     let pendingNotes = PendingFactNotes()
@@ -367,7 +367,7 @@ package final class CentreStore: Sendable {
         idle.wait()
         waitingTrials.subtract(1, ordering: .relaxed)
         defer { idle.signal() }
-        // `recent` must keep no record of the undone transaction. The next one reads the table of `likeness` again.
+        // `recent` must keep no record of the undone transaction.
         let before = recent.withLock { $0 }
         defer { recent.withLock { $0 = before } }
         try file.turn(synced: false) { connection in

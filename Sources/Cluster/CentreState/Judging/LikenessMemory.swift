@@ -35,7 +35,7 @@ final class LikenessMemory: Sendable {
         snapshot.wait()
     }
 
-    /// Returns and forgets the table. Nil after a transaction that was undone.
+    /// Returns and forgets the table. Nil after a transaction that has failed.
     func take() throws(StorageError) -> LikenessTable? {
         awaitReading()
         let taken = table.withLock { table in

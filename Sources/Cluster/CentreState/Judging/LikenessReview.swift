@@ -57,7 +57,10 @@ struct LikenessReview: CentreDuty {
     private func takeTable() throws -> LikenessTable {
         // The rules of today apply, so a table by older rules is replaced.
         let rules = law.edition(decidingOn: today).likeness
+        let isStored = apply.likeness.table == nil
         let held = try apply.likeness.table.take() ?? store.likeness.take()
+        // A trial stores no table, and the next transaction would have to decrypt all open records again.
+        if let held, apply.isTrial, isStored { store.likeness.keep(held) }
         if let held, held.rules == rules { return held }
         return try store.likenessTable(connection, rules: rules, preparer: apply.preparer)
     }

@@ -75,28 +75,34 @@ package struct CentreExpiredData {
                 guard let table = store.tables[term.kind],
                     let column = edition.kind(term.kind)?.factColumns.first(where: { $0.path.field == term.start })
                 else { continue }
+                let lastStart = Int64(today.adding(months: -12 * term.years).number)
+                let next = "SELECT record FROM \(table.name) WHERE record > ? ORDER BY record LIMIT 1"
                 let select = try connection.statement(
                     """
-                    SELECT fact.record, record.high, record.low FROM \(table.name) AS fact
-                    CROSS JOIN record ON record.at = fact.record
-                    WHERE fact.record > ? AND fact.\(column.quotedName) <= ? ORDER BY fact.record
+                    SELECT at, high, low FROM record WHERE at IN (SELECT record FROM \(table.name)
+                        WHERE record >> \(FactTable.spanBits) = ? AND \(column.quotedName) <= ? AND +record > ?)
+                    ORDER BY at
                     """)
-                select.bind(after, Int64(today.adding(months: -12 * term.years).number))
-                defer { select.reset() }
-                var count = 0
-                while count < limit, try select.next() {
-                    let record = select.recordID(1)
-                    let at = LogAddress(packed: select.integer(0))
-                    let isDestroyed = register.closures(of: record).contains { matter in
-                        matter.state == .destroyed && matter.ground == Self.ground
-                            && matter.parts.contains { $0.record == record && $0.scope.includes(at, opens: true) }
+                var (count, last) = (0, after)
+                while count < limit, let first = try connection.row(next, last, read: { $0.integer(0) }) {
+                    select.bind(first >> FactTable.spanBits, lastStart, last)
+                    defer { select.reset() }
+                    while count < limit, try select.next() {
+                        if isDestroyedByTerm(select.recordID(1), at: LogAddress(packed: select.integer(0))) { continue }
+                        anchors.insert(select.integer(0))
+                        count += 1
                     }
-                    guard !isDestroyed else { continue }
-                    anchors.insert(select.integer(0))
-                    count += 1
+                    last = first | (1 << FactTable.spanBits - 1)
                 }
             }
             return Array(anchors.sorted().prefix(limit))
+        }
+    }
+
+    private func isDestroyedByTerm(_ record: RecordID, at: LogAddress) -> Bool {
+        register.closures(of: record).contains { matter in
+            matter.state == .destroyed && matter.ground == Self.ground
+                && matter.parts.contains { $0.record == record && $0.scope.includes(at, opens: true) }
         }
     }
 

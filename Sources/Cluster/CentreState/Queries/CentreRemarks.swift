@@ -70,14 +70,26 @@ package struct CentreRemarks {
         }
         if try isUnclear(account.scope) { return true }
         guard account.scope.isOfRecord, account.isOpenSearch else { return false }
-        let cases = try connection.rows(
-            "SELECT type, scope FROM account WHERE subject = ? AND subject > 0 AND is_ended = 0", Int64(person.number)
-        ) { AccountScope(type: $0.text(0), key: $0.text(1)) }.filter { try !$0.isOfRecord && isUnclear($0) }
-        guard !cases.isEmpty, let (search, _) = try card(named: String(account.scope.key.dropFirst()), connection),
+        // A few entries are cheaper to examine than the notice is to decrypt. With more, its case selects them.
+        let first = try connection.rows(
+            "SELECT type, scope, is_ended FROM account WHERE subject = ? AND subject > 0 LIMIT ?", Int64(person.number),
+            Self.manyEntries
+        ) { (scope: AccountScope(type: $0.text(0), key: $0.text(1)), isOpen: $0.integer(2) == 0) }
+        let mayBeUnclear =
+            try first.count == Self.manyEntries
+            || first.contains { try $0.isOpen && !$0.scope.isOfRecord && isUnclear($0.scope) }
+        guard mayBeUnclear, let (search, _) = try card(named: String(account.scope.key.dropFirst()), connection),
             let number = search.kind.field(role: .caseNumber).flatMap({ search.values.text($0.number) })
         else { return false }
-        return cases.contains { $0 == AccountScope(type: $0.type, key: "#" + number).sealed(by: store.blind) }
+        let key = AccountScope(type: "", key: "#" + number).sealed(by: store.blind).key
+        let isOpen = "SELECT 1 FROM account WHERE type = ? AND scope = ? AND subject = ? AND is_ended = 0"
+        return try Set(store.catalogue.allAccountTypes.map(\.code)).contains { type in
+            try connection.holds(isOpen, type, key, Int64(person.number))
+                && isUnclear(AccountScope(type: type, key: key))
+        }
     }
+
+    private static let manyEntries = 16
 
     // MARK: Facts
 

@@ -36,6 +36,11 @@ struct MatterWork: CentreDuty {
         }
         let entries = try apply.matters(in: set).entries(of: events)
         for entry in entries { try rows.insert(entry, try statements[.insertAccount, in: set]) }
+        if !entries.isEmpty {
+            try AccountPlaces(apply: apply).add(sealed, in: set)
+        } else if newEvents == 0 {
+            try AccountPlaces(apply: apply).remove(sealed)
+        }
         if hasSeveral {
             // The caller knows only the persons of its own card.
             let changed = before.symmetricDifference(entries.map(StoredAccount.init)).compactMap(\.subject)

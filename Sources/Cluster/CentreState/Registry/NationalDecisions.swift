@@ -58,8 +58,12 @@ struct NationalDecisions: CentreDuty {
     func makeTables() throws {
         for (_, table) in law.tables.sorted(by: { $0.key < $1.key }) {
             try table.make(in: connection)
+            let needsIndex = !table.termColumns.isEmpty && !apply.isTrial
+            if needsIndex { try table.makeIndexes(in: connection) }
             // Below level 5, the derivation begins again with new tables.
-            if apply.level >= .fifth, statements.sets.contains(.next) { try table.make(in: connection, set: .next) }
+            guard apply.level >= .fifth, statements.sets.contains(.next) else { continue }
+            try table.make(in: connection, set: .next)
+            if needsIndex { try table.makeIndexes(in: connection, set: .next) }
         }
         statements.forgetFacts()
     }

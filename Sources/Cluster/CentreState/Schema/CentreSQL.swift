@@ -11,7 +11,7 @@ enum CentreSQL: Int, CaseIterable {
     case insertAwaited, deleteAwaited, selectAwaited, insertDue, deleteDue, advanceDue, selectDue
     case selectStanding
     case insertDiscrepancy, deleteDiscrepancies
-    case insertEvent, deleteEvents, selectEvents, insertAccount, deleteAccounts
+    case insertEvent, deleteEvents, selectEvents, insertAccount, deleteAccounts, insertPlaces
     case insertDownlink, updateDownlinkEnd
     case insertJournal, insertJournalSubject
     case insertPosition
@@ -108,6 +108,12 @@ enum CentreSQL: Int, CaseIterable {
             INSERT OR REPLACE INTO \(set.name("account"))(
                 type, scope, subject, year, serial, part, state, is_ended, opened, ended, until, conflict)
             VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            """
+        case .insertPlaces:
+            """
+            INSERT OR IGNORE INTO account_place(place, type, scope)
+            SELECT \(CentreAccounts.territory), type, scope FROM \(set.name("account")) AS account
+            WHERE type = ? AND scope = ?
             """
         case .deleteAccounts: "DELETE FROM \(set.name("account")) WHERE type = ? AND scope = ?"
         case .insertDownlink: "INSERT INTO downlink(territory, position, at, bytes) VALUES(?, ?, ?, ?)"

@@ -20,8 +20,23 @@ package struct FactTable: Sendable {
     let row: String
     /// Query with the parameters of `row`. It returns 1 if the record's row has these values.
     let comparison: String
+    /// Quoted columns with a day on which a storage term starts, in any edition.
+    let termColumns: [String]
 
-    private init(kind: String, editions: [CardKind], level: Level) {
+    /// Number of the low address bits that an index of term days omits. The index is sorted by spans of the logs, and
+    /// then by day, so a list in record order seeks once in each span.
+    static let spanBits = 14
+
+    private init(kind: String, catalogue: Catalogue, level: Level) {
+        let editions = catalogue.editions.compactMap { $0.kind(kind) }
+        var starts: Set<String> = []
+        for edition in catalogue.editions {
+            for term in edition.storage.terms where term.kind == kind {
+                let column = edition.kind(kind)?.factColumns.first { $0.path.field == term.start }
+                if let column { starts.insert(column.quotedName) }
+            }
+        }
+        termColumns = starts.sorted()
         self.kind = kind
         name = SchemaNames.table(of: kind, at: level)
         feedName = SchemaNames.readableTable(of: kind)
@@ -52,9 +67,7 @@ package struct FactTable: Sendable {
         for edition in catalogue.editions {
             for kind in edition.kinds where !codes.contains(kind.code) { codes.append(kind.code) }
         }
-        return codes.map { code in
-            FactTable(kind: code, editions: catalogue.editions.compactMap { $0.kind(code) }, level: level)
-        }
+        return codes.map { FactTable(kind: $0, catalogue: catalogue, level: level) }
     }
 
     /// Returns the position of a fact column among those of all editions; nil if the table does not have it.
@@ -122,12 +135,14 @@ package struct FactTable: Sendable {
     private var indexes: [(suffix: String, text: String)] {
         // A single index serves every filter of late cards, because each index of each kind slows down a start.
         let late = "(sender, territory, record, is_late) WHERE is_late = 1"
-        return [("day", "(day)"), ("late", late)]
+        return [("day", "(day)"), ("late", late)] + termColumns.map { ("day", "(record >> \(Self.spanBits), \($0))") }
     }
 
     /// Creates the indexes that the table lacks. An index keeps its name when its table takes the place of another one,
     /// so names do not tell what a table has.
-    func makeIndexes(in connection: Connection) throws { try makeIndexes(of: name, in: connection) }
+    func makeIndexes(in connection: Connection, set: TableSet = .present) throws {
+        try makeIndexes(of: set.name(name), in: connection)
+    }
 
     /// Deletes the indexes of dates by which earlier releases selected the cards of a form. Each one slows down every
     /// new card. Voters compare rows only, and those releases create a missing index at their start.
