@@ -12,6 +12,10 @@ struct TerritoryWriter {
     var memory: Memory
     /// Number of audit log entries that this writer has stored.
     private(set) var journalEntries = 0
+    /// Packed openings of the records to which this writer has linked an entry.
+    private(set) var amended: [Int64] = []
+    /// True if this writer has deleted the end of a log, which can contain the resolution of a discrepancy.
+    private(set) var hasDeleted = false
     private let insertEntry: Statement
     private let insertNumber: Statement
 
@@ -86,13 +90,16 @@ struct TerritoryWriter {
         case .bundleEpoch:
             // The key is stored in the keyring.
             break
-        case .givenUp(let last): try deleteReceived(after: last)
+        case .givenUp(let last):
+            hasDeleted = true
+            try deleteReceived(after: last)
         case .former(let appended, let number):
             // The history of a transferred record can bring an entry of the partner before the copy of its log does.
             if try holds(appended.at) { try unlink(appended.at) }
             try append(appended, seat: number)
             try FormerNumbers(connection: connection, seat: seat).insert(returned: appended.entry)
         case .setAside(let common, let last):
+            hasDeleted = true
             try setAside(after: common, last: last, cluster: seat.cluster, territory: seat.territory)
         case .checkpoint(let bytes): try CheckpointRow.save(bytes, connection)
         case .notice(let code, let text):
@@ -140,7 +147,8 @@ struct TerritoryWriter {
         try link(appended.at.packed, act, to: document.opening.packed)
     }
 
-    func link(_ at: Int64, _ act: Int64, to opening: Int64) throws {
+    mutating func link(_ at: Int64, _ act: Int64, to opening: Int64) throws {
+        amended.append(opening)
         let amend = try connection.statement("INSERT INTO amendments(record, at, act) VALUES(?, ?, ?)")
         try amend.run(opening, at, act)
     }
@@ -151,11 +159,12 @@ struct TerritoryWriter {
         memory.hasUnlinked = true
     }
 
-    private func linkWaiting(to record: RecordID, _ opening: LogAddress) throws {
+    private mutating func linkWaiting(to record: RecordID, _ opening: LogAddress) throws {
         guard memory.hasUnlinked else { return }
         let link = try connection.statement(
             "INSERT INTO amendments(record, at, act) SELECT ?, at, act FROM unlinked WHERE high = ? AND low = ?")
         try link.run(opening.packed, Int64(bitPattern: record.high), Int64(bitPattern: record.low))
+        if connection.changes > 0 { amended.append(opening.packed) }
         let delete = try connection.statement("DELETE FROM unlinked WHERE high = ? AND low = ?")
         try delete.run(Int64(bitPattern: record.high), Int64(bitPattern: record.low))
     }

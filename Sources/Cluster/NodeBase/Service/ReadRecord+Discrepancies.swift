@@ -13,6 +13,19 @@ extension ReadRecord {
     /// person is.
     package var shownDiscrepancies: [FieldState] { block == nil ? merged.discrepancies : [] }
 
+    /// True if the record has no discrepancy, and no key, restriction or destruction can reveal one.
+    package var isUndisputed: Bool {
+        guard restrictions.isEmpty, documents.count(where: \.entry.act.opens) == 1,
+            documents.allSatisfy({ $0.opened.count == $0.entry.blocks.count }),
+            // A retry is recognised by an encrypted digest.
+            Set(documents.map(\.entry.document)).count == documents.count
+        else { return false }
+        // Hiding one of two corrections of an encrypted field can bring back the value that it replaced.
+        let fields = documents.filter { !$0.entry.act.opens }.flatMap { Set($0.openedWrites.map(\.field)) }
+            .filter { kind.field($0)?.isOfAct != true }
+        return Set(fields).count == fields.count && merged.discrepancies.isEmpty
+    }
+
     package func discrepancies(_ rendering: Rendering) -> [DiscrepancyAnswer] {
         shownDiscrepancies.map { discrepancy($0, rendering) }
     }

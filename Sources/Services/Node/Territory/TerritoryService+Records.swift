@@ -215,13 +215,20 @@ extension TerritoryService {
         var count = -(filter.after?.shown ?? 0)
         var left = filter.after == nil ? Int.max : filter.scanned
         while left > 0 {
-            let amended = try NodeError.translated(node.store.amendedRecords(after: after, limit: min(left, 500)))
-            if amended.isEmpty { return (found, nil) }
-            left -= amended.count
-            for opening in amended {
+            let current = law.current
+            let rules = [current.enacted.count, Int(current.catalogue.level), current.detectsAllConflicts ? 1 : 0]
+            let page = try NodeError.translated(
+                node.store.discrepancyCandidates(after: after, limit: min(left, 500), rules: rules))
+            if page.openings.isEmpty { return (found, nil) }
+            left -= page.openings.count
+            for opening in page.openings {
                 after = opening
-                for record in try records(linkedTo: opening) where (filter.kind ?? record.kind.code) == record.kind.code
-                {
+                let linked = try records(linkedTo: opening)
+                if linked.count == 1, linked[0].isUndisputed {
+                    node.store.dismiss(opening, of: page)
+                    continue
+                }
+                for record in linked where (filter.kind ?? record.kind.code) == record.kind.code {
                     let fields = record.shownDiscrepancies.count
                     if fields > 0 { found.append((opening, record)) }
                     count += fields
