@@ -24,15 +24,20 @@ package struct CentreOutbox {
             .filter { $0.action.hasPrefix(Self.collection) }
     }
 
-    /// Returns the centre's journal entries about messages, the oldest first. Those of territories prove nothing.
-    package func entries() throws(StorageError) -> [CentreJournal.Row] { try entries(where: Self.isMessage) }
+    /// Returns the centre's next audit entries about messages, the oldest first. Those of territories prove nothing.
+    package func entries(after index: EntryIndex, limit: Int) throws(StorageError) -> [CentreJournal.Row] {
+        try entries(where: Self.isMessage, after: index, limit: limit)
+    }
 
-    private func entries(where condition: String) throws(StorageError) -> [CentreJournal.Row] {
+    private func entries(
+        where condition: String, after index: EntryIndex = 0, limit: Int = .max
+    ) throws(StorageError) -> [CentreJournal.Row] {
         let addresses: [LogAddress] = try store.file.read { connection in
-            let addresses: [LogAddress] = try connection.rows("SELECT at FROM journal WHERE \(condition) ORDER BY at") {
-                LogAddress(packed: $0.integer(0))
-            }
-            return addresses.filter { $0.author == .centre }
+            try connection.rows(
+                "SELECT at FROM journal WHERE \(condition) AND at > ? AND at <= ? ORDER BY at LIMIT ?",
+                LogAddress(author: .centre, index: index).packed,
+                LogAddress(author: .centre, index: (1 << 40) - 1).packed, limit
+            ) { LogAddress(packed: $0.integer(0)) }
         }
         return try addresses.map { at throws(StorageError) in try store.journal.row(at: at) }
     }
@@ -130,21 +135,24 @@ package struct CentreOutbox {
     /// - Parameters:
     ///   - day: only records from this day on.
     ///   - numbers: only records with these numbers, as `year << 32 | serial`.
+    ///   - limit: greatest number of records of each kind.
     package func senders(
-        of kinds: [String], since day: Day, in numbers: ClosedRange<UInt64>
+        of kinds: [String], since day: Day, in numbers: ClosedRange<UInt64>, limit: Int = .max
     ) throws(StorageError) -> [(sender: String, number: Serial)] {
         try store.file.read { connection in
             var senders: [(sender: String, number: Serial)] = []
-            for table in kinds.compactMap({ store.tables[$0] }) {
+            for kind in kinds {
+                guard let table = store.tables[kind] else { continue }
                 let select = try connection.statement(
                     """
-                    SELECT fact.sender, record.year, record.serial FROM \(table.name) AS fact
-                    CROSS JOIN record ON record.at = fact.record
-                    WHERE record.day >= ? AND (record.year << 32 | record.serial) BETWEEN ? AND ?
-                    ORDER BY record.year, record.serial
+                    SELECT fact.sender, record.year, record.serial FROM record
+                    CROSS JOIN \(table.name) AS fact ON fact.record = record.at
+                    WHERE record.kind = ? AND +record.day >= ? AND (record.year << 32 | record.serial) BETWEEN ? AND ?
+                    ORDER BY record.year << 32 | record.serial LIMIT ?
                     """)
                 select.bind(
-                    Int64(day.number), Int64(clamping: numbers.lowerBound), Int64(clamping: numbers.upperBound))
+                    kind, Int64(day.number), Int64(clamping: numbers.lowerBound), Int64(clamping: numbers.upperBound),
+                    limit)
                 defer { select.reset() }
                 while try select.next() {
                     let number = Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2)))
@@ -155,26 +163,34 @@ package struct CentreOutbox {
         }
     }
 
-    /// Returns anchors and numbers of the records of these kinds, by kind and anchor.
-    ///
-    /// - Parameter day: only records from this day on.
-    package func records(of kinds: [String], since day: Day) throws(StorageError) -> [(anchor: Int64, number: Serial)] {
+    /// Returns the anchors of a kind's records that follow the given anchor of each log, ascending within a log.
+    package func anchors(of kind: String, after last: [AuthorNumber: Int64]) throws(StorageError) -> [Int64] {
         try store.file.read { connection in
-            var records: [(anchor: Int64, number: Serial)] = []
-            for table in kinds.compactMap({ store.tables[$0] }) {
-                let select = try connection.statement(
-                    """
-                    SELECT record.at, record.year, record.serial FROM \(table.name) AS fact
-                    CROSS JOIN record ON record.at = fact.record WHERE record.day >= ? ORDER BY fact.record
-                    """)
-                select.bind(Int64(day.number))
-                defer { select.reset() }
-                while try select.next() {
-                    let number = Serial(year: UInt16(select.integer(1)), serial: UInt32(select.integer(2)))
-                    records.append((select.integer(0), number))
+            try Set(CentreAuthor.all(connection).keys).union([.centre]).flatMap { author -> [Int64] in
+                try connection.rows(
+                    "SELECT at FROM record WHERE kind = ? AND at > ? AND at <= ? ORDER BY at", kind,
+                    last[author] ?? LogAddress(author: author, index: 0).packed,
+                    LogAddress(author: author, index: (1 << 40) - 1).packed
+                ) { $0.integer(0) }
+            }
+        }
+    }
+
+    /// Returns the numbers of the given records that count from a day on.
+    package func records(
+        _ anchors: [Int64], of kind: String, since day: Day
+    ) throws(StorageError) -> [(anchor: Int64, number: Serial)] {
+        try store.file.read { connection -> [(anchor: Int64, number: Serial)] in
+            guard let table = store.tables[kind] else { return [] }
+            let select = """
+                SELECT record.year << 32 | record.serial FROM record
+                CROSS JOIN \(table.name) AS fact ON fact.record = record.at WHERE record.at = ? AND record.day >= ?
+                """
+            return try anchors.compactMap { anchor in
+                try connection.row(select, anchor, Int64(day.number)) {
+                    (anchor: anchor, number: Serial(packed: $0.integer(0)))
                 }
             }
-            return records
         }
     }
 }

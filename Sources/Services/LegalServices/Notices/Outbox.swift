@@ -18,17 +18,19 @@ package struct Outbox {
     /// Lets one caller after another take messages, so that nobody gets a message twice.
     let access: SerialAccess
     let destroyed: DestroyedAddressees
+    let history: OutboxHistory
     /// Returns the present day. The handlers are made once, and a node runs for months.
     var clock: @Sendable () -> Day = { SystemClock.today }
 
     package init(
         cards: any ProceedingStore, queries: RecordQueries, access: SerialAccess, destroyed: DestroyedAddressees,
-        clock: @escaping @Sendable () -> Day = { SystemClock.today }
+        history: OutboxHistory, clock: @escaping @Sendable () -> Day = { SystemClock.today }
     ) {
         self.cards = cards
         self.queries = queries
         self.access = access
         self.destroyed = destroyed
+        self.history = history
         self.clock = clock
     }
 
@@ -36,7 +38,7 @@ package struct Outbox {
     var store: CentreStore { queries.store }
     private var acts: CentreActs { queries.acts }
 
-    private enum Verb: String, CaseIterable {
+    enum Verb: String, CaseIterable {
         case take, confirm, release
 
         var action: String { Outbox.action + rawValue }
@@ -46,7 +48,7 @@ package struct Outbox {
     private static let action = "outbox."
 
     /// Ids of messages by what the journal says about them.
-    private typealias Noted = [Verb: Set<String>]
+    typealias Noted = [Verb: Set<String>]
 
     private struct Found {
         var message: OutboxAnswer.Message
@@ -156,16 +158,31 @@ package struct Outbox {
             remedy: "Compare the id with `esep outbox list`, or take the message first.", field: "messages")
     }
 
-    private func noted() throws(NodeError) -> Noted {
-        var noted: Noted = [:]
-        for row in try NodeError.translated(store.outbox.entries()) {
-            guard let verb = Verb(rawValue: String(row.action.dropFirst(Self.action.count))) else { continue }
-            let ids = AccessNote.text(AccessNote.terms, in: row.opened).split(separator: " ").map(String.init)
-            noted[verb, default: []].formUnion(ids)
-            // The first `take` begins with the looks after it.
-            if ids.contains(Self.looked + "0") { noted[verb]?.insert(Self.looked + String(row.at.index)) }
+    private func noted() throws(NodeError) -> Noted { try NodeError.translated(history.noted(in: store)) }
+
+    /// Adds the ids of an audit entry. Returns false if they cannot be decrypted.
+    static func note(_ row: CentreJournal.Row, in noted: inout Noted) -> Bool {
+        guard let verb = Verb(rawValue: String(row.action.dropFirst(action.count))) else { return true }
+        let ids = AccessNote.text(AccessNote.terms, in: row.opened).split(separator: " ").map(String.init)
+        noted[verb, default: []].formUnion(ids)
+        // The first `take` begins with the looks after it.
+        if ids.contains(looked + "0") { noted[verb]?.insert(looked + String(row.at.index)) }
+        return !ids.isEmpty
+    }
+
+    /// Removes superseded marks and confirmed messages from the taken and released ids. Notices of restrictions and
+    /// lists of queries stay, because later messages depend on them.
+    static func dropSettled(from noted: inout Noted) {
+        let confirmed = noted[.confirm] ?? []
+        for verb in [Verb.take, .release] {
+            var ids = (noted[verb] ?? []).filter {
+                !confirmed.contains($0) || $0.hasPrefix(restriction) || $0.hasPrefix(QuestionLists.mark)
+            }
+            for mark in [looked, corrected] {
+                ids.subtract(indexes(mark, in: ids).sorted().dropLast().map { mark + String($0) })
+            }
+            noted[verb] = ids
         }
-        return noted
     }
 
     // MARK: Messages
@@ -190,6 +207,7 @@ package struct Outbox {
     private static let (look, looked) = ("look-", "looked-")
     /// The same for corrections.
     private static let (correction, corrected) = ("change-", "changed-")
+    private static let restriction = "matter-"
 
     private static func indexes(_ beginning: String, in ids: some Sequence<String>) -> [EntryIndex] {
         ids.compactMap { $0.hasPrefix(beginning) ? EntryIndex($0.dropFirst(beginning.count)) : nil }
@@ -232,7 +250,7 @@ package struct Outbox {
     }
 
     private static func id(_ matter: PersonalRegister.Matter, _ state: PersonalRegister.State) -> String {
-        "matter-\(matter.number)-\(state.rawValue)"
+        "\(restriction)\(matter.number)-\(state.rawValue)"
     }
 
     /// Returns what can have a message that nobody has confirmed, the oldest first.
@@ -249,9 +267,12 @@ package struct Outbox {
         }
         let kinds = law.catalogue.all(\.proceedings, by: \.code, on: today).filter(\.usesOutbox)
             .flatMap { proceeding in proceeding.letters.map(\.kind) }
-        let cards = try NodeError.translated(store.outbox.records(of: Set(kinds).sorted(), since: first))
         var causes: [(id: String, cause: Cause)] = matters.map { (Self.id($0, $0.state), .matter($0)) }
-        causes += cards.map { (ConfirmedNumber($0.number).text.replacing("/", with: "-"), .card($0.anchor)) }
+        for kind in Set(kinds).sorted() {
+            let cards = try NodeError.translated(
+                history.cards(of: kind, since: first, confirmed: noted[.confirm] ?? [], in: store))
+            causes += cards.map { ($0.id, .card($0.anchor)) }
+        }
         let recalls = matters.filter { $0.state == .blocked || $0.state == .unblocked }
         causes += recalls.map { ("recall-\($0.number)-\($0.state.rawValue)", .askers($0)) }
         causes += try questions.lists(after: taken, since: first).map { ($0.id, .questions($0)) }

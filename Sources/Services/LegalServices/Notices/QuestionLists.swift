@@ -32,7 +32,7 @@ struct QuestionLists {
     let today: Day
 
     /// Beginning of the ids.
-    private static let mark = "asked-"
+    static let mark = "asked-"
     private static let days = 7
 
     /// Returns the lists that have left, and the next one if it is due and somebody has asked, the oldest first.

@@ -52,7 +52,7 @@ struct SenderBox {
         return missing.filter { $0.sender == sender }.map { BoxAnswer.Owed(kind: $0.kind, period: $0.period.text) }
     }
 
-    /// Returns the numbers of all cards after a place that can have a letter, ascending.
+    /// Returns the next numbers of cards that can have a letter, ascending. A surplus number shows that more follow.
     private func numbers(after place: UInt64) throws(NodeError) -> [Serial] {
         let proceedings = outbox.queries.law.catalogue.all(\.proceedings, by: \.code, on: outbox.today).filter {
             $0.box != nil
@@ -60,7 +60,8 @@ struct SenderBox {
         let kinds = Set(proceedings.flatMap { $0.letters.map(\.kind) }).sorted()
         let store = outbox.queries.store.outbox
         let day = try NodeError.translated(store.firstDay())
-        let found = try NodeError.translated(store.senders(of: kinds, since: day, in: (place + 1)...UInt64.max))
+        let found = try NodeError.translated(
+            store.senders(of: kinds, since: day, in: (place + 1)...UInt64.max, limit: Self.cardsAtOnce + 1))
         return found.map(\.number).sorted { $0.place < $1.place }
     }
 

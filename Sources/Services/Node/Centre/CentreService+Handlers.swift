@@ -42,7 +42,8 @@ extension CentreService {
         approvals.add(to: &handlers)
         personalData.add(to: &handlers)
         Outbox(
-            cards: cards, queries: recordQueries, access: outboxAccess, destroyed: destroyedAddressees
+            cards: cards, queries: recordQueries, access: outboxAccess, destroyed: destroyedAddressees,
+            history: outboxHistory
         ).add(to: &handlers)
         collections.add(to: &handlers)
         heads.add(to: &handlers)

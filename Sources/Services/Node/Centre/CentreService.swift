@@ -54,6 +54,7 @@ final class CentreService: SignalledNode {
     let signIns: SignIns
     let steps = SerialAccess(waitingMost: 1_000)
     let outboxAccess = SerialAccess(waitingMost: 64)
+    let outboxHistory = OutboxHistory()
     let destroyedAddressees = DestroyedAddressees()
     let lookWatch = LookWatch()
     let publishedLooks = PublishedLooks()
