@@ -132,6 +132,7 @@ extension TerritoryService {
             }
             // An earlier run can have deleted keys whose bytes are still in the keyring's log.
             try files.keyring.eraseDestroyed()
+            try node.store.deleteBases(of: matters.flatMap(\.parts).compactMap(\.look))
             return true
         }
     }
