@@ -1,5 +1,6 @@
 import Accounts
 import CSQLite
+import Consensus
 import Law
 import Records
 import Reports
@@ -63,6 +64,9 @@ struct JobCostTests {
             "status": { try (store.rollback(), store.editionGaps(on: day), store.rejectedLogs()) },
             "progress": { try (store.unread.list(), store.derivedPercent()) },
             "expiry": { try store.proceedings.ending(in: day...day, by: store.catalogue.newest) },
+            "outbox": { try store.outbox.entries(after: 0, limit: 9) },
+            "sender's box": { try store.outbox.senders(of: ["CR-2"], since: Day(0), in: 0...UInt64.max, limit: 9) },
+            "basis": { try store.journal.rows(basis: "no such basis", limit: 9) { _ in false } },
             "collections": { try store.outbox.collections() },
             "desk: persons": { try (store.waiting(upTo: 9).persons(), store.waiting(upTo: 9).searchPairs()) },
             "desk: findings": { try store.waiting(upTo: 9).findings(of: nil) },
@@ -76,6 +80,37 @@ struct JobCostTests {
             return try jobs.mapValues { try steps($0) }
         }
         for (job, small) in costs[0] { #expect(costs[1][job, default: 0] <= small + 100, "\(job)") }
+    }
+
+    @Test func aStateDigestReadsNoEarlierRowsOfItsTable() throws {
+        let costs = try [120, 1_080].map { count in
+            for _ in 0..<count { centre.almaty.append(.access(Self.read)) }
+            try send([])
+            try centre.fixture.damage(
+                """
+                INSERT OR REPLACE INTO walk(id, idx, leader, digest, tab, k1)
+                SELECT 1, 0, 0, zeroblob(32), 'journal', max(at) - 110 FROM journal
+                """)
+            return try steps {
+                try store.file.turn { try StateWalk(connection: $0).step(at: LogIndex(16), leaderMilliseconds: 0) }
+            }
+        }
+        #expect(costs[0] > 100 && costs[1] <= costs[0] + 100, "\(costs)")
+    }
+
+    /// Both sizes fill the last tile of the tree equally.
+    @Test func aHeadAndItsProofForAWitnessReadNoOldLeaves() throws {
+        let costs = try [256, 2_304].map { count in
+            for _ in 0..<count { centre.almaty.append(.access(Self.read)) }
+            try send([])
+            let author = try #require(try store.seats().first { $0.territory == "KZ-75" }).author
+            return try steps {
+                let size = try #require(try store.tree.present()).size
+                let last = try #require(try store.tree.lastEntry(of: author, in: size))
+                return try store.tree.proof(of: last, in: size, since: size - 9)
+            }
+        }
+        #expect(costs[1] <= costs[0] + 1_000, "\(costs)")
     }
 
     @Test func wantedPersonsAreComparedAgainAfterACardButNotAfterAnAuditedRead() throws {

@@ -1,12 +1,13 @@
 """Measures the processor time of each /v1 operation at three sizes: 1x, 10x the cards, then 10x the audit entries.
 
 Usage: growth.py PROGRAM FOLDER [--count N]. Needs Linux. Exits with 1 if an operation fails, returns an empty result,
-grows without a listed reason, or is neither measured nor listed as unmeasured.
+grows without a listed reason, or is not measured.
 """
 
 import argparse
 import http.client
 import json
+import os
 import socket
 import subprocess
 import sys
@@ -18,7 +19,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from nodes import ACT, TODAY, Cluster, Node, wait_until
+from nodes import ACT, TODAY, Cluster, Node, free_port, wait_until
 
 ROUNDS = 3
 GOAL = 2.0
@@ -30,17 +31,12 @@ SEMEY = {"region": "KZ-10", "settlement": 1519422}
 SYLLABLES = ("бол", "тас", "мер", "кун", "жан", "сай", "дур", "вик", "нок", "зеп")
 MONTH = str(TODAY)[:7]
 
-UNMEASURED = {
-    "stopNode": "ends the node",
-    "trustClock": "needs a clock fault",
-    "changeMembers": "needs a second centre node, which copies the whole store",
-    "transferLead": "needs a second centre node",
-    "enactEdition": "changes the law for the later stages, and recomputes the affected cards",
-}
 EXPECTED_GROWTH = {
     "startAccountsCheck": "verifies every register entry",
     "startBackup": "reads every page of the store",
-    "closeSender": "counts all cards of a legacy register, once",
+    "changeMembers add": "sends the whole store to the new member",
+    "stopNode": "writes the index rows in memory, and the write-ahead log",
+    "closeSender (empty)": "counts all cards of a legacy register, once",
     "listPunctuality": "counts the cards of the period",
     "sampleRecords": "draws from the cards of the period",
     "runReport": "counts the cards of the period",
@@ -199,7 +195,7 @@ def poll(read: Callable[[], Any], pause: float = 0.02) -> Any:
 
 def catalogue(b: Bench) -> None:
     for node in b.both:
-        for name in ("showStatus", "showNode", "showConfig", "showDesk", "listEditions"):
+        for name in ("showStatus", "showNode", "showConfig", "showDesk", "listEditions", "trustClock"):
             b.measure(node, name)
     b.measure(b.territory, "showTerritory")
     for name in ("listCatalogue", "showEdition", "showContract", "listTerritories", "listMembers", "checkCluster"):
@@ -351,12 +347,14 @@ def inspections(b: Bench) -> None:
 def reports(b: Bench) -> None:
     b.measure(b.centre, "listReports")
     b.measure(b.centre, "listDueReports")
-    b.measure(b.centre, "runReport", "figures", form="1-M", period=MONTH)
+    b.measure(b.centre, "runReport", lambda report: any(one["value"] for one in report["figures"]),
+              form="1-M", period=MONTH)
     query = {"kind": "CR-1", "period": str(TODAY.year)}
     b.measure(b.centre, "runQuery", "rows", query | {"by": ["month"]})
     b.measure(b.centre, "listQueryCards", "records", query, limit=5)
     after = b.measure(b.centre, "feedFacts first page", "sql", database="growth")["next"]
-    b.measure(b.centre, "feedFacts next page", "sql", database="growth", after=after)
+    b.measure(b.centre, "feedFacts next page", lambda page: "COPY esep.fact_" in page["sql"],
+              database="growth", after=after)
     filing = {"period": f"{TODAY.year - 1}-{b.round % 12 + 1:02}", "note": "benchmark"}
     b.measure(b.centre, "placeReport", "placed", filing | ACT, form="1-M")
     copy = b.measure(b.centre, "listCollections", "copies")["copies"][0]
@@ -368,6 +366,7 @@ def audit_log(b: Bench) -> None:
     for node in b.both:
         b.measure(node, "showJournal", limit=20)
         b.measure(node, "showJournal no such officer", lambda lines: not lines, officer="none")
+        b.measure(node, "showJournal no such basis", lambda lines: not lines, basis_text="no such basis")
     b.measure(b.centre, "proveEntry", "proof", entry="KZ-75/12")
     b.measure(b.centre, "listHeads", limit=1)
 
@@ -411,7 +410,7 @@ def legacy(b: Bench) -> None:
     certificate = b.send(b.centre, "registerSender", request | ACT)["certificates"][0]["id"]
     poll(lambda: b.send(b.centre, "listAccounts", limit=1)[0].get("derived_percent") is None, 0.5)
     b.measure(b.centre, "revokeSender", "certificates", {"cert_id": certificate} | ACT, code=sender)
-    b.measure(b.centre, "closeSender", "closed", {"territories": ["KZ-75"], "cards": 0} | ACT, code=sender)
+    b.measure(b.centre, "closeSender (empty)", "closed", {"territories": ["KZ-75"], "cards": 0} | ACT, code=sender)
 
 
 def bundles(b: Bench) -> None:
@@ -428,11 +427,57 @@ def long_jobs(b: Bench) -> None:
         return lambda _: poll(lambda: b.send(b.centre, operation)["state"] != "running", 0.2)
 
     b.measure(b.centre, "startAccountsCheck", finishes("showAccountsCheck"))
-    b.measure(b.centre, "showAccountsCheck", "compared")
+    b.measure(b.centre, "showAccountsCheck", lambda check: check["state"] == "agree" and check["compared"])
     path = f"{b.cluster.folder}/{b.unique('backup')}"
     Path(path + ".pub").write_text(b.cluster.run("backup", "key", "--to", path + ".key"))
     b.measure(b.centre, "startBackup", finishes("showBackup"), {"to": path, "key_file": path + ".pub"})
     b.measure(b.centre, "showBackup", "bytes")
+
+
+def editions(b: Bench) -> None:
+    """Enacts an unchanged edition for a later year, so that all stages work under the same law."""
+    edition = {"from": f"{TODAY.year + 2 + b.stage}-01-01", "files": b.send(b.centre, "showEdition")["files"]}
+    b.measure(b.centre, "enactEdition", "from", edition | ACT)
+    poll(lambda: b.send(b.centre, "listAccounts", limit=1)[0].get("derived_percent") is None, 0.5)
+
+
+def membership(b: Bench) -> None:
+    """Adds a second centre node and removes it again. The processor time of that node is not counted."""
+    name, data = b.unique("member"), ("--data", b.centre.directory)
+    token = b.cluster.run("cluster", "token", "--role", "centre", *data).split()[0]
+    second = Node(b.cluster, name, "join", "--token", token, "--listen", f"127.0.0.1:{free_port()}")
+    change = {"nodes": [name], "force": "I know that the centre may stop and entries may be lost"}
+
+    def accepts(node: Node, operation: str, content: Any) -> Any:
+        try:
+            return b.send(node, operation, content)
+        except (Failure, OSError):
+            return None
+
+    def await_ready(verb: str) -> Any:
+        return poll(lambda: accepts(b.centre, "changeMembers", change | {"verb": verb, "dry_run": True}), 0.5)
+
+    await_ready("add")
+    b.measure(b.centre, "changeMembers add", lambda _: await_ready("promote"), change | {"verb": "add"})
+    b.measure(b.centre, "changeMembers promote", "changed", change | {"verb": "promote"})
+    b.measure(b.centre, "transferLead", bool, {"node": name})
+    poll(lambda: accepts(second, "transferLead", {"node": "centre-1"}), 0.5)
+    await_ready("remove")
+    b.measure(b.centre, "changeMembers remove", "changed", change | {"verb": "remove"})
+    second.stop()
+
+
+def restarts(b: Bench) -> None:
+    """Measures each stop until the process ends. Its clock stays readable until the process is reaped."""
+    def ends(node: Node) -> Check:
+        return lambda _: poll(lambda: os.waitid(os.P_PID, node.process.pid, os.WEXITED | os.WNOWAIT | os.WNOHANG))
+
+    for node in b.both:
+        b.measure(node, "stopNode", ends(node))
+        node.process.wait()
+        node.start()
+    for node in (b.territory, b.other):
+        b.register(b.copy("CR-1"), node)
 
 
 SCENARIOS = [
@@ -445,7 +490,7 @@ def run_stage(b: Bench) -> None:
     b.idle()
     b.sessions = [b.centre.sign_in(b.cluster.add_officer(b.centre, b.unique("dpo"), "dpo")) for _ in range(2)]
     for remaining in reversed(range(ROUNDS)):
-        for scenario in SCENARIOS + ([] if remaining else [long_jobs, legacy]):
+        for scenario in SCENARIOS + ([] if remaining else [long_jobs, legacy, editions, membership, restarts]):
             try:
                 scenario(b)
             except (Failure, LookupError, StopIteration) as error:
@@ -467,10 +512,7 @@ def report(b: Bench) -> bool:
             b.failures[f"{name} at the {node} grows with the {'cards' if grows[0] else 'audit log'}"] = None
         print(f"{name:32} {node:9}", *(f"{one:9.1f}" for one in times), "GROWS" if reason is None else reason)
     for name in sorted(b.routes.keys() - {name.split()[0] for name, _ in b.times}):
-        if name in UNMEASURED:
-            print(f"not measured: {name} {UNMEASURED[name]}")
-        else:
-            b.failures[f"{name} is not measured"] = None
+        b.failures[f"{name} is not measured"] = None
     for failure in b.failures:
         print("FAILED:", failure)
     return not b.failures

@@ -253,6 +253,21 @@ import Vault
         try check(index, upTo: count)
     }
 
+    @Test func tenTimesTheDocumentsLessThanDoubleTheMergingForEach() throws {
+        let scratch = try Scratch()
+        var limits = Self.small
+        (limits.stagedDocuments, limits.blocksPerSlice) = (16, 2)
+        let index = try open(scratch, limits)
+        let slices = try [0..<512, 512..<5_120].map { places in
+            for start in stride(from: places.lowerBound, to: places.upperBound, by: 16) {
+                try index.insert((start..<start + 16).map(document), upTo: [address(start + 16)])
+                while try index.work() {}
+            }
+            return index.worker.withLock { $0.slices }
+        }
+        #expect(slices[1] < 20 * slices[0], "\(slices)")
+    }
+
     /// An orderly stop waits for the lots, and a merge of millions of documents takes minutes.
     @Test func aFullLotIsWrittenBeforeAMergeEnds() throws {
         let scratch = try Scratch()
