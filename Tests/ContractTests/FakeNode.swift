@@ -39,14 +39,15 @@ final class FakeNode: LocalAnswers {
 
     let officers: any OfficerService
 
-    /// Answers forwarded requests in place of the centre; nil if there is no line.
+    /// Answers forwarded requests in place of the centre or its leader; nil if there is no line.
     private let centre: (@Sendable ([UInt8]) async -> [UInt8])?
-    /// Runs during each search in the journal.
+    /// Runs during each search in the journal or the findings.
     private let searchJournal: @Sendable () -> Void
+    private let findingCount: Int
 
     init(
         role: NodeIdentity.Role = .centre, directory: String = "/nowhere", http: String? = nil,
-        answersLooksWithoutBasis: Bool = true, officers: FakeOfficers = FakeOfficers(),
+        answersLooksWithoutBasis: Bool = true, officers: FakeOfficers = FakeOfficers(), findingCount: Int = 0,
         centre: (@Sendable ([UInt8]) async -> [UInt8])? = nil, searchJournal: @escaping @Sendable () -> Void = {}
     ) throws {
         identity = NodeIdentity(
@@ -54,6 +55,7 @@ final class FakeNode: LocalAnswers {
             certificateFile: nil, keyPEM: nil)
         catalogue = try Catalogue.embedded()
         self.centre = centre
+        self.findingCount = findingCount
         self.searchJournal = searchJournal
         self.officers = officers
         self.answersLooksWithoutBasis = answersLooksWithoutBasis
@@ -165,7 +167,7 @@ final class FakeNode: LocalAnswers {
         .registered(number: "KZ-75/2026/CR-1/000778-P")
     }
 
-    func asksLeader() async -> Bool { false }
+    func asksLeader() async -> Bool { isCentre && centre != nil }
 
     func clusterStatus() async throws(NodeError) -> ClusterStatusAnswer {
         .territory(
@@ -253,6 +255,9 @@ extension FakeNode {
         case .showTerritory where !isCentre:
             return .value(
                 OwnTerritoryAnswer(territory: "KZ-75", isConnected: false, since: "", waiting: 5, owed: nil))
+        case .listFindings where findingCount > 0:
+            searchJournal()
+            return .json(.array((0..<findingCount).map { .integer(Int64($0)) }))
         case .showDesk:
             var desk = DeskAnswer(lines: [.init(.lateProceedings, count: isCentre ? 9 : 1, since: nil)])
             if isCentre { desk.lines.append(.init(.findings, count: 2, since: nil)) }

@@ -26,21 +26,66 @@ struct WorkloadTests {
         #expect(stopped == [.listRecords, .searchRecords, .runQuery, .listQueryCards, .searchJournal, .planPersonal])
     }
 
-    @Test func aRunningSearchLearnsThatItsClientHasClosedTheSocket() async throws {
-        let folder = FileManager.default.temporaryDirectory.path + "/esep-" + UUID().uuidString
-        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(atPath: folder) }
+    enum Route: CaseIterable { case socket, network, territory, follower }
+
+    /// Blocking socket calls must leave Swift's shared threads to the server.
+    private static let clientThread = WorkThreads("client", threads: 1, waitingMost: 1)
+
+    /// Requests a list, and runs `body` while the leader works on it. The semaphore lets the leader finish.
+    private func duringList(
+        by route: Route, _ body: @Sendable (inout RawSocket?, ClientPresence, DispatchSemaphore) async throws -> Void
+    ) async throws {
+        let (folder, port) = (try TemporaryFolder(), try Ports.free())
         let (clients, found) = AsyncStream.makeStream(of: ClientPresence?.self)
-        let node = try FakeNode(directory: folder, searchJournal: { found.yield(ClientPresence.current) })
-        try await node.serve { addresses in
-            let socket = try RawSocket(path: addresses.socket)
-            socket.send("GET /v1/journal HTTP/1.1\r\nHost: node\r\n\r\n".utf8)
-            for await known in clients.prefix(1) {
-                let client = try #require(known)
-                #expect(!client.hasLeft)
-                socket.finishSending()
-                while !client.hasLeft { try await Task.sleep(for: .milliseconds(10)) }
+        let finish = DispatchSemaphore(value: 0)
+        var node = try FakeNode(
+            directory: folder.url.path, http: "127.0.0.1:\(port)", findingCount: 3,
+            searchJournal: {
+                found.yield(ClientPresence.current)
+                finish.wait()
+            })
+        if route == .territory || route == .follower {
+            let leader = Answering(node: node)
+            let asker: Asker = route == .follower ? .centre("centre-2") : .territory("KZ-75")
+            node = try FakeNode(role: route == .follower ? .centre : .territory("KZ-75"), directory: folder.url.path) {
+                request in
+                // Task-local values do not cross a real link.
+                await Task.detached { await Forwarding.answer(request, from: asker, by: leader) }.value
             }
+        }
+        try await node.serve { addresses in
+            defer { finish.signal() }
+            try await withTaskExecutorPreference(Self.clientThread) {
+                var socket: RawSocket? =
+                    try route == .network ? RawSocket(port: port) : RawSocket(path: addresses.socket)
+                let session = "Authorization: Bearer \(FakeOfficers.session(.supervisor))"
+                socket?.send("GET /v1/findings HTTP/1.1\r\nHost: 127.0.0.1:\(port)\r\n\(session)\r\n\r\n".utf8)
+                for await known in clients.prefix(1) {
+                    let client = try #require(known)
+                    #expect(!client.hasLeft)
+                    try await body(&socket, client, finish)
+                }
+            }
+        }
+    }
+
+    @Test(arguments: Route.allCases) func aRunningListLearnsThatItsClientHasLeft(route: Route) async throws {
+        try await duringList(by: route) { socket, client, _ in
+            socket = nil
+            while !client.hasLeft { try await Task.sleep(for: .milliseconds(10)) }
+        }
+    }
+
+    @Test(arguments: [Route.socket, .network])
+    func aClientThatHasOnlyFinishedSendingGetsItsSlowList(route: Route) async throws {
+        try await duringList(by: route) { connection, _, finish in
+            let socket = try #require(connection)
+            socket.finishSending()
+            try await Task.sleep(for: .milliseconds(1_100))
+            let probe = route == .network ? socket.receiveAll(most: 1).bytes : []
+            finish.signal()
+            let response = try RawHTTP(probe + socket.receiveAll().bytes)
+            #expect(response.head.hasPrefix("HTTP/1.1 200 OK\r\n") && response.body == Array("[0,1,2]\n".utf8))
         }
     }
 

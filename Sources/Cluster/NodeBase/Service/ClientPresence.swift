@@ -7,17 +7,14 @@ package final class ClientPresence: Sendable {
     /// Client of the running request; nil if the request must complete in any case.
     @TaskLocal package static var current: ClientPresence?
 
-    private let departure = Mutex<ContinuousClock.Instant?>(nil)
+    private let isGone = Atomic(false)
 
     package init() {}
 
     /// Never changes back to false.
-    package var hasLeft: Bool { departure.withLock { $0.map { $0 <= .now } ?? false } }
+    package var hasLeft: Bool { isGone.load(ordering: .acquiring) }
 
-    package func leave(after delay: Duration = .zero) {
-        let time = ContinuousClock.now + delay
-        departure.withLock { $0 = min($0 ?? time, time) }
-    }
+    package func leave() { isGone.store(true, ordering: .releasing) }
 
     /// Runs `body`, whose reads on `threads` fail once the client has left. The node's event loop can inherit
     /// task-local values, so other threads are exempt.
