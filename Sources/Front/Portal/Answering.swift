@@ -186,7 +186,7 @@ extension NodeError {
         .refused, "Records are not exported over the network.",
         remedy: "Run the command with --data on the machine of a centre node.")
 
-    fileprivate static let movedLead = NodeError(
+    static let movedLead = NodeError(
         .noLeader, "The centre's leader changed during the query, so there is no answer.",
         remedy: "Repeat the query.")
 }

@@ -2,14 +2,15 @@ import Contract
 import NodeBase
 import Synchronization
 
-/// Clients of the interruptible requests that other nodes have forwarded. The forwarding node gives each request a
-/// random ticket, and sends a cancellation with that ticket when the client leaves.
+/// Clients of the reads that other nodes have forwarded. The forwarding node gives each read a random ticket, and sends
+/// a cancellation with that ticket when the client leaves.
 final class ForwardedClients: Sendable {
     struct Key: Hashable {
         var asker: Asker
         var ticket: String
     }
 
+    let parts = ResponseParts()
     private let running = Mutex<[Key: ClientPresence]>([:])
     private static let mark = Array("cancel\n".utf8)
 
@@ -20,6 +21,7 @@ final class ForwardedClients: Sendable {
         guard message.starts(with: Self.mark) else { return false }
         let key = Key(asker: asker, ticket: String(decoding: message.dropFirst(Self.mark.count), as: UTF8.self))
         running.withLock { $0[key] }?.leave()
+        parts.release(key)
         return true
     }
 
@@ -36,20 +38,24 @@ final class ForwardedClients: Sendable {
 extension Answering {
     /// Forwards a request. Cancels an interruptible one if its client leaves, or if no response arrives.
     func send(_ question: Question) async throws(NodeError) -> [UInt8] {
-        guard let client = ClientPresence.current, question.call.operation.isInterruptible, node.featureLevel >= 6
-        else {
-            return try await node.forward(Forwarding.bytes(question))
-        }
+        let operation = question.call.operation
+        // The response to a check must not queue behind parts, and that to a write cannot be requested again.
+        guard operation.workload != .checks, operation.isRead || operation.isInterruptible, node.featureLevel >= 6
+        else { return try await node.forward(Forwarding.bytes(question)) }
+        let client = operation.isInterruptible ? ClientPresence.current : nil
         // A follower falls back to the leader after an interrupted count.
-        guard !client.hasLeft else { throw .clientLeft }
+        guard client?.hasLeft != true else { throw .clientLeft }
         let ticket = String(UInt64.random(in: 0...UInt64.max), radix: 16)
-        let watch = Task.detached {
-            repeat { try await Task.sleep(for: .milliseconds(200)) } while !client.hasLeft
-            await cancel(ticket)
+        let watch = client.map { client in
+            Task.detached {
+                repeat { try await Task.sleep(for: .milliseconds(200)) } while !client.hasLeft
+                await cancel(ticket)
+            }
         }
-        defer { watch.cancel() }
+        defer { watch?.cancel() }
         do throws(NodeError) {
-            return try await node.forward(Forwarding.bytes(question, ticket: ticket))
+            let first = try await node.forward(Forwarding.bytes(question, ticket: ticket))
+            return try await forwardedClients.parts.complete(first, ticket: ticket, through: node, for: client)
         } catch {
             Task.detached { await cancel(ticket) }
             throw error

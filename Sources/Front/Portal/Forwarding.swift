@@ -6,7 +6,7 @@ package import NodeBase
 ///     {"method":"POST","segments":["v1","persons","find"],"query":[],"officer":"root"}\n{"iin":…}
 ///     {"status":200,"type":"application/json"}\n{"freshness":…}
 package enum Forwarding {
-    /// - Parameter ticket: name under which the request can be cancelled.
+    /// - Parameter ticket: name under which the request can be cancelled, and its response fetched in parts.
     package static func bytes(_ question: Question, ticket: String? = nil) -> [UInt8] {
         let call = question.call
         var head: [JSONValue.Member] = [
@@ -139,6 +139,8 @@ package enum Forwarding {
             return Self.bytes(.problem(refusal.problem))
         }
         if answering.forwardedClients.cancel(bytes, from: asker) { return Self.bytes(.json(JSONValue.null)) }
+        let parts = answering.forwardedClients.parts
+        if let part = parts.part(for: bytes, from: asker) { return part }
         var question: Question
         let key: ForwardedClients.Key?
         do throws(ProblemAnswer) {
@@ -165,7 +167,7 @@ package enum Forwarding {
                         remedy: "Give a smaller limit or period, or send the request to the centre's leader."
                     ).problem))
         }
-        return answer
+        return key.map { parts.offer(answer, as: $0) } ?? answer
     }
 }
 
