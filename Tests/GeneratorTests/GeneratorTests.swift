@@ -231,6 +231,27 @@ struct GeneratorTests {
         }
     }
 
+    @Test func aPeriodThatIsTooShortForTheKindIsRefused() throws {
+        var settings = Self.settings(kind: "CR-2", count: 1)
+        settings.from = settings.to
+        #expect(throws: GeneratorRefusal.tooFewDays(kind: "CR-2", from: settings.from, to: settings.to)) {
+            try Self.lines(settings)
+        }
+        settings.count = 0
+        #expect(try Self.lines(settings).isEmpty)
+    }
+
+    @Test func eachKindIsGeneratedOrRefusedInOneDay() throws {
+        for kind in try Self.catalogue.get().edition(on: Self.settings().to).kinds {
+            var settings = Self.settings(kind: kind.code, count: 1)
+            settings.from = settings.to
+            do {
+                let lines = try Self.lines(settings)
+                #expect(lines.count == 1, "\(kind.code)")
+            } catch GeneratorRefusal.tooFewDays {}
+        }
+    }
+
     static func integer(_ key: String, in line: String) -> Int {
         guard let range = line.firstRange(of: "\"\(key)\":") else { return 0 }
         return Int(line[range.upperBound...].prefix { $0.isNumber }) ?? 0

@@ -35,6 +35,11 @@ package struct DocumentGenerator: Sendable {
         let stories: Stories
         do throws(CatalogueDefect) { stories = try .embedded() } catch { throw .stories(error) }
         let world = try World(edition: catalogue.edition(on: settings.to), stories: stories, settings: settings)
+        if let kind = settings.kind, world.count > 0,
+            !(world.lives + world.rareLives).contains(where: { world.hasTime(for: kind, in: $0) })
+        {
+            throw .tooFewDays(kind: kind, from: settings.from, to: settings.to)
+        }
         self.world = world
         decks = world.decks
         drawn = [Int](repeating: 0, count: world.faults.count + 1)
@@ -48,10 +53,12 @@ package struct DocumentGenerator: Sendable {
     /// Sender code of the first body of each kind, in ascending order.
     package var firstBodies: [String] { Set(world.shapes.map { world.bodyCode($0.body, 1) }).sorted() }
 
-    /// Appends the next line with its line end. Returns nil if all lines are written.
+    /// Appends the next line with its line end. Returns nil if all lines are written, or if `searchLimit` lives in a
+    /// row have no requested card. `written` is then less than `count`.
     package mutating func next(into buffer: inout [UInt8]) -> GeneratedLine? {
         guard written < count else { return nil }
-        while planned.isEmpty { plan() }
+        let lastLife = lives + Self.searchLimit
+        while planned.isEmpty, lives < lastLife { plan() }
         guard let state, let card = planned.popLast() else { return nil }
         let fault = drawFault(for: card, in: state)
         if case .rule(let broken) = fault, let echo = broken.echo, let earlier = remembered[broken] {
@@ -152,6 +159,8 @@ package struct DocumentGenerator: Sendable {
 
     /// Number of lives that are drawn to find one that fits.
     private static let drawLimit = 1_000
+    /// Number of lives that are drawn to find one with a requested card.
+    private static let searchLimit = 5_000_000
 
     /// Draws a common life by its weight, or returns the next rare life.
     private mutating func drawLife() -> Life {

@@ -64,6 +64,8 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
     case unknownForm(String)
     /// No working day lies between the first and the last day.
     case noWorkingDay(from: Day, to: Day)
+    /// Cards of this kind follow other cards, and the days are too few for that.
+    case tooFewDays(kind: String, from: Day, to: Day)
     case faultShare(Double)
     case negativeCount(Int)
     /// The real year has no figures of this territory.
@@ -82,6 +84,8 @@ package enum GeneratorRefusal: Error, Hashable, Sendable, CustomStringConvertibl
         case .unknownKind(let code): "the catalogue has no card kind \(code)"
         case .unknownForm(let key): "the edition of the run's last day has no form \(key)"
         case .noWorkingDay(let from, let to): "there is no working day from \(from.text) to \(to.text)"
+        case .tooFewDays(let kind, let from, let to):
+            "a card \(kind) follows earlier cards, so it needs a longer period than \(from.text) to \(to.text)"
         case .faultShare(let share): "the share of faults must be from 0 to 1, not \(share)"
         case .negativeCount(let count): "the number of documents must not be negative: \(count)"
         case .notInRealYear(let code): "the real year has no offences of \(code)"

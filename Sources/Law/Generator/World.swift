@@ -100,6 +100,25 @@ struct World: Sendable {
         return decks.first { $0.list == stock.yearList }?.size ?? 0
     }
 
+    /// Returns false if a life reaches no card of this kind, even from the first day and with the shortest delays.
+    func hasTime(for kind: String, in life: Life) -> Bool {
+        var earliest = 0
+        for step in life.steps {
+            let next =
+                switch step.delay {
+                case .workingDays(let range): earliest + range.lowerBound
+                case .afterVoluntaryTerm: position(of: workingDays[0].adding(days: Self.voluntaryDays + 1))
+                }
+            if step.kind == kind, next < workingDays.count { return true }
+            earliest = step.isOptional && step.chance < 1000 ? min(earliest, next) : next
+            if earliest >= workingDays.count { return false }
+        }
+        return false
+    }
+
+    /// Days in which a fine can be paid voluntarily.
+    private static let voluntaryDays = 30
+
     func shape(of kind: String) -> Int? {
         shapes.firstIndex { $0.kind.code == kind }
     }
@@ -185,7 +204,7 @@ struct World: Sendable {
         }
         return LifeState(
             number: number, caseNumber: casePrefix + "d" + String(number), occurred: occurred,
-            opened: opened, voluntaryEnd: opened.adding(days: 30), suspects: suspects, victims: victims,
+            opened: opened, voluntaryEnd: opened.adding(days: Self.voluntaryDays), suspects: suspects, victims: victims,
             isMinor: People.person(suspects[0]).born.wholeYears(to: occurred) < 18,
             victimsCount: isRoad ? victims.count : random.below(3), isEntity: random.happens(170),
             settlement: settlementChoice.index(&random), amount: (random.below(80) + 1) * 1_966,

@@ -92,7 +92,9 @@ struct GenerateCommand: Command {
                 folder = try BesideFolder(beside, catalogue: catalogue, source: source, settings: settings)
             }
         } catch let refusal as GeneratorRefusal {
-            throw Failure("No documents were generated: \(refusal).", remedy: "See esep generate --help.", exit: 64)
+            let remedy =
+                if case .tooFewDays = refusal { "Give an earlier --from." } else { "See esep generate --help." }
+            throw Failure("No documents were generated: \(refusal).", remedy: remedy, exit: 64)
         }
         let count = generator.count
         var progress = ProgressBar(total: UInt64(count), unit: "documents")
@@ -111,6 +113,14 @@ struct GenerateCommand: Command {
             Console.write(bytes, to: STDOUT_FILENO)
             bytes.removeAll(keepingCapacity: true)
             progress.update(done: UInt64(generator.written), count: UInt64(generator.written))
+        }
+        guard generator.written == count else {
+            Console.write(bytes, to: STDOUT_FILENO)
+            wrong?.finish()
+            progress.finish()
+            throw Failure(
+                "Only \(generator.written) of \(count) documents were generated: they are too rare in this period.",
+                remedy: "Give an earlier --from.")
         }
         for (file, code) in try folder?.write() ?? [] {
             let members = JSONValue.members(["beside": .string(file), "code": .string(code)])
