@@ -110,7 +110,7 @@ package struct SampleFile: CustomStringConvertible, Sendable {
         SampleFile(file: "two-sheets.xlsx", kind: "MS-1", accepted: 5, refused: ["V102 person.iin"]),
         SampleFile(file: "own-columns.csv", kind: "auto", words: ["«Столбец19» is left out"]),
         // A program exports a file every day, also if there are no cards.
-        SampleFile(file: "empty.csv", accepted: 0, words: ["no cards"], emptyStatus: 0),
+        SampleFile(file: "empty.csv", accepted: 0, words: ["no cards", "0 bytes"], emptyStatus: 0),
         SampleFile(file: "header-only.csv", accepted: 0, words: ["no cards"], emptyStatus: 0),
         // Cards of ordinary people that earlier releases refused, or understood wrongly.
         SampleFile(file: "midnight-in-almaty.ndjson", kind: "auto", read: ["case_no": "267500031000711"]),

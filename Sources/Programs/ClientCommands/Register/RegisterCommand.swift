@@ -237,7 +237,8 @@ package struct RegisterCommand: NodeCommand {
         let problem = FileProblem.noCards
         if !check.hasCards {
             guard case .text = input else { throw problem }
-            Console.complain(Failure(problem.message[words], remedy: problem.remedy[words]).description)
+            let cause = size == 0 ? " " + RegisterWords.zeroBytes[words] : ""
+            Console.complain(Failure(problem.message[words] + cause, remedy: problem.remedy[words]).description)
         }
         return check.findings
     }

@@ -8,6 +8,10 @@ enum RegisterWords {
     static let rejected = Labels(en: "rejected", kk: "қабылданбады", ru: "отклонено")
     static let seconds = Labels(en: "seconds", kk: "секунд", ru: "секунд")
 
+    static let zeroBytes = Labels(
+        en: "Its size is 0 bytes, so nothing was registered.", kk: "Оның көлемі 0 байт, сондықтан ештеңе тіркелмеді.",
+        ru: "Его размер 0 байт, поэтому ничего не зарегистрировано.")
+
     static let onlyChecked = Labels(
         en: "The documents were only checked. None was registered.",
         kk: "Құжаттар тек тексерілді. Ешқайсысы тіркелген жоқ.",
