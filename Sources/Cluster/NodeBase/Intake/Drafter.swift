@@ -141,7 +141,7 @@ package struct Drafter {
         }
     }
 
-    private mutating func draft(_ document: CheckedDocument) -> Reading {
+    mutating func draft(_ document: CheckedDocument) -> Reading {
         if document.takesPartInProceeding { return .partOfProceeding(document) }
         switch document.act {
         case .new, .zero: return .drafted(open(document))

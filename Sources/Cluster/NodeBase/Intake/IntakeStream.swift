@@ -118,8 +118,8 @@ package actor IntakeStream: Intake {
     private var counted = BatchTotals()
     private var groups: [Group] = []
     private var dryRun: DryRun
-    /// Lines of the new cards in the last calls of `send`, oldest call first. All earlier cards are stored.
-    private var recentCards: [[RecordID: ArraySlice<UInt8>]] = []
+    /// New cards of the last calls of `send`, oldest call first. All earlier cards are stored.
+    private var recentCards: [[RecordID: UnstoredRecord]] = []
     private var isFinished = false
     private var failure: NodeError?
     /// Caller of `send` that waits until a group has been read.
@@ -169,12 +169,19 @@ package actor IntakeStream: Intake {
         recentCards = recentCards.suffix(groups.count) + [[:]]
         var batch = IntakeBatch()
         for (index, range) in lines.lines.enumerated() {
-            let read = lines.bytes.withUnsafeBufferPointer { bytes in
-                drafter.draft(
-                    UnsafeBufferPointer(rebasing: bytes[range]), kind: kind, sender: sender,
-                    receivedMilliseconds: clock())
+            let now = clock()
+            let result = lines.bytes.withUnsafeBufferPointer { bytes in
+                drafter.check(
+                    UnsafeBufferPointer(rebasing: bytes[range]), kind: kind, sender: sender, receivedMilliseconds: now)
             }
-            switch read {
+            let checked: CheckedDocument
+            switch result {
+            case .success(let document): checked = document
+            case .failure(let refusal):
+                batch.add(.refused(refusal.problems))
+                continue
+            }
+            switch drafter.draft(checked) {
             case .drafted(let drafted):
                 // The corrections before it can change the records to which it refers.
                 if drafted.isReferring, batch.corrects { try await push(&batch, of: lines, before: index) }
@@ -184,7 +191,7 @@ package actor IntakeStream: Intake {
                         try await settle()
                     }
                     if recentCards[recentCards.count - 1][draft.identity] == nil {
-                        recentCards[recentCards.count - 1][draft.identity] = lines.bytes[range]
+                        recentCards[recentCards.count - 1][draft.identity] = UnstoredRecord(checked, now: now)
                     }
                 }
                 try batch.add(drafted, at: store)
@@ -241,8 +248,8 @@ package actor IntakeStream: Intake {
         for reference in document.references {
             let names = [reference.text] + reference.names(inRegisters: drafter.legacySenders, from: document.sender)
             for identity in names.compactMap(Drafter.identity(named:)) {
-                guard let line = recentCards.compactMap({ $0[identity] }).first else { continue }
-                named[identity] = checkedAgain(line).map { UnstoredRecord($0, now: clock()) }
+                named[identity] = recentCards.compactMap { $0[identity] }.first
+                named[identity]?.card.acceptedMilliseconds = clock()
             }
         }
         if named.isEmpty { return false }
