@@ -80,7 +80,9 @@ package struct Portal: Service {
                         .hostname(network.host, port: network.port), server: server(of: network), network: network,
                         onBound: bound)))
         }
-        let group = ServiceGroup(configuration: .init(services: services, logger: logger))
+        // The default name is a description of the whole service by reflection, which delays the start.
+        let named = services.map { ServiceGroupConfiguration.ServiceConfiguration(service: $0, serviceName: "http") }
+        let group = ServiceGroup(configuration: .init(services: named, logger: logger))
         do {
             try await group.run()
         } catch {
