@@ -124,7 +124,7 @@ private struct WalkedTable {
         keys = primary.count
         let key = primary.sorted { $0.place < $1.place }.map { Self.quoted($0.name) }.joined(separator: ", ")
         let values = columns.sorted().map { column in
-            let label = column.replacing("'", with: "''")
+            let label = Self.doubling("'", in: column)
             return "iif(\(Self.quoted(column)) IS NULL, '', '\(label)=' || quote(\(Self.quoted(column))) || ';')"
         }
         let text = stride(from: 0, to: values.count, by: Self.columnsAtOnce).map { start in
@@ -136,5 +136,10 @@ private struct WalkedTable {
         following = "\(select) WHERE (\(key)) > (\(marks)) ORDER BY \(key)"
     }
 
-    private static func quoted(_ name: String) -> String { "\"" + name.replacing("\"", with: "\"\"") + "\"" }
+    private static func quoted(_ name: String) -> String { "\"" + doubling("\"", in: name) + "\"" }
+
+    /// Searches the bytes first, because `replacing` is slow even without a match.
+    private static func doubling(_ quote: Unicode.Scalar, in name: String) -> String {
+        name.utf8.contains(UInt8(ascii: quote)) ? name.replacing("\(quote)", with: "\(quote)\(quote)") : name
+    }
 }

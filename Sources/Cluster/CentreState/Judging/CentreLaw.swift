@@ -11,6 +11,8 @@ struct CentreLaw: Sendable {
     /// Rules by which the centre tells who is who.
     var persons: PersonRules
     let catalogue: Catalogue
+    /// States that mean a conviction in force, by account type.
+    let convictedStates: [String: Set<String>]
     private(set) var rules: AccountRules
     private(set) var tables: [String: FactTable]
     private(set) var plans: [ObjectIdentifier: KindLookup]
@@ -69,6 +71,8 @@ struct CentreLaw: Sendable {
         self.persons = persons
         let catalogue = nation.catalogue
         self.catalogue = catalogue
+        let convictions = catalogue.allAccountTypes.filter { !$0.convicted.isEmpty }
+        convictedStates = Dictionary(convictions.map { ($0.code, $0.convicted) }) { $0.union($1) }
         rules = AccountRules(catalogue: catalogue)
         tables = Self.tables(of: catalogue, at: nation.level)
         plans = KindLookup.all(of: catalogue)

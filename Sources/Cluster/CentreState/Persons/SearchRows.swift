@@ -16,8 +16,7 @@ struct SearchRows: SearchSource {
         self.store = store
         self.connection = connection
         rows = store.subjectRows(connection)
-        let types = store.law.catalogue.allAccountTypes.filter { !$0.convicted.isEmpty }
-        convicted = Dictionary(types.map { ($0.code, $0.convicted) }) { $0.union($1) }
+        convicted = store.law.convictedStates
     }
 
     var lookup: PersonLookup<SearchRows> { PersonLookup(self, hash: store.blind.short) }

@@ -185,7 +185,9 @@ package struct CentreSubjects {
             let blocked = try closures(of: anchor, reading).filter { $0.state == .blocked }.flatMap(\.parts)
             record.hide(blocked, kind)
         }
-        guard let described = store.describe(record) else { return [] }
+        // A full description would also derive tokens, facts and claims, which cost several times the merge.
+        guard var described = store.preparer(salts: AuthorSalts()).merge(record) else { return [] }
+        if let closure = record.documents.lazy.compactMap(\.closure).first { described.addClosedParties(closure) }
         return described.kind.parties(in: described.values)
             .filter { slots.contains($0.slot) && !described.closedSlots.contains($0.slot) }
     }

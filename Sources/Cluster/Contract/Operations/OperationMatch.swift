@@ -11,20 +11,20 @@ package struct OperationMatch: Hashable, Sendable {
     /// - Parameter segments: the decoded parts of the path between slashes.
     package static func find(method: String, segments: [String]) -> Result<OperationMatch, OperationMismatch> {
         var methods: [String] = []
-        for operation in Operation.all {
-            let row = operation.row
-            let template = row.path.split(separator: "/").map(String.init)
+        for (operation, template) in templates {
             guard let names = names(template: template[...], segments: segments[...]) else { continue }
+            let row = operation.row
             if row.method.rawValue == method { return .success(OperationMatch(operation: operation, names: names)) }
             methods.append(row.method.rawValue)
         }
         return .failure(methods.isEmpty ? .noSuchPath : .otherMethods(methods))
     }
 
+    private static let templates = Operation.all.map { ($0, $0.row.path.split(separator: "/").map(String.init)) }
+
     /// Last words of the paths that continue after a number, such as `history`.
     private static let endsAfterNumber = Set(
-        Operation.all.compactMap { operation -> String? in
-            let parts = operation.row.path.split(separator: "/").map(String.init)
+        templates.compactMap { _, parts -> String? in
             guard let place = parts.firstIndex(of: "{number}"), place + 1 < parts.count else { return nil }
             return parts[place + 1]
         })

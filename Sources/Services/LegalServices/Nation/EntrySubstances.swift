@@ -45,7 +45,7 @@ struct EntrySubstances {
         }
         var numbers: [Serial] = []
         for step in entry.history where step.moved && !numbers.contains(step.basis) { numbers.append(step.basis) }
-        for number in numbers {
+        for number in numbers where number != own {
             add(
                 try NodeError.translating { () throws(StorageError) in
                     try records.find(ConfirmedNumber(number).text)

@@ -65,7 +65,8 @@ struct SearchCards {
         func has(_ path: String, _ kind: CardKind) -> Bool { kind.field(path: path) != nil }
         func rank(_ kind: CardKind) -> Int { has("sentence_kind", kind) ? 0 : has("person.surname", kind) ? 1 : 2 }
         let kinds = queries.law.catalogue.all(\.kinds, by: \.code).filter { has("articles", $0) && has("case_no", $0) }
-        for kind in kinds.sorted(by: { (rank($0), $0.code) < (rank($1), $1.code) }) {
+        let ranked = kinds.map { (order: (rank($0), $0.code), kind: $0) }
+        for (_, kind) in ranked.sorted(by: { $0.order < $1.order }) {
             let isAboutPerson = has("person.surname", kind)
             let cards = try NodeError.translated(
                 store.records.records(kind: kind.code, path: "case_no", text: number, limit: Self.openedCards))
