@@ -48,10 +48,6 @@ EXPECTED_GROWTH = {
     "listConflicts": "compares up to 2,000 wanted persons again after new cards",
     # A territory adds the lines of the centre's desk to its own.
     "showDesk": "compares up to 100 wanted persons again after new cards",
-    # These have no index. ops/docs/reference/growth.md lists them as limits.
-    "listRecords no such day": "LIMIT: scans up to 20,000 entries",
-    "listRecords no such sender": "LIMIT: scans up to 20,000 entries",
-    "listFindings no such body": "LIMIT: scans intake warnings",
 }
 
 Check = str | Callable[[Any], Any]
@@ -237,6 +233,10 @@ def changes(b: Bench) -> None:
 
 
 def discrepancies(b: Bench) -> None:
+    # Corrected records without a discrepancy grow with the cards.
+    for _ in range((10, 90, 0)[b.stage] if b.round % ROUNDS == 0 else 0):
+        number = b.send(b.territory, "submitDocuments", b.copy("CR-1"))["number"]
+        b.send(b.territory, "correctRecord", {"reason": "ERR", "fields": {"victims_count": 2}}, number=number)
     card = b.copy("CR-1")
     number, other = b.register(card), b.register(b.copy("CR-1", doc_id=card["doc_id"], victims_count=3), b.other)
     b.measure(b.centre, "joinRecords", "recorded", {"number": number, "other": other, "basis": "case 75-1"})
@@ -263,6 +263,9 @@ def registers(b: Bench) -> None:
     entry = b.measure(b.centre, "listAccounts", limit=5)[0]
     b.measure(b.centre, "listAccounts with total", type=entry["type"], details="true", limit=5)
     b.measure(b.centre, "listAccounts no such day", lambda entries: not entries, to="1990-01-01")
+    b.register(b.copy("WN-1", person=b.person()), b.other)
+    b.measure(b.centre, "listAccounts small territory", territory="KZ-10", limit=1)
+    b.measure(b.centre, "listAccounts expired state", always, state="TERM-END", limit=1)
     b.measure(b.centre, "countAccounts")
     b.measure(b.centre, "showAccount", "history", type=entry["type"], number=entry["number"])
     b.measure(b.centre, "listPublished (empty)", always, limit=1)

@@ -18,6 +18,7 @@ package final class TerritoryStore: Sendable {
     package let recovered: TerritoryState
 
     let file: DatabaseFile
+    let disputable = Mutex(DiscrepancyCandidates())
     /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the
     /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
@@ -26,6 +27,7 @@ package final class TerritoryStore: Sendable {
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
     private let logs: Mutex<[FormerProgress]>
+    let basisKeys = Mutex<BasisIndex.Keys?>(nil)
 
     /// Logs of the territory's other seats, as of the last commit. A partner can join while the node runs.
     package var formers: [FormerProgress] { logs.withLock { $0 } }
@@ -79,7 +81,7 @@ package final class TerritoryStore: Sendable {
     package func commit(_ turn: TerritoryTurn) throws(StorageError) {
         guard !turn.storesNothing else { return }
         let before = memory.withLock { $0 }
-        let after = try file.turn(synced: turn.isDurable) { connection in
+        let (after, amended, hasDeleted) = try file.turn(synced: turn.isDurable) { connection in
             var writer = try TerritoryWriter(connection, seat: seat, memory: before)
             for entry in turn.appended { try writer.append(entry) }
             for item in turn.taken {
@@ -98,11 +100,13 @@ package final class TerritoryStore: Sendable {
             if writer.journalEntries > 0 {
                 try JournalIndex(connection: connection)
                     .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
+                try basisIndex(connection)?.advance(by: writer.journalEntries)
             }
             try EntryTermIndex(connection: connection).advance(newEntries: turn.appended.count + turn.taken.count)
-            return writer.memory
+            return (writer.memory, writer.amended, writer.hasDeleted)
         }
         memory.withLock { $0 = after }
+        disputable.withLock { hasDeleted ? $0.reset() : $0.insert(amended) }
         if !turn.formers.isEmpty { logs.withLock { $0 = turn.formers } }
         if let last = turn.appended.last { toldMark.store(author: last.at.author.number, last: last.at.index) }
     }

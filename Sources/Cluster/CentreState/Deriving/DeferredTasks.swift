@@ -44,6 +44,8 @@ enum DeferredWork: String {
     case fingerprints
     /// Index the next entries of the audit log (`AuditIndex`).
     case audit
+    /// Index the register scopes after the one in `path` (`AccountPlaces`).
+    case places
     /// Index the next records (`RecordTermIndex`).
     case recordTerms = "record terms"
 
@@ -120,6 +122,7 @@ struct DeferredTasks: CentreDuty {
             case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
             case .audit: try AuditIndex(apply: apply).backfill()
             case .recordTerms: try RecordTermIndex(apply: apply).backfill()
+            case .places: try AccountPlaces(apply: apply).backfill(after: key.path)
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }
         }
