@@ -18,7 +18,9 @@ struct AccountsBench {
         process.executableURL = URL(fileURLWithPath: StageNode.program)
         process.arguments = ["node", "verify", "--accounts", "--data", centre.directory]
         process.standardInput = FileHandle.nullDevice
-        process.standardOutput = FileHandle.nullDevice
+        let report = URL(fileURLWithPath: centre.directory + ".verified")
+        try Data().write(to: report)
+        process.standardOutput = try FileHandle(forWritingTo: report)
         try process.run()
         var peak = 0.0
         while process.isRunning {
@@ -26,7 +28,9 @@ struct AccountsBench {
             try await Task.sleep(for: .milliseconds(20))
         }
         process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
+        let output = try String(contentsOf: report, encoding: .utf8)
+        guard process.terminationStatus == 0, output.contains(/[1-9][0-9]* account entries/) else {
+            Console.complain(output)
             throw Failure(
                 "The derived accounts differ from the stored ones, or could not be derived.",
                 remedy: "Read the messages above.")

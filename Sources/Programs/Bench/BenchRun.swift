@@ -41,7 +41,8 @@ package struct BenchRun {
         let figures = try await figures()
         Console.say(Figure.table(figures))
         let broken = figures.count { $0.holds == false }
-        Console.say(broken == 0 ? "Every goal holds at this size." : "\(broken) of the goals do not hold.")
+        let success = figures.isEmpty ? "Nothing was measured." : "Every goal holds at this size."
+        Console.say(broken == 0 ? success : "\(broken) of the goals do not hold.")
         if let file { try write(figures, to: file) }
         return broken
     }

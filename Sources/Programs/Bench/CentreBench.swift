@@ -47,6 +47,8 @@ struct CentreBench {
         for round in 1...Self.rounds {
             BenchRun.showStep("round \(round) of \(Self.rounds)")
             let leading = try await leader(of: nodes)
+            try await require("wanted", of: wanted, at: territories[0])
+            try await require("no_open_search", of: Self.unknownIIN, at: leading)
             ours.append(
                 Round(
                     many: try check(wanted, at: territories[0], count: many, clients: Self.clients),
@@ -76,6 +78,14 @@ struct CentreBench {
                 if response["wanted"]?["state"] == .string("wanted") { return iin }
             }
             throw Failure("The \(Self.cards) generated cards name no wanted person.")
+        }
+    }
+
+    /// Checks one response, because `h2load` reads only the status.
+    private func require(_ state: String, of iin: String, at node: StageNode) async throws {
+        let response = try await node.withClient { try await $0.bytes(.findPersons, body: Self.query(iin)) }
+        guard try JSONReader.read(response)["wanted"]?["state"] == .string(state) else {
+            throw Failure("A check at \(node.name) did not return \(state).")
         }
     }
 

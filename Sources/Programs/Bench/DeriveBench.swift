@@ -32,6 +32,10 @@ struct DeriveBench {
                     ("account_types.json", #""states":[["#, #""states":[["UNUSED","unused","бос","пусто",1,1],["#),
                     ("calendar.json", #""days":["#, #""days":[["2023-12-29","holiday","Day","Күн","День"],"#),
                 ])
+            // A small store can finish before the status is read.
+            if sizes.catchup >= 10_000, try await !isDeriving(centre) {
+                throw Failure("The edition started no derivation.")
+            }
         }
         let names = try await seconds(of: centre) {
             try await stage.enactEdition(
@@ -57,10 +61,15 @@ struct DeriveBench {
         for _ in 0..<Self.longestWaitSeconds {
             try await Task.sleep(for: .seconds(1))
             let now = try node.processorSeconds()
-            if now - last < 0.04 { return last - before }
+            if now - last < 0.04, try await !isDeriving(node) { return last - before }
             last = now
         }
         throw Failure("The centre did not become idle.", remedy: "Run the case with a smaller --count.")
+    }
+
+    private func isDeriving(_ node: StageNode) async throws -> Bool {
+        let status: NodeStatusAnswer = try await node.withClient { try await $0.ask(.showNode) }
+        return status.derivedPercent != nil
     }
 
     private static let longestWaitSeconds = 3_600

@@ -186,18 +186,24 @@ struct DestroyBench {
         let begun = ContinuousClock.now
         var last: UInt64 = 0
         var acts: [Double] = []
+        var cases: [UInt64] = []
         for start in stride(from: 0, to: records.count, by: Limits.expiredRecords) {
             let act = records[start..<min(start + Limits.expiredRecords, records.count)]
             last = try await centre.block(iin: nil, records: Array(act))
             let asked = ContinuousClock.now
             try await centre.destroy(last)
             acts.append((ContinuousClock.now - asked) / .milliseconds(1))
+            cases.append(last)
         }
         // Nodes carry out destructions in their order.
         try await NationBench.untilTrue("the receipts of all nodes") {
             try centre.status(of: last).isDestroyedEverywhere
         }
-        return ((ContinuousClock.now - begun) / .seconds(1), Samples(acts))
+        let seconds = (ContinuousClock.now - begun) / .seconds(1)
+        for number in cases where try centre.status(of: number).destroyedRecords == 0 {
+            throw Failure("Restriction case \(number) destroyed no record.")
+        }
+        return (seconds, Samples(acts))
     }
 }
 
@@ -225,7 +231,7 @@ private struct Registering: Sendable {
             let (round, place) = latencies.count.quotientAndRemainder(dividingBy: documents.count)
             let document = DestroyBench.renamed(documents[place], "\(name)-\(round)")
             let asked = ContinuousClock.now
-            _ = try await client.bytes(.submitDocuments, body: document)
+            try await Load.register(document, at: client)
             latencies.append((ContinuousClock.now - asked) / .milliseconds(1))
             try await Task.sleep(for: DestroyBench.pause)
         } while !isEnough(latencies.count)

@@ -66,6 +66,10 @@ struct FormsBench {
             let first = questions.map(\.firstMilliseconds)
             let filled = questions.count { Self.largestFigure(in: $0.answer) > 0 }
             let offences = questions.first { $0.counting.form.key == Self.usualForm }.map(\.answer)
+            // A month has about one offence for 450 cards. Far fewer mean that the copies are lost.
+            guard 1_000 * (offences.map(Self.largestFigure) ?? 0) >= Double(sizes.facts) else {
+                throw Failure("Form \(Self.usualForm) counted too few offences for \(sizes.facts) cards.")
+            }
             return figures + [
                 Figure(.report, "forms with a figure above zero", Double(filled), "forms"),
                 Figure(.report, "counted by 1-M", offences.map(Self.largestFigure) ?? 0, "offences"),
@@ -115,7 +119,7 @@ struct FormsBench {
         try await territory.withClient { client in
             for (count, card) in cards.enumerated() {
                 do {
-                    _ = try await client.bytes(.submitDocuments, body: card)
+                    try await Load.register(card, at: client)
                     try await Task.sleep(for: arriving.pause)
                 } catch  where Task.isCancelled {
                     return count
@@ -133,7 +137,12 @@ struct FormsBench {
         var own: [Double] = []
         for _ in 0..<Self.rounds {
             try await Task.sleep(for: Self.arriving.pause * 2)
-            own.append(try await Self.ask(form, over: period, client).milliseconds)
+            let (response, milliseconds) = try await Self.ask(form, over: period, client)
+            let largest = Self.largestFigure(in: try ReportRunAnswer(bytes: response))
+            guard largest > 0 || Self.largestFigure(in: question.answer) == 0 else {
+                throw Failure("Form \(form) became empty during the measurement.")
+            }
+            own.append(milliseconds)
         }
         let goal = Figure.Goal.atMost(form == Self.usualForm ? 50 : 500)
         return try [Figure(.report, "form \(form)", "ms", rounds: own, goal: goal)]
@@ -169,7 +178,11 @@ struct FormsBench {
         for head in forms.filter({ $0.form.key == Self.usualForm }).flatMap(\.heads) {
             var times: [Double] = []
             for _ in 0..<Self.rounds {
-                times.append(try await Self.ask(Self.usualForm, over: months, only: head.code, client).milliseconds)
+                let trend = try await Self.ask(Self.usualForm, over: months, only: head.code, client)
+                guard trend.answer.firstRange(of: Array(before.next.text.utf8)) != nil else {
+                    throw Failure("The trend of \(head.code) lacks its first month.")
+                }
+                times.append(trend.milliseconds)
             }
             let name = "slowest trend of \(Self.monthsOfTrend) months: \(head.code)"
             trends.append(Figure(.report, name, "ms", rounds: times, goal: .atMost(1000)))

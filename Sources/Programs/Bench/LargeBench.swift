@@ -82,6 +82,7 @@ struct LargeBench {
         try StartsBench.fillIndex(of: centre, cards: sizes.large - real)
         let connection = try Storage.Connection(path: centre.store)
         try connection.execute("PRAGMA cache_size=-500000; PRAGMA synchronous=OFF; \(Self.originals)")
+        guard try connection.holds("SELECT 1 FROM temp.entry") else { throw Failure("No register entry was copied.") }
         for _ in 1..<Self.growth { try connection.execute(Self.copy) }
         try connection.close()
     }
@@ -124,6 +125,8 @@ struct LargeBench {
                 left = log.backlog
                 return log.frontier > before
             }
+            // A tiny backlog can fit into one transaction.
+            guard left > 0 || count < 10_000 else { throw Failure("The backlog ended before it could be measured.") }
             let (begun, processor) = (ContinuousClock.now, try centre.processorSeconds())
             let isIn = OfflineBench.Flag()
             async let other: Void = meanwhile(isIn)

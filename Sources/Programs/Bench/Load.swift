@@ -55,7 +55,9 @@ enum Load {
     }
 
     /// Registers a file as one NDJSON stream. Throws unless every document gets a number.
-    static func stream(_ file: String, count: Int, to client: Client) async throws -> Stream {
+    static func stream(
+        _ file: String, count: Int, to client: Client, allowsRepeats: Bool = false
+    ) async throws -> Stream {
         var bar = ProgressBar(total: UInt64(count), unit: "documents")
         var stream = Stream(begun: .now, ended: .now)
         var carry: [UInt8] = []
@@ -90,7 +92,19 @@ enum Load {
         guard stream.documents == count else {
             throw Failure("\(stream.documents) of \(count) documents were answered.")
         }
+        guard allowsRepeats || stream.repeated == 0 else {
+            throw Failure("\(stream.repeated) of \(count) documents were registered already.")
+        }
         return stream
+    }
+
+    /// Submits one document. Throws if it is a duplicate, or if the node's partner may lack it.
+    static func register(_ document: [UInt8], at client: Client) async throws {
+        let response = try JSONReader.read(try await client.bytes(.submitDocuments, body: document))
+        let result = try AcknowledgementAnswer(json: response)
+        guard !result.isRepeat, result.copies != 1 else {
+            throw Failure("\(result.number) is a duplicate or has only one copy, so its time does not count.")
+        }
     }
 
     /// Submits documents, each in its own request.
@@ -100,7 +114,7 @@ enum Load {
         _ documents: [[UInt8]], clients: Int, to client: Client
     ) async throws -> (latencies: Samples, rate: Double) {
         try await self.clients(clients, count: documents.count) {
-            _ = try await client.bytes(.submitDocuments, body: documents[$0])
+            try await register(documents[$0], at: client)
         }
     }
 

@@ -56,9 +56,9 @@ struct NationBench {
         centre.end()
         return try await territory.withClient { client in
             let stream = try await Load.stream(file, count: sizes.catchup, to: client)
+            let before = try await Self.log(client).frontier
             let returned = ContinuousClock.now
             try centre.start()
-            let before = try await Self.log(client).frontier
             try await Self.untilTrue("the first batch") { try await Self.log(client).frontier > before }
             let begun = ContinuousClock.now
             try await Self.awaitEmptyBacklog(client)

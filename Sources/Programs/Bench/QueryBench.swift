@@ -34,6 +34,7 @@ struct QueryBench {
         let (name, rounds) = ("query with two filters and two groups", 9)
         let answer: QueryAnswer = try await client.ask(.runQuery, request)
         let cells = Set(answer.rows.map { [$0.value.digits] + $0.codes })
+        guard Double(answer.total.value.digits) ?? 0 > 0 else { throw Failure("The query counted no card.") }
         var own: [Double] = []
         for _ in 0..<rounds {
             let asked = ContinuousClock.now

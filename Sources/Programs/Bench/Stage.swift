@@ -249,7 +249,9 @@ final class Stage {
         try Self.run(["catalogue", "export", folder, "--data", centre.directory])
         for change in changes {
             let file = folder + "/" + change.file
-            try String(contentsOfFile: file, encoding: .utf8).replacingOccurrences(of: change.text, with: change.new)
+            let text = try String(contentsOfFile: file, encoding: .utf8)
+            guard text.contains(change.text) else { throw Failure("\(change.file) lacks \(change.text).") }
+            try text.replacingOccurrences(of: change.text, with: change.new)
                 .write(toFile: file, atomically: false, encoding: .utf8)
         }
         try Self.run(

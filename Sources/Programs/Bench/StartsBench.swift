@@ -5,6 +5,7 @@ import NodeBase
 import Records
 import Roles
 import Storage
+import Terminal
 import Vault
 
 /// Measures starts and questions of a centre whose search index is as large as that of many more cards.
@@ -42,6 +43,10 @@ struct StartsBench {
         }
         let memory = try centre.memory()
         centre.end()
+        // The terms of a card alone take over 100 bytes.
+        guard Double(try SmallFile.length(NodeDirectory(centre.directory).index)) > 100 * Double(sizes.starts) else {
+            throw Failure("The centre has replaced the padded index.")
+        }
         return [
             Figure(
                 .starts, "start after an orderly stop", "s", rounds: starts,

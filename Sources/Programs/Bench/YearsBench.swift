@@ -111,7 +111,9 @@ struct YearsBench {
             Figure(.years, name + "processor time for each card", 1_000_000 * used / Double(stored), "µs"),
         ]
         let restarted = try restart(centre, seats.map(\.node), name)
-        return times + memory + restarted + (try await ask(centre, persons, month: month, name))
+        let queries = try await ask(centre, persons, month: month, name)
+        let measured = stored > 0 ? times : []
+        return measured + memory + restarted + queries
     }
 
     /// Writes the cards of a territory for one year, and corrections of some of them.
@@ -156,7 +158,7 @@ struct YearsBench {
             stored += try await seat.node.withClient { client in
                 var new = 0
                 for file in files[place] {
-                    let stream = try await Load.stream(file.path, count: file.count, to: client)
+                    let stream = try await Load.stream(file.path, count: file.count, to: client, allowsRepeats: true)
                     new += stream.documents - stream.repeated
                 }
                 return new
@@ -225,7 +227,7 @@ struct YearsBench {
                 Figure(.years, name + "person by IIN, p50", samples.median, "ms"),
                 Figure(.years, name + "person by IIN, p99", samples.p99, "ms", goal: .atMost(10)),
                 Figure(.years, name + "1-M, one month", "ms", rounds: forms.map(\.milliseconds)),
-                Figure(.years, name + "counted by 1-M", offences, "offences"),
+                Figure(.years, name + "counted by 1-M", offences, "offences", goal: .atLeast(1)),
                 Figure(.years, name + "slowest form: \(slowest.form)", slowest.milliseconds, "ms"),
             ]
         }
