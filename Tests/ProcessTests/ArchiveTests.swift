@@ -5,7 +5,7 @@ import Testing
 extension ProcessTests {
     /// Opens the stores of released programs with the current one (`Tests/Archive/make` writes the archives).
     @Suite(.serialized) struct Archives {
-        static let files = ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0"].map { "Tests/Archive/\($0).tar.gz" }
+        static let files = ["0.1.0", "2.0.0", "3.0.0", "4.0.0", "5.0.0", "6.0.0"].map { "Tests/Archive/\($0).tar.gz" }
 
         @Test func whatTheLastReleaseStoredOpensWholeAndGoesOn() throws {
             #expect(try Repository.files(under: "Tests/Archive", suffix: ".tar.gz") == Self.files)
@@ -57,7 +57,10 @@ extension ProcessTests {
             guard FileManager.default.fileExists(atPath: folder) else { return }
             let desk = try Desk(cluster.territories[0])
             for card in try TestFile.lines(folder + "/accepted.ndjson") { _ = try desk.register(card) }
-            #expect(try desk.refusal(TestFile.bytes(folder + "/refused-V299.ndjson")) == ["V299"])
+            // From level 6 on, the archive has a closed load and requires the prefix of an ambiguous article.
+            for code in ["V299"] + (cluster.level ?? 1 >= 6 ? ["D030", "V010"] : []) {
+                #expect(try desk.refusal(TestFile.bytes(folder + "/refused-\(code).ndjson")) == [code])
+            }
             let reasons = try desk.seat.done(["catalogue", "codes", "correction_reason"]).output
             #expect(reasons.contains("letter of a body") && reasons.contains("slip of the pen"), "\(reasons)")
         }
@@ -84,6 +87,7 @@ extension ProcessTests {
             }
             try partnersPairOffline(cluster.partners)
             if let deriving = cluster.deriving { try derivationContinues(at: deriving, of: cluster) }
+            if let reset = cluster.reset { try rollbackIsStillKnown(at: reset) }
             // The first release did not detect that files of the centre were copied. A centre that knows it was moved
             // first asks its territories for entries that it may lack. Bundles wait until all have answered.
             let wasMoved = try centre.run(["node", "moved"]).status == 0
@@ -179,11 +183,27 @@ extension ProcessTests {
             try RestoreHouse.isTakenForMoved(centre)
             try StoredCluster.start(centre: centre)
             try cluster.answersAreTheSame(at: centre)
+            if cluster.level ?? 1 >= 6 {
+                try untilTrue("the check names the rejected batch") {
+                    try centre.run(["cluster", "check", "--json"]).output.contains("sending (KZ-75): planted")
+                }
+            }
             #expect(centre.stop() == 0)
             try isWhole(centre, of: cluster)
         }
 
-        /// The centre answers as before at the level of the archive, and after the level has risen.
+        /// No territory connects, so only the stored proof can cause the warning.
+        private static func rollbackIsStillKnown(at centre: Seat) throws {
+            _ = try centre.done(["cert", "renew"])
+            try centre.start()
+            try untilTrue("the centre warns of its rollback") {
+                try centre.nodeStatus()["warnings"].list.compactMap(\.text).joined().contains("reset to an older state")
+            }
+            #expect(centre.stop() == 0)
+            _ = try centre.done(["node", "verify"])
+        }
+
+        /// The centre answers as before at the level of the archive, and at the newest level, which can be the same.
         private static func answersHoldAtBothLevels(_ cluster: StoredCluster, stored level: Int) throws {
             let centre = cluster.centre
             centre.extra = ["--highest-level", "\(level)"]

@@ -17,6 +17,8 @@ final class StoredCluster {
     let partners: [Seat]
     /// The centre of another cluster, stored with a derivation pending; nil before release 5.
     let deriving: Seat?
+    /// An earlier image of the centre, stored between a detected rollback and the recovery; nil before release 6.
+    let reset: Seat?
     let recorded: [Question]
     private let file: String
 
@@ -35,9 +37,13 @@ final class StoredCluster {
         recorded = questions
         partners = nodes.filter { $0.name.hasPrefix("kz-59-") }
         deriving = nodes.first { $0.name == "deriving" }
+        let image = Seat(name: "reset", directory: folder.path("reset"))
+        reset = FileManager.default.fileExists(atPath: image.directory) ? image : nil
         for seat in territories + partners { seat.extra = ["--peer", address] }
         try Self.configure(centre, "listen", address)
-        if let deriving { try Self.configure(deriving, "listen", "127.0.0.1:\(try Ports.free())") }
+        for case let seat? in [deriving, reset] {
+            try Self.configure(seat, "listen", "127.0.0.1:\(try Ports.free())")
+        }
         if !partners.isEmpty {
             let link = "127.0.0.1:\(try Ports.free())"
             try Self.configure(partners[0], "listen", link)
@@ -156,6 +162,10 @@ final class StoredCluster {
                 var moving = Self.moving.union(question.words.first == "report" ? ["name", "code_label"] : [])
                 // A territory counts as missing by its last entry, and each start of its node appends one.
                 if question.words.first == "report", level ?? 1 >= 5 { moving.insert("missing") }
+                // The same holds for a query, whose title, labels and sentences are texts for people.
+                if question.words.first == "query" {
+                    moving.formUnion(["missing", "gaps", "labels", "notes", "title"])
+                }
                 // Release 5 compares more facts of two persons.
                 if question.words.first == "person", level ?? 1 < 5 { moving.insert("same") }
                 moving.formUnion(leftOut(of: question, old, new))
