@@ -141,40 +141,11 @@ struct AuditIndexTests {
         #expect(try lists() == scanned)
     }
 
-    /// Returns the numbers of matching and of decrypted entries.
-    private func count(basis text: String) throws -> (found: Int, tested: Int) {
-        var tested = 0
-        let rows = try fixture.store.journal.rows(basis: text, limit: 999) { row in
-            tested += 1
-            return (row.act?.basis ?? row.opened.statedBasis).lowercased().contains(text.lowercased())
-        }
-        return (rows.count, tested)
-    }
-
-    @Test func aSearchByBasisDecryptsFewOtherEntries() throws {
-        try addStrangers()
-        let parts = try fixture.store.personalData.lines(of: [subject]).flatMap(\.parts)
-        try fixture.decide(PersonalAct(.block, number: 1, parts: parts, ground: "94-V/25/2/8", day: Day(20_515)))
-        let order = try #require(try fixture.store.decisions().last).decision.act.basis
-        let texts = ["АБЕНОВ", "новои\u{306} а", "ло 1102", "atrol", "no such basis", order]
-        let scanned = try texts.map { try count(basis: $0).found }
-        #expect(scanned == [2, 1, 1, 7, 0, 1])
-        try fixture.raise()
-        #expect(try texts.map { try count(basis: $0).found } == scanned, "during the backfill")
-        try fixture.finishDeferredWork()
-        for (text, found) in zip(texts, scanned) {
-            let indexed = try count(basis: text)
-            #expect(indexed.found == found && indexed.tested < 10, "\(text)")
-        }
-        #expect(try count(basis: "жал").found == 1)
-    }
-
     @Test func aReasonWithTooManyTermsIsStillFound() throws {
         try fixture.raise()
         let reason = (0...2_000).map { String($0) }.joined(separator: " ") + " Абенова Асел"
         try fixture.own(search("iin 520314100012", reason: reason, leaf: 3_000))
         #expect(try find().found.reasons.count == 3)
-        #expect(try count(basis: "1999 2000").found == 1)
     }
 
     @Test(arguments: [true, false])
@@ -189,15 +160,12 @@ struct AuditIndexTests {
                 day: Day(20_515), looks: found.searches))
         if !isIndexedFirst { try fixture.raise() }
         #expect(try find() == (Found(), 0))
-        #expect(
-            try fixture.rows("SELECT length(tokens) FROM audit_block") == fixture.rows("SELECT 8"), "one basis stays")
-        #expect(try count(basis: "patrol") == (1, 1) && count(basis: "Абенов") == (0, 0))
-        #expect(try fixture.rows("SELECT basis FROM basis_fragment EXCEPT SELECT token FROM audit_term").isEmpty)
+        #expect(try fixture.rows("SELECT at FROM audit_block").isEmpty)
 
         let destroyed = try fixture.store.erasures.orders(after: 0, limit: 99).map(\.leaf)
         let restored = try CentreFixture(at: nil, opening: NewerKeyring(destroyed: Set(destroyed)))
         try restored.replay(fixture.history, inGroupsOf: 3, reopening: false)
-        for query in ["audit_term", "audit_block", "audit_count", "basis_fragment"].map({ "SELECT * FROM " + $0 }) {
+        for query in ["audit_term", "audit_block", "audit_count"].map({ "SELECT * FROM " + $0 }) {
             #expect(try restored.rows(query) == fixture.rows(query), "a replay without the keys ends with equal rows")
         }
     }

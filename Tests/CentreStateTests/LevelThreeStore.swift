@@ -35,7 +35,7 @@ extension CentreFixture {
         UPDATE subject SET person = NULL, core = NULL, matter = NULL, death = NULL;
         UPDATE link SET event = NULL;
         DROP TABLE IF EXISTS audit_term; DROP TABLE IF EXISTS audit_block; DROP TABLE IF EXISTS audit_count;
-        DROP TABLE IF EXISTS basis_fragment; DELETE FROM counter WHERE name = 'audit index progress';
+        DELETE FROM counter WHERE name = 'audit indexed';
         DROP TABLE IF EXISTS account_place; DELETE FROM counter WHERE name = 'accounts indexed';
         DROP TABLE IF EXISTS record_term; DROP TABLE IF EXISTS record_term_by_number;
         DELETE FROM counter WHERE name = 'records indexed';

@@ -2,11 +2,9 @@ import Law
 import Records
 import Roles
 import Storage
-import StoreBase
 import StoreFixtures
 import TerritoryShard
 import Testing
-import Vault
 import Wire
 
 struct JournalSearchTests {
@@ -25,12 +23,9 @@ struct JournalSearchTests {
     private func address(_ index: EntryIndex) -> LogAddress { LogAddress(author: Fixture.seat.author, index: index) }
 
     private func append(
-        _ indexes: ClosedRange<EntryIndex>, _ action: String = "record.show", by officer: String, on day: Day = day,
-        basis: String? = nil
+        _ indexes: ClosedRange<EntryIndex>, _ action: String = "record.show", by officer: String, on day: Day = day
     ) throws {
-        let notes = basis.map { [Write(field: AccessEntry.basisField, place: 0, value: .text($0))] }
-        let block = notes.map { MirrorOpening.seal($0, slot: 0, leaf: indexes.lowerBound, content: nil) }
-        let access = AccessEntry(officer: officer, action: action, subjects: [], position: 0, block: block)
+        let access = AccessEntry(officer: officer, action: action, subjects: [], position: 0, block: nil)
         var turn = TerritoryTurn()
         turn.appended = indexes.map { index in
             let entry = Entry(stamp: Stamp(milliseconds: day.firstMillisecond + index), seen: 0, body: .access(access))
@@ -72,40 +67,6 @@ struct JournalSearchTests {
             try append(index...index, by: "officer:aliya", on: Self.day.adding(days: 2))
         }
         #expect(try indexes(JournalSearch(store, officer: "aliya")) == [603, 602, 601, 2, 1])
-        try store.close()
-    }
-
-    private func indexes(basis: String, officer: String? = nil) throws -> [EntryIndex] {
-        var search = try JournalSearch(store, officer: officer)
-        try search?.narrow(toBasis: basis)
-        return try indexes(search)
-    }
-
-    @Test func basesAreIndexedInStepsAndLeaveNoTokensAfterTheirDeletion() throws {
-        try append(602...603, by: "officer:aliya", basis: "Дело 75-1111")
-        let secret = try #require(Secret([UInt8](repeating: 7, count: 32)))
-        store.indexBases(opener: MirrorOpening(), blind: BlindIndexKey(secret))
-        for index in 604...610 as ClosedRange<EntryIndex> {
-            #expect(try indexes(basis: "75-1111", officer: "aliya").count == 5, "an incomplete index excludes nothing")
-            try append(index...index, by: "officer:marat", basis: "дело 75-2222")
-        }
-        #expect(try indexes(basis: "75-1111") == [603, 602])
-        #expect(try indexes(basis: "ДЕЛО 75").count == 9 && indexes(basis: "75-3333").isEmpty)
-        #expect(try indexes(basis: "ДЕЛО 75", officer: "aliya") == [603, 602])
-        #expect(try indexes(basis: "75", officer: "aliya").count == 5)
-        try store.deleteBases(of: [address(602)])
-        #expect(try indexes(basis: "75-1111") == [603])
-        try store.deleteBases(of: [address(603)])
-        try execute("DELETE FROM journal WHERE at > \(address(603).packed)")
-        let connection = try Connection(path: scratch.file("store.sqlite"))
-        #expect(try connection.texts("SELECT count(*) FROM basis_fragment") == ["0"])
-        try connection.close()
-
-        let other = try #require(Secret([UInt8](repeating: 8, count: 32)))
-        store.indexBases(opener: MirrorOpening(), blind: BlindIndexKey(other))
-        #expect(try indexes(basis: "75-1111", officer: "aliya").count == 5, "tokens of another key are ignored")
-        for index in 611...617 as ClosedRange<EntryIndex> { try append(index...index, by: "officer:marat") }
-        #expect(try indexes(basis: "75-1111") == [603, 602])
         try store.close()
     }
 

@@ -36,20 +36,17 @@ struct JournalIndex {
         END;
         """
 
-    static let table = "journal_line"
-
-    func isComplete(_ table: String = table) throws -> Bool {
-        try exists(table) && unindexed(in: table, limit: 1).isEmpty
-    }
+    func isComplete() throws -> Bool { try exists() && unindexed(limit: 1).isEmpty }
 
     /// Indexes up to `limit` entries. It stops at an entry that cannot be decoded, because only a scan lists that entry
     /// under every filter.
     func advance(by limit: Int, in territory: String) throws {
-        if try !exists(Self.table) { try connection.execute(Self.tables) }
+        if try !exists() { try connection.execute(Self.tables) }
         let insert = try connection.statement(
             "INSERT INTO journal_line(at, stamp, officer, place, action, day) VALUES(?, ?, ?, ?, ?, ?)")
-        for at in try unindexed(in: Self.table, limit: limit) {
-            guard let entry = try entry(at) else { return }
+        for at in try unindexed(limit: limit) {
+            let bytes = try connection.row("SELECT bytes FROM entries WHERE at = ?", at) { $0.bytes(0) }
+            guard let bytes, let entry = try? EntryCodec.decode(bytes) else { return }
             let (officer, action): (String, String) =
                 switch entry.body {
                 case .access(let access): (access.officer, access.action)
@@ -63,23 +60,18 @@ struct JournalIndex {
         }
     }
 
-    /// Returns nil if the entry cannot be decoded.
-    func entry(_ at: Int64) throws -> Entry? {
-        try connection.row("SELECT bytes FROM entries WHERE at = ?", at) { try? EntryCodec.decode($0.bytes(0)) }
-    }
-
-    func exists(_ table: String) throws -> Bool {
-        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = ?", table)
+    private func exists() throws -> Bool {
+        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'journal_line'")
     }
 
     /// A log grows and shrinks only at its end, so its indexed entries are a prefix.
-    func unindexed(in table: String, limit: Int) throws -> [Int64] {
+    private func unindexed(limit: Int) throws -> [Int64] {
         var addresses: [Int64] = []
         var end: Int64 = 0
         while addresses.count < limit, let first = try entries(after: end, through: .max, limit: 1).first {
             end = LogAddress(author: LogAddress(packed: first).author, index: (1 << 40) - 1).packed
             let last = try connection.row(
-                "SELECT at FROM \(table) WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1", first, end
+                "SELECT at FROM journal_line WHERE at BETWEEN ? AND ? ORDER BY at DESC LIMIT 1", first, end
             ) { $0.integer(0) }
             addresses += try entries(after: last ?? first - 1, through: end, limit: limit - addresses.count)
         }

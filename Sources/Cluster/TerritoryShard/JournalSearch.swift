@@ -10,15 +10,13 @@ package struct JournalSearch {
     private struct Head {
         var officer: String?
         var action: String?
-        var basis: Int64?
         var position: Position?
     }
 
     private let store: TerritoryStore
     private let firstStamp: Int64
     private var end: Position
-    /// A result is in some range of every group.
-    private var groups: [[Head]]
+    private var heads: [Head]
 
     /// Returns nil while the index is incomplete. `JournalReader` then finds the entries.
     ///
@@ -35,15 +33,9 @@ package struct JournalSearch {
         }
         guard let heads else { return nil }
         self.store = store
-        groups = [heads]
+        self.heads = heads
         firstStamp = from.map(Self.stamp) ?? 0
         end = to.map { (Self.stamp($0.adding(days: 1)), 0) } ?? (.max, .max)
-    }
-
-    /// Skips entries whose basis cannot contain a text. The caller still checks the basis of each result.
-    package mutating func narrow(toBasis text: String) throws(StorageError) {
-        let tokens = try store.file.read { [store] in try store.basisIndex($0)?.tokens(containing: text) }
-        if let tokens { groups.append(tokens.map { Head(basis: $0) }) }
     }
 
     /// Continues behind an entry. Returns false if the audit log lacks the entry.
@@ -58,18 +50,13 @@ package struct JournalSearch {
 
     /// Returns nil after the oldest entry.
     package mutating func next() throws(StorageError) -> JournalReader.Line? {
-        var latest: [Position]
-        repeat {
-            let current = self
-            groups = try store.file.read { connection in
-                try current.groups.map { try $0.compactMap { try current.advanced($0, connection) } }
-            }
-            latest = groups.compactMap { $0.compactMap(\.position).max(by: <) }
-            guard latest.count == groups.count, let oldest = latest.min(by: <) else { return nil }
-            end = (oldest.stamp, oldest.at + 1)
-        } while latest.contains(where: { $0 != latest[0] })
-        end = latest[0]
-        return try JournalReader.line(at: LogAddress(packed: end.at), store)
+        let current = self
+        heads = try store.file.read { connection in
+            try current.heads.compactMap { try current.advanced($0, connection) }
+        }
+        guard let latest = heads.compactMap(\.position).max(by: <) else { return nil }
+        end = latest
+        return try JournalReader.line(at: LogAddress(packed: latest.at), store)
     }
 
     /// Counts the audited reads of these officers.
@@ -99,16 +86,12 @@ package struct JournalSearch {
     private func advanced(_ head: Head, _ connection: Connection) throws -> Head? {
         if let position = head.position, position < end { return head }
         let range = (head.officer == nil ? "" : "officer = ?1 AND ") + (head.action == nil ? "" : "action = ?2 AND ")
-        let source = head.basis == nil ? "journal_line WHERE \(range)" : "journal_basis WHERE token = ?3 AND "
         return try connection.row(
             """
-            SELECT stamp, at FROM \(source)stamp BETWEEN ?4 AND ?5 AND (+stamp < ?5 OR +at < ?6)
+            SELECT stamp, at FROM journal_line WHERE \(range)stamp BETWEEN ?3 AND ?4 AND (+stamp < ?4 OR +at < ?5)
             ORDER BY stamp DESC, at DESC LIMIT 1
-            """, head.officer, head.action, head.basis, firstStamp, end.stamp, end.at
-        ) {
-            Head(
-                officer: head.officer, action: head.action, basis: head.basis, position: ($0.integer(0), $0.integer(1)))
-        }
+            """, head.officer, head.action, firstStamp, end.stamp, end.at
+        ) { Head(officer: head.officer, action: head.action, position: ($0.integer(0), $0.integer(1))) }
     }
 
     /// Returns the distinct actions of an officer, with one lookup for each.

@@ -323,7 +323,7 @@ extension TerritoryStore {
         try file.read { connection in try salt(of: address, connection) }
     }
 
-    func salt(of address: LogAddress, _ connection: Connection) throws -> UInt64? {
+    private func salt(of address: LogAddress, _ connection: Connection) throws -> UInt64? {
         let select = try connection.statement("SELECT at, salt FROM salts WHERE at <= ? ORDER BY at DESC LIMIT 1")
         select.bind(address.packed)
         defer { select.reset() }

@@ -27,7 +27,6 @@ package final class TerritoryStore: Sendable {
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
     private let logs: Mutex<[FormerProgress]>
-    let basisKeys = Mutex<BasisIndex.Keys?>(nil)
 
     /// Logs of the territory's other seats, as of the last commit. A partner can join while the node runs.
     package var formers: [FormerProgress] { logs.withLock { $0 } }
@@ -100,7 +99,6 @@ package final class TerritoryStore: Sendable {
             if writer.journalEntries > 0 {
                 try JournalIndex(connection: connection)
                     .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
-                try basisIndex(connection)?.advance(by: writer.journalEntries)
             }
             try EntryTermIndex(connection: connection).advance(newEntries: turn.appended.count + turn.taken.count)
             return (writer.memory, writer.amended, writer.hasDeleted)

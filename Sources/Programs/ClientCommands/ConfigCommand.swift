@@ -45,7 +45,7 @@ struct ClusterConfig: NodeCommand {
             the feature level of the centre and the territories without a restart. It needs no --act, and is refused \
             while a centre member is unreachable or runs an older version. You cannot downgrade afterwards.
 
-              esep cluster config --level 5 --data centre-1
+              esep cluster config --level 6 --data centre-1
             """)
 
     enum Intake: String, ExpressibleByArgument, CaseIterable { case take, refuse }

@@ -11,7 +11,7 @@ struct AuditIndex: CentreDuty {
     let apply: CentreApply
 
     /// Counter with the address up to which entries are indexed: 0 without an index, `Int64.max` after the backfill.
-    private static let progress = "audit index progress"
+    private static let progress = "audit indexed"
     /// Entries that the backfill indexes with one proposal.
     private static let stepEntries = 250
     /// Greatest number of terms for one block. A territory names up to 500 records in one entry.
@@ -45,7 +45,7 @@ struct AuditIndex: CentreDuty {
     }
 
     func begin() throws {
-        try connection.execute(Self.tables + BasisFragments.tables)
+        try connection.execute(Self.tables)
         try backfill()
     }
 
@@ -81,12 +81,8 @@ struct AuditIndex: CentreDuty {
         guard let bytes = lists.first else { return }
         let delete = try connection.statement(
             "DELETE FROM audit_term WHERE token = ?1 AND stamp = (SELECT stamp FROM journal WHERE at = ?2) AND at = ?2")
-        let deleteFragments = try connection.statement(
-            "DELETE FROM basis_fragment WHERE basis = ?1 AND NOT EXISTS (SELECT 1 FROM audit_term WHERE token = ?1)")
         for start in stride(from: 0, to: bytes.count, by: 8) {
-            let token = bytes[start...].prefix(8).reduce(Int64(0)) { $0 << 8 | Int64($1) }
-            try delete.run(token, at.packed)
-            try deleteFragments.run(token)
+            try delete.run(bytes[start...].prefix(8).reduce(Int64(0)) { $0 << 8 | Int64($1) }, at.packed)
         }
     }
 
@@ -103,8 +99,7 @@ struct AuditIndex: CentreDuty {
         case .access(let access):
             if line.action == "record.transferred" || line.action.hasPrefix("territory.") { terms.append(.order) }
             try indexBlocks(of: access, line)
-        case .control(let control): terms += try [.order] + index(basis: control.order?.basis ?? "")
-        case .document: terms.append(.order)
+        case .control, .document: terms.append(.order)
         case nil: terms += [.order, .unindexedNotes, .unindexedSearch]
         }
         try insert(terms, line)
@@ -128,9 +123,9 @@ struct AuditIndex: CentreDuty {
         var byLeaf: [UInt64: [AuditTerm]] = [:]
         // Voters delete a destroyed block's key at different times, so the key's presence must not decide.
         if let block = access.block, try !CentreErasures.isErased(block, by: at.author, connection) {
-            let opened = store.opening.open(notes, at: at, salt: salt)
-            let terms = Self.bounded(opened.flatMap { Self.terms(ofNotes: $0, namesRecords: namesRecords) })
-            byLeaf[block.leaf] = try terms.map { try $0 + index(basis: opened?.statedBasis ?? "") } ?? [.unindexedNotes]
+            let terms = store.opening.open(notes, at: at, salt: salt)
+                .flatMap { Self.terms(ofNotes: $0, namesRecords: namesRecords) }
+            byLeaf[block.leaf] = Self.bounded(terms) ?? [.unindexedNotes]
         }
         if let block = access.terms, namesRecords || at.author == .centre && access.subjects.isEmpty,
             try !CentreErasures.isErased(block, by: at.author, connection)
@@ -145,12 +140,6 @@ struct AuditIndex: CentreDuty {
             try connection.statement("INSERT INTO audit_block(at, leaf, tokens) VALUES(?, ?, ?)")
                 .run(at.packed, Int64(bitPattern: leaf), bytes)
         }
-    }
-
-    /// Stores the fragments of a basis, and returns the terms for its entry.
-    private func index(basis: String) throws -> [AuditTerm] {
-        guard !basis.isEmpty else { return [] }
-        return [try BasisFragments(store.blind, connection).add(basis).map(AuditTerm.basis) ?? .unindexedNotes]
     }
 
     private static func terms(ofNotes notes: [Write], namesRecords: Bool) -> [AuditTerm]? {
@@ -175,18 +164,6 @@ struct AuditIndex: CentreDuty {
         let insert = try connection.statement("INSERT OR IGNORE INTO audit_term(token, stamp, at) VALUES(?, ?, ?)")
         for token in tokens { try insert.run(token, line.stamp, line.at.packed) }
         return tokens
-    }
-}
-
-extension ControlEntry {
-    /// Official order that the entry states.
-    var order: Decision.Act? {
-        switch self {
-        case .decision(let decision): decision.act
-        case .territory(let act): act.act
-        case .transferred(let transfer): transfer.act
-        default: nil
-        }
     }
 }
 

@@ -16,8 +16,6 @@ enum AuditTerm {
     case record(String)
     /// Index term of a stated reason (`PersonMarks.indexTerms`).
     case reason(String)
-    /// Token of a whole basis (`BasisFragments`).
-    case basis(Int64)
     /// IIN or BIN in a search without a result.
     case soughtNumber(String)
     /// Key of a search by name without a result.
@@ -29,21 +27,20 @@ enum AuditTerm {
 
     /// Two terms can share a token, so readers check each entry that they find.
     func token(_ key: BlindIndexKey) -> Int64 {
-        let text: String
-        switch self {
-        case .basis(let token): return token
-        case .officer(let name): text = "officer " + name
-        case .action(let action): text = "action " + action
-        case .territory(let code): text = "territory " + code
-        case .order: text = "order"
-        case .collection: text = "collection"
-        case .record(let number): text = "record " + number
-        case .reason(let term): text = "reason " + term
-        case .soughtNumber(let number): text = "number " + number
-        case .soughtKey(let tie): text = "key \(tie.high) \(tie.low)"
-        case .unindexedNotes: text = "unindexed notes"
-        case .unindexedSearch: text = "unindexed search"
-        }
+        let text =
+            switch self {
+            case .officer(let name): "officer " + name
+            case .action(let action): "action " + action
+            case .territory(let code): "territory " + code
+            case .order: "order"
+            case .collection: "collection"
+            case .record(let number): "record " + number
+            case .reason(let term): "reason " + term
+            case .soughtNumber(let number): "number " + number
+            case .soughtKey(let tie): "key \(tie.high) \(tie.low)"
+            case .unindexedNotes: "unindexed notes"
+            case .unindexedSearch: "unindexed search"
+            }
         return Int64(bitPattern: key.short(Array(("audit " + text).utf8)))
     }
 }

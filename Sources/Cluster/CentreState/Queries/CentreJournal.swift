@@ -54,12 +54,9 @@ package struct CentreJournal {
 
     /// Returns the latest matching rows, the oldest of them first.
     ///
-    /// - Parameters:
-    ///   - basis: part of the basis. It only narrows the search, so `isWanted` checks it.
-    ///   - isWanted: condition on the encrypted values of an entry.
+    /// - Parameter isWanted: condition on values that an entry holds in sealed form.
     package func rows(
-        officer: String? = nil, action: String? = nil, basis: String? = nil, subjects: [SubjectNumber]? = nil,
-        in part: Part = Part(),
+        officer: String? = nil, action: String? = nil, subjects: [SubjectNumber]? = nil, in part: Part = Part(),
         limit: Int, _ isWanted: (Row) -> Bool = { _ in true }
     ) throws(StorageError) -> [Row] {
         try store.file.read { connection in
@@ -78,7 +75,7 @@ package struct CentreJournal {
                     return left > 0
                 }
                 guard let subject else {
-                    try visit(officer: officer, action: action, basis: basis, in: part, connection, take)
+                    try visit(officer: officer, action: action, in: part, connection, take)
                     continue
                 }
                 let select = try connection.statement(Self.entriesAboutSubject)
@@ -92,19 +89,13 @@ package struct CentreJournal {
     /// Receives an entry and its officer, and returns true to continue.
     typealias Visitor = (LogAddress, JournalName) throws -> Bool
 
-    /// Visits the entries of an action and a period, the latest first. The visitor checks officer, basis and territory,
-    /// which only narrow the search.
+    /// Visits the entries of an action and a period, the latest first. The visitor checks officer and territory, which
+    /// only narrow the search.
     func visit(
-        officer: String? = nil, action: String?, basis: String? = nil, in part: Part = Part(), _ connection: Connection,
-        _ visitor: Visitor
+        officer: String? = nil, action: String?, in part: Part = Part(), _ connection: Connection, _ visitor: Visitor
     ) throws {
         let condition = action == Self.namingActs ? Self.isOrder : Self.isOfAction
-        var terms = Self.terms(officer: officer, action: action, territory: part.territory)
-        if let basis, try AuditIndex.isComplete(connection),
-            let tokens = try BasisFragments(store.blind, connection).bases(containing: basis)
-        {
-            terms.append(tokens.map(AuditTerm.basis) + [.unindexedNotes])
-        }
+        let terms = Self.terms(officer: officer, action: action, territory: part.territory)
         if try visitIndexed(terms, where: condition, action: action, in: part, connection, visitor) { return }
         let select = try connection.statement(
             """
@@ -334,9 +325,11 @@ package struct CentreJournal {
             row.isUnread = !store.opening.unopened(in: access, at: at, salt: salt).isEmpty
         case .control, .document:
             switch entry.body {
+            case .control(.decision(let decision)): row.act = decision.act
+            case .control(.territory(let act)): row.act = act.act
+            case .control(.transferred(let transfer)): row.act = transfer.act
             case .control(.member(MemberAction.entryLeftOut, let index, let what, let reason, _)):
                 row.leftOut = "entry \(index) (\(what)): \(reason)"
-            case .control(let control): row.act = control.order
             default: break
             }
             let select = try connection.statement("SELECT officer, action FROM journal WHERE at = ?")

@@ -48,7 +48,7 @@ package final class DrafterPool: Sendable {
 
 /// Content of the block in an access entry. Its field numbers are defined here and not in the catalogue.
 package enum AccessNote {
-    package static let basis = AccessEntry.basisField
+    package static let basis: FieldNumber = 1
     package static let purpose: FieldNumber = 2
     package static let terms = LookCounts.termsField
     /// Code of the look's ground. Looks from before the list of grounds have none.

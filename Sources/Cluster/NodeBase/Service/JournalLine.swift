@@ -32,11 +32,6 @@ package struct JournalFilter: Hashable, Sendable {
         self.limit = limit
     }
 
-    /// Text to look up in the index of bases. Nil if it matches a placeholder, which no index holds.
-    package var indexedBasis: String? {
-        admits(basis: AccessNote.destroyed) || admits(basis: AccessNote.unread) ? nil : basis
-    }
-
     /// Returns true if the basis matches as the caller sees it. A match in a hidden text would reveal the text.
     package func admits(basisOf line: @autoclosure () -> JournalLine) -> Bool {
         guard basis != nil else { return true }

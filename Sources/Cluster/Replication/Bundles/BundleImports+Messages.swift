@@ -9,7 +9,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Messages of bundles at the centre (design, "Without a line").
+/// Messages of bundles at the centre (design, "Offline bundles").
 ///
 /// Reports take effect at the import. Requests are stored, and answered when a receipt is written: by then all files of
 /// the bundle are here, in whatever order they came. Each answer can be repeated, because a receipt can be lost.

@@ -36,7 +36,6 @@ package struct TerritoryJournal: Sendable {
                 node.store, officer: filter.officer, action: filter.action, from: filter.from, to: filter.to)
         }
         guard var search = found else { return nil }
-        if let basis = filter.indexedBasis { try NodeError.translated(search.narrow(toBasis: basis)) }
         if let last = filter.before?.numbers.last, try !NodeError.translated(search.skip(through: last)) {
             throw .staleCursor
         }

@@ -12,7 +12,7 @@ struct NodeDowngrade: Command {
             --highest-level of `esep node start`. All documents, numbers and keys are kept. If the downgrade is \
             refused, nothing changes.
 
-              esep node downgrade --to-level 4 --data centre-1
+              esep node downgrade --to-level 5 --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The stopped node's directory.", valueName: "dir")) var data: String

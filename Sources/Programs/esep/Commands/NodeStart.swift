@@ -33,7 +33,7 @@ struct NodeStart: Command {
             During an upgrade, --highest-level pins the centre to the feature level of the older version, until `esep \
             cluster config --level` finalises the upgrade:
 
-              esep node start --highest-level 4 --data centre-1
+              esep node start --highest-level 5 --data centre-1
             """)
 
     @Option(help: ArgumentHelp("The node's directory.", valueName: "dir")) var data: String

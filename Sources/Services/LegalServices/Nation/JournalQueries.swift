@@ -73,8 +73,7 @@ package struct JournalQueries {
     ) throws(StorageError) -> [CentreJournal.Row] {
         let marks = filter.action == CentreJournal.namingActs ? PersonMarks(inActAbout: []) : nil
         return try store.journal.rows(
-            officer: filter.officer, action: filter.action, basis: filter.indexedBasis, subjects: subjects, in: part,
-            limit: filter.limit
+            officer: filter.officer, action: filter.action, subjects: subjects, in: part, limit: filter.limit
         ) { row in
             if let marks, ![row.act?.number, row.act?.basis].contains(where: { marks.isAnybodyNamed(in: $0 ?? "") }) {
                 return false

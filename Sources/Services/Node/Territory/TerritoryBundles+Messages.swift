@@ -10,7 +10,7 @@ import Uplink
 import Vault
 import Wire
 
-/// Messages of bundles at a territory (design, "Without a line").
+/// Messages of bundles at a territory (design, "Offline bundles").
 extension TerritoryBundles {
     func requests(_ standing: TerritoryNode.Standing) -> BundleRequests {
         BundleRequests(seat: node.seat, state: standing.state, trust: standing.trust, told: node.store.toldIndex)

@@ -132,7 +132,6 @@ extension TerritoryService {
             }
             // An earlier run can have deleted keys whose bytes are still in the keyring's log.
             try files.keyring.eraseDestroyed()
-            try node.store.deleteBases(of: matters.flatMap(\.parts).compactMap(\.look))
             return true
         }
     }

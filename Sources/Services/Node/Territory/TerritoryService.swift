@@ -81,7 +81,6 @@ final class TerritoryService: SignalledNode, DocumentService {
             },
             onFatal: { stopping.fail($0) })
         self.node = node
-        node.store.indexBases(opener: node.opener, blind: files.blind)
         drafters = parts.drafters
         indexing = parts.indexing
         forms = UnsentFormRows(files, logger)
