@@ -34,13 +34,11 @@ struct EntryTermTests {
         }
     }
 
-    /// Changes the closed file without the code of the index, as an earlier release does.
-    private mutating func reopen(after sql: String) throws {
-        try bench.store.close()
+    /// Changes the file without the code of the index, as an earlier release does.
+    private func execute(_ sql: String) throws {
         let connection = try Connection(path: scratch.file("store.sqlite"))
         try connection.execute(sql)
         try connection.close()
-        bench = try StoreBench(scratch)
     }
 
     @Test mutating func aSearchReadsOnlyRecordsWithADocumentOfTheSender() throws {
@@ -55,7 +53,9 @@ struct EntryTermTests {
     }
 
     @Test mutating func anOlderShardIsIndexedInStepsAndHidesNothingMeanwhile() throws {
-        try reopen(after: "DROP TRIGGER entry_added; DROP TRIGGER entry_linked; DROP TABLE entry_term")
+        try bench.store.close()
+        try execute("DROP TRIGGER entry_added; DROP TRIGGER entry_linked; DROP TABLE entry_term")
+        bench = try StoreBench(scratch)
         for number in 711...712 {
             let found = Set(try candidates())
             #expect(found.count > 64 && found.isSuperset(of: [63, 64, 300]))
@@ -66,13 +66,13 @@ struct EntryTermTests {
     }
 
     @Test mutating func writesOfAnEarlierReleaseAndCorruptEntriesAreFound() throws {
-        try reopen(
-            after: """
-                DELETE FROM entries WHERE at - \(log.packed) IN (400, 500);
-                INSERT INTO entries SELECT at + 100, bytes FROM entries WHERE at = \(log.packed + 300);
-                INSERT INTO entries VALUES(\(log.packed + 500), x'ff');
-                INSERT INTO amendments VALUES(\(log.packed + 200), \(log.packed + 400), 1)
-                """)
+        try execute(
+            """
+            DELETE FROM entries WHERE at - \(log.packed) IN (400, 500);
+            INSERT INTO entries SELECT at + 100, bytes FROM entries WHERE at = \(log.packed + 300);
+            INSERT INTO entries VALUES(\(log.packed + 500), x'ff');
+            INSERT INTO amendments VALUES(\(log.packed + 200), \(log.packed + 400), 1)
+            """)
         #expect(Set(try candidates()).isSuperset(of: [200, 400, 500]))
         _ = try bench.submit([Fixture.draft(711)])
         #expect(try candidates() == [63, 64, 200, 300, 400, 500])
