@@ -157,4 +157,19 @@ struct RegisterCostTests {
         }
         #expect(try fixture.store.likeness.take() != nil)
     }
+
+    /// Only an earlier opening changes the territory of a record. It arrives as a copy, or by a join.
+    @Test(arguments: [false, true]) func anEntryFollowsTheTerritoryOfItsRecord(isJoined: Bool) throws {
+        let fixture = try CentreFixture()
+        let (almaty, abai) = (try fixture.seat("KZ-75"), try fixture.seat("KZ-10"))
+        almaty.stamp = Stamp(bits: abai.stamp.bits + 100)
+        try want(["W1"], at: almaty, fixture)
+        let card = StoryCard.search("W1", Self.man, in: isJoined ? "10-1" : "75-W1")
+        abai.register(card.kind, card.name, card.fields)
+        try fixture.send(abai)
+        let join = SubjectAct.join(Serial(year: 2026, serial: 1), Serial(year: 2026, serial: 2))
+        if isJoined { #expect(try fixture.act(join) == .recorded) }
+        #expect(try scopes(AccountFilter(type: "3"), of: "KZ-10", fixture) == ["=MVD/W1"])
+        #expect(try scopes(AccountFilter(type: "3"), of: "KZ-75", fixture).isEmpty)
+    }
 }
