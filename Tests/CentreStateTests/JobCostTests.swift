@@ -66,7 +66,6 @@ struct JobCostTests {
             "expiry": { try store.proceedings.ending(in: day...day, by: store.catalogue.newest) },
             "outbox": { try store.outbox.entries(after: 0, limit: 9) },
             "sender's box": { try store.outbox.senders(of: ["CR-2"], since: Day(0), in: 0...UInt64.max, limit: 9) },
-            "basis": { try store.journal.rows(basis: "no such basis", limit: 9) { _ in false } },
             "collections": { try store.outbox.collections() },
             "desk: persons": { try (store.waiting(upTo: 9).persons(), store.waiting(upTo: 9).searchPairs()) },
             "desk: findings": { try store.waiting(upTo: 9).findings(of: nil) },

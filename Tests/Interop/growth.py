@@ -36,6 +36,7 @@ EXPECTED_GROWTH = {
     "startBackup": "reads every page of the store",
     "changeMembers add": "sends the whole store to the new member",
     "stopNode": "writes the index rows in memory, and the write-ahead log",
+    "showJournal no such basis": "decrypts each entry, because an index of substrings would reveal the text",
     "closeSender (empty)": "counts all cards of a legacy register, once",
     "listPunctuality": "counts the cards of the period",
     "sampleRecords": "draws from the cards of the period",
@@ -370,6 +371,8 @@ def audit_log(b: Bench) -> None:
         b.measure(node, "showJournal", limit=20)
         b.measure(node, "showJournal no such officer", lambda lines: not lines, officer="none")
         b.measure(node, "showJournal no such basis", lambda lines: not lines, basis_text="no such basis")
+        b.measure(node, "showJournal basis and officer", lambda lines: not lines, basis_text="case", officer="none")
+        b.measure(node, "showJournal basis and day", lambda lines: not lines, basis_text="case", to="2020-01-01")
     b.measure(b.centre, "proveEntry", "proof", entry="KZ-75/12")
     b.measure(b.centre, "listHeads", limit=1)
 

@@ -69,7 +69,6 @@ struct RoundCostTests {
                 return territory.saveProceedings()
             },
             "territory's index": { try territory.node.index.work() },
-            "basis": { try territory.ownJournal.lines(JournalFilter(basis: "order 88", limit: 9)) },
         ]
     }
 
@@ -101,6 +100,8 @@ struct RoundCostTests {
         let nodes = try await JoinedNodes()
         try await nodes.untilAccountsAreDerived()
         let (centre, territory) = (nodes.service, nodes.node)
+        // Earlier days are compared only for a busy officer, so the officer must be busy at both sizes.
+        for _ in 0..<LookCounts.usual { try await territory.ownJournal.write("record.show", "", at: 0, Self.officer) }
         var costs: [String: [Int64]] = [:]
         for places in [0..<10, 10..<100] {
             try await grow(nodes, by: places)
@@ -112,7 +113,6 @@ struct RoundCostTests {
             }
         }
         for (name, cost) in costs { #expect(cost[1] <= 2 * cost[0] + 100, "\(name): \(cost)") }
-        #expect(try territory.ownJournal.lines(JournalFilter(basis: "TTER 7", limit: 999)).count == 100)
         try await nodes.close()
     }
 }
