@@ -320,7 +320,7 @@ def personal_data(b: Bench) -> None:
     b.measure(b.centre, "decideApproval destruction", "matter", {"verb": "approve"}, **approval)
     b.measure(b.centre, "showPersonal", "state", matter=matter)
     b.measure(b.centre, "listPersonal", limit=1)
-    b.measure(b.centre, "listExpired (empty)", always, limit=1)
+    b.measure(b.centre, "listExpired (empty)", "terms", limit=1)
     number = b.register(b.copy("AD-1", person=b.person()))
     hold = {"verb": "hold", "records": [number], "ground": "510/9/3", "until": f"{TODAY.year + 1}-12-31"}
     b.measure(b.centre, "holdPersonal", "matter", hold | ACT)
@@ -440,6 +440,15 @@ def long_jobs(b: Bench) -> None:
     b.measure(b.centre, "showBackup", "bytes")
 
 
+def enact_storage_term(b: Bench) -> None:
+    """Without a term, the list of expired records reads no card."""
+    folder, data = f"{b.cluster.folder}/terms", ("--data", b.centre.directory)
+    b.cluster.run("catalogue", "export", folder, *data)
+    term = {"kind": "AD-1", "law": "benchmark", "after": "event_date", "years": 5}
+    Path(folder, "storage_terms.json").write_text(json.dumps({"terms": [term]}))
+    b.cluster.run("catalogue", "enact", folder, "--from", str(TODAY), "--act", "1", "--basis", "benchmark", *data)
+
+
 def editions(b: Bench) -> None:
     """Enacts an unchanged edition for a later year, so that all stages work under the same law."""
     edition = {"from": f"{TODAY.year + 2 + b.stage}-01-01", "files": b.send(b.centre, "showEdition")["files"]}
@@ -535,6 +544,7 @@ def main() -> int:
     cluster = Cluster(options.program, options.folder)
     try:
         b = Bench(cluster)
+        enact_storage_term(b)
         b.load(options.count)
         b.audit(options.count)
         run_stage(b)
