@@ -89,6 +89,22 @@ struct WorkloadTests {
         }
     }
 
+    @Test func aClientThatHasOnlyFinishedSendingGetsMoreThanTheSocketBuffers() async throws {
+        let folder = try TemporaryFolder()
+        try await FakeNode(directory: folder.url.path, findingCount: 100_000).serve { addresses in
+            try await withTaskExecutorPreference(Self.clientThread) {
+                let socket = try RawSocket(path: addresses.socket)
+                socket.send("GET /v1/findings HTTP/1.1\r\nHost: node\r\n\r\n".utf8)
+                socket.finishSending()
+                let first = socket.receiveAll(most: 1).bytes
+                try await Task.sleep(for: .milliseconds(200))
+                let rest = socket.receiveAll()
+                #expect(rest.isClosed)
+                #expect(String(decoding: (first + rest.bytes).suffix(7), as: UTF8.self) == "99999]\n")
+            }
+        }
+    }
+
     @Test func onlyTheForwardingNodeCancelsItsRequest() async {
         let clients = ForwardedClients()
         _ = await clients.track(.init(asker: .territory("KZ-75"), ticket: "a")) {

@@ -18,6 +18,7 @@ final class DisconnectWatch: ChannelDuplexHandler, RemovableChannelHandler {
     /// Number of received requests whose responses have not ended.
     private var unanswered = 0
     private var isResponding = false
+    private var lastWrite: EventLoopFuture<Void>?
     private var probe: StatusLineProbe?
     private var timer: Scheduled<Void>?
 
@@ -30,9 +31,22 @@ final class DisconnectWatch: ChannelDuplexHandler, RemovableChannelHandler {
         switch unwrapOutboundIn(data) {
         case .head(let head): isResponding = head.status.kind != .informational
         case .body: break
-        case .end: (isResponding, unanswered) = (false, unanswered - 1)
+        case .end:
+            (isResponding, unanswered) = (false, unanswered - 1)
+            let written = promise ?? context.eventLoop.makePromise(of: Void.self)
+            lastWrite = written.futureResult
+            return context.write(data, promise: written)
         }
         context.write(data, promise: promise)
+    }
+
+    /// Closes the output only after the last response. NIO discards unsent bytes if the input is closed as well.
+    func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
+        guard mode == .output, let lastWrite else { return context.close(mode: mode, promise: promise) }
+        lastWrite.assumeIsolated().whenComplete { _ in
+            // The promise completes inside a flush, which the close must not re-enter.
+            context.eventLoop.assumeIsolated().execute { context.close(mode: mode, promise: promise) }
+        }
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
