@@ -52,9 +52,22 @@ struct EntryTermTests {
         try bench.store.close()
     }
 
-    @Test mutating func anOlderShardIsIndexedInStepsAndHidesNothingMeanwhile() throws {
+    @Test mutating func aRepairedShardKeepsItsIndexUpToDate() throws {
         try bench.store.close()
-        try execute("DROP TRIGGER entry_added; DROP TRIGGER entry_linked; DROP TABLE entry_term")
+        try DatabaseRebuild.run(scratch.file("store.sqlite"))
+        bench = try StoreBench(scratch)
+        #expect(try candidates() == [63, 64, 300])
+        var correction = Fixture.draft(711, act: .correct, of: 201)
+        correction.sender = "COURT"
+        _ = try bench.submit([correction])
+        #expect(try candidates() == [63, 64, 201, 300])
+        try bench.store.close()
+    }
+
+    @Test(arguments: ["DROP TABLE entry_term", "DELETE FROM entry_term"])
+    mutating func anOlderShardIsIndexedInStepsAndHidesNothingMeanwhile(change: String) throws {
+        try bench.store.close()
+        try execute("DROP TRIGGER entry_added; DROP TRIGGER entry_linked; " + change)
         bench = try StoreBench(scratch)
         for number in 711...712 {
             let found = Set(try candidates())

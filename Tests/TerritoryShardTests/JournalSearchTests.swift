@@ -60,8 +60,9 @@ struct JournalSearchTests {
         try store.close()
     }
 
-    @Test func theLogOfAnEarlierReleaseIsIndexedInSteps() throws {
-        try execute("DROP TRIGGER journal_deleted; DROP TABLE journal_line; DROP TABLE journal_count")
+    @Test(arguments: ["DROP TABLE journal_line; DROP TABLE journal_count", "DROP TRIGGER journal_line_added"])
+    func theLogOfAnEarlierReleaseIsIndexedInSteps(change: String) throws {
+        try execute("DROP TRIGGER journal_deleted; " + change)
         for index in 602...603 as ClosedRange<EntryIndex> {
             #expect(try JournalSearch(store) == nil)
             try append(index...index, by: "officer:aliya", on: Self.day.adding(days: 2))

@@ -14,8 +14,9 @@ struct EntryTermIndex {
     private static let stepWords = 8
     private static let pending = RecordTerm.pending.number
 
+    /// A repair by an earlier release drops the triggers, and the table is then out of date.
     static func exists(_ connection: Connection) throws -> Bool {
-        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'entry_term'")
+        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'entry_added'")
     }
 
     /// Creates the table with all documents pending. Each document has a provisional number or a salt of its own.
@@ -29,6 +30,7 @@ struct EntryTermIndex {
         // A new entry marks its whole word, so that the next 63 registrations write no additional page.
         try connection.execute(
             """
+            DROP TABLE IF EXISTS entry_term;
             CREATE TABLE entry_term\(TermBitmaps.columns);
             CREATE TRIGGER entry_added AFTER INSERT ON entries BEGIN
                 INSERT INTO entry_term VALUES(\(Self.pending), new.at >> 6, -1) \(TermBitmaps.merging);

@@ -16,6 +16,8 @@ struct JournalIndex {
     /// `day` is null unless the entry is an audited read. `place` is empty for a name that means the same officer in
     /// all logs.
     private static let tables = """
+        DROP TABLE IF EXISTS journal_line;
+        DROP TABLE IF EXISTS journal_count;
         CREATE TABLE journal_line(
             at INTEGER PRIMARY KEY, stamp INTEGER NOT NULL, officer TEXT NOT NULL, place TEXT NOT NULL,
             action TEXT NOT NULL, day INTEGER);
@@ -60,8 +62,9 @@ struct JournalIndex {
         }
     }
 
+    /// A repair by an earlier release drops the triggers, and the tables are then out of date.
     private func exists() throws -> Bool {
-        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'journal_line'")
+        try connection.holds("SELECT 1 FROM sqlite_schema WHERE name = 'journal_deleted'")
     }
 
     /// A log grows and shrinks only at its end, so its indexed entries are a prefix.

@@ -39,6 +39,7 @@ package enum DatabaseRebuild {
             try file.execute("INSERT INTO main.\"\(name)\" SELECT * FROM old.\"\(name)\" NOT INDEXED WHERE true")
         }
         for index in try file.texts("SELECT sql \(schema) = 'index' AND sql IS NOT NULL") { try file.execute(index) }
+        for trigger in try file.texts("SELECT sql \(schema) = 'trigger'") { try file.execute(trigger) }
         let version = try file.texts("PRAGMA old.user_version").first ?? "0"
         try file.execute("PRAGMA main.user_version=\(version); COMMIT; DETACH old; PRAGMA journal_mode=WAL")
     }
