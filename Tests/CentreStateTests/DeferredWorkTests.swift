@@ -66,7 +66,7 @@ struct DeferredWorkTests {
         try fixture.send(almaty)
         let wanted = try fixture.store.check.stateDigests().tables.filter { $0.name.hasPrefix("account") }
         let facts = try fixture.rows("SELECT * FROM fact_wn_1 ORDER BY record")
-        #expect(wanted.count == 2 && facts.count == 150)
+        #expect(wanted.count == 3 && facts.count == 150)
         for table in ["account", "account_event"] { try fixture.damage("UPDATE \(table) SET state = 'OLD'") }
         try fixture.damage("DELETE FROM fact_wn_1")
         func searches() throws -> Int {
