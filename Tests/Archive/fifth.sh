@@ -182,8 +182,7 @@ interrupt_a_derivation() {
     "$esep" generate --kind CR-1 --territory KZ-75 --count 9 --seed 6 --from 2025-03-01 --to 2025-03-31 |
         jq -c '.sender_subject = "KUI-2025"' | hand_in sending >&2
     at_rest sending
-    stop_node sending
-    stop_node deriving
+    reject_a_batch
     node_options=(--hold-work)
     start_node deriving
     # shellcheck disable=SC2034
