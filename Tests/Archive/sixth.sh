@@ -105,7 +105,7 @@ separate_the_partners() {
         start_node $node
         jq -c '. + {kind: "COR", doc_id: "retried-2", supersedes: .doc_id, correction_reason: "ERR", injured: 3}' \
             <<<"$accident" | hand_in $node >&2
-        shared+=("$(opened $node RA-1 one-id ".road = \"A-${node##*-}\"")")
+        shared+=("$(jq -c --arg road "A-${node##*-}" '. + {doc_id: "one-id", $road}' <<<"$accident" | hand_in $node)")
         stop_node $node
     done
     for node in centre-1 kz-59-1 kz-59-2; do start_node $node; done
