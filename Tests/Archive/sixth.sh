@@ -148,7 +148,6 @@ names_the_rejection() { [[ $(at deriving cluster check --json) == *"sending (KZ-
 
 # The queries name fixed periods and no deadlines, so their responses are the same on any day.
 ask_the_centre_at_level_6() {
-    local surname
     ask_any_node_at_level_6 centre-1
     ask centre-1 query CR-1 --where territory=KZ-75 --period 2009 --by articles.code --sum damage.tenge
     ask centre-1 query CR-1 --by territory --by severity
@@ -156,9 +155,8 @@ ask_the_centre_at_level_6() {
     ask centre-1 query CR-1 --period 2009 --list "${why[@]}"
     ask centre-1 report run 1-M --period 2009-03 --section 1 --territory KZ-75
     ask centre-1 account list --type 3 --territory KZ-75 --open --to 2009-12-31 "${why[@]}"
-    for surname in Жақыпов Сүлейменов; do
-        ask centre-1 person find --surname $surname --name Мұрат --birth 1990-01-01 "${why[@]}"
-    done
+    # A query for the hidden surname is not recorded: its response counts the territories that are silent now.
+    ask centre-1 person find --surname Сүлейменов --name Мұрат --birth 1990-01-01 "${why[@]}"
     ask centre-1 journal show --action record.export
     ask centre-1 journal show --officer first.supervisor
     ask centre-1 journal show --basis "Order 61"
