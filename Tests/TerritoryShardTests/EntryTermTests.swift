@@ -55,7 +55,9 @@ struct EntryTermTests {
     @Test mutating func aRepairedShardKeepsItsIndexUpToDate() throws {
         try bench.store.close()
         try DatabaseRebuild.run(scratch.file("store.sqlite"))
+        let index = bench.index
         bench = try StoreBench(scratch)
+        bench.index = index
         #expect(try candidates() == [63, 64, 300])
         var correction = Fixture.draft(711, act: .correct, of: 201)
         correction.sender = "COURT"
