@@ -62,7 +62,7 @@ enum MachineLimits {
         let select = try connection.statement(
             """
             SELECT type = 'table', name, sql FROM given.sqlite_master
-            WHERE sql IS NOT NULL AND name <> 'owner' AND name NOT LIKE 'sqlite_%' ORDER BY rowid
+            WHERE sql IS NOT NULL AND type <> 'trigger' AND name <> 'owner' AND name NOT LIKE 'sqlite_%' ORDER BY rowid
             """)
         var found: [(isTable: Bool, name: String, sql: String)] = []
         while try select.next() { found.append((select.integer(0) == 1, select.text(1), select.text(2))) }
