@@ -18,10 +18,12 @@ package final class TerritoryStore: Sendable {
     package let recovered: TerritoryState
 
     let file: DatabaseFile
+    let disputable = Mutex(DiscrepancyCandidates())
     /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the
     /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex
     private let toldMark: ReportedMark
+    let hasTermIndex: Bool
     private let level: LevelInForce
     private let memory: Mutex<TerritoryWriter.Memory>
     private let logs: Mutex<[FormerProgress]>
@@ -62,6 +64,10 @@ package final class TerritoryStore: Sendable {
             try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
         if !isReadOnly, try file.read(KindIndex.isMissing) { try file.turn(synced: false) { try KindIndex.make($0) } }
+        if !isReadOnly, try !file.read(EntryTermIndex.exists) {
+            try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }
+        }
+        hasTermIndex = try file.read(EntryTermIndex.exists)
         toldIndex = toldMark.lastAcknowledged(by: seat.author.number)
         recovered = state
     }
@@ -74,7 +80,7 @@ package final class TerritoryStore: Sendable {
     package func commit(_ turn: TerritoryTurn) throws(StorageError) {
         guard !turn.storesNothing else { return }
         let before = memory.withLock { $0 }
-        let after = try file.turn(synced: turn.isDurable) { connection in
+        let (after, amended, hasDeleted) = try file.turn(synced: turn.isDurable) { connection in
             var writer = try TerritoryWriter(connection, seat: seat, memory: before)
             for entry in turn.appended { try writer.append(entry) }
             for item in turn.taken {
@@ -94,9 +100,11 @@ package final class TerritoryStore: Sendable {
                 try JournalIndex(connection: connection)
                     .advance(by: writer.journalEntries + JournalIndex.stepEntries, in: seat.territory)
             }
-            return writer.memory
+            try EntryTermIndex(connection: connection).advance(newEntries: turn.appended.count + turn.taken.count)
+            return (writer.memory, writer.amended, writer.hasDeleted)
         }
         memory.withLock { $0 = after }
+        disputable.withLock { hasDeleted ? $0.reset() : $0.insert(amended) }
         if !turn.formers.isEmpty { logs.withLock { $0 = turn.formers } }
         if let last = turn.appended.last { toldMark.store(author: last.at.author.number, last: last.at.index) }
     }
