@@ -44,6 +44,8 @@ EXPECTED_GROWTH = {
     "runQuery": "counts the cards of the period",
     "listQueryCards": "counts the cards of the period",
     "feedFacts next page": "has up to 4,096 cards",
+    "changePersonal block": "follows the enacted editions, and each stage enacts one",
+    "listRecords newest at the territory": "steps over the audit entries since the oldest listed card",
     "countAccounts": "counts the open entries",
     "listAccounts with total": "counts the entries of the register",
     "listConflicts": "compares up to 2,000 wanted persons again after new cards",
