@@ -147,7 +147,11 @@ extension ConsensusWorld {
     /// Until then no other node may fail, and all nodes must follow one leader. The forgotten entries must be on a
     /// quorum without the voter, because the voter votes: with a half-open line, this voter and one that had never
     /// received the entries elected each other.
+    ///
+    /// An image of a sole voter is a whole quorum, which elects itself without a message. Raft cannot survive that
+    /// fault (ops/docs/design/data-loss.md).
     private func rollBack(_ node: SimulatedNode, _ shown: String) {
+        if node.store.older?.membership.isSoleVoter(node.id) == true { return }
         guard let leader, leader.id != node.id, node.isUp, leader.membership.isMember(node.id),
             !leader.membership.isJoint
         else { return }

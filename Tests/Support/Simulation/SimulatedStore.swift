@@ -17,6 +17,8 @@ package struct SimulatedStore: Sendable {
 
         package var last: LogIndex { entries.last?.index ?? base.mark.index }
 
+        var membership: Membership { stored.memberships.last?.membership ?? base.membership }
+
         /// Returns rows from `first` up to a cost limit, at least one if there is any.
         package func rows(from first: LogIndex, through last: LogIndex, costLimit: Int) -> ArraySlice<RaftEntry> {
             guard first > base.mark.index, first <= self.last, first <= last else { return [] }
