@@ -61,20 +61,42 @@ struct IndexingTests {
         #expect(outcome(bench.run(receipt)) == .stored)
     }
 
+    /// Returns a voter without an index that has one entry of its leader, voter 2, and has lost that connection.
+    private func voterAfterLostLeader() throws -> CentreBench {
+        var bench = try CentreBench(voters: [1, 2, 3], hasIndex: false)
+        let entry = RaftEntry(index: 1, term: 1, payload: .nothing)
+        let append = RaftMessage.Append(previous: .zero, entries: [entry], commit: 0, told: 0)
+        bench.give(.peer(RaftMessage(from: 2, to: 1, term: 1, body: .append(append))))
+        bench.give(.tick)
+        bench.give(.unreachable(2))
+        return bench
+    }
+
+    private func ticksUntilCandidacy(_ bench: inout CentreBench) -> Int? {
+        (1...200).first { _ in
+            bench.give(.tick)
+            return bench.centre.standing.role != .follower
+        }
+    }
+
     /// It could apply nothing for hours.
     @Test func aVoterWithoutIndexLetsOthersStandFirst() throws {
-        func pause(_ bench: CentreBench) -> Int? {
-            for case .drawElectionTicks(let range) in bench.immediateEffects.reversed() { return range.lowerBound }
-            return nil
-        }
-        var bench = try CentreBench(voters: [1, 2, 3], hasIndex: false)
-        bench.give(.tick)
-        let ticks = ReplicaLimits().electionTicks
-        #expect(pause(bench) == 11 * ticks)
-        for _ in 0..<2 * ticks { bench.give(.tick) }
-        #expect(bench.centre.standing.role == .follower)
+        var bench = try voterAfterLostLeader()
+        let ticks = ticksUntilCandidacy(&bench)
+        #expect(ticks == 10 * ReplicaLimits().electionTicks)
+    }
+
+    @Test func aVoterThatHasCompletedItsIndexDoesNotDelayAFailover() throws {
+        var bench = try voterAfterLostLeader()
         bench.give(.indexed)
-        for _ in 0..<200 { bench.give(.tick) }
-        #expect(bench.centre.standing.role != .follower && pause(bench) == ticks)
+        let ticks = ticksUntilCandidacy(&bench)
+        #expect(ticks == 1)
+    }
+
+    @Test func aVoterWithoutIndexDoesNotWaitForACandidateWithAShorterLog() throws {
+        var bench = try voterAfterLostLeader()
+        bench.give(.peer(RaftMessage(from: 3, to: 1, term: 1, body: .askPreVote(last: .zero))))
+        let ticks = ticksUntilCandidacy(&bench)
+        #expect(ticks == 1)
     }
 }

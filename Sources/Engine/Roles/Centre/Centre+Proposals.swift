@@ -128,8 +128,7 @@ extension Centre {
         case .readReady(let context, let index):
             let hello = reads.confirm(context, at: index, applied: applied, isOpen: openTerm != nil && !isRising, &turn)
             if let hello { judge(hello, &turn, moment) }
-        case .drawElectionTicks(let range):
-            turn.immediateEffects.append(.drawElectionTicks(electionTicks(range)))
+        case .drawElectionTicks(let range): turn.immediateEffects.append(.drawElectionTicks(range))
         case .load(let load): turn.immediateEffects.append(.loadLog(load))
         case .snapshotNeeded(let peer): turn.immediateEffects.append(.snapshotNeeded(to: peer))
         case .became(let standing): became(standing, &turn, moment)

@@ -22,16 +22,25 @@ extension Centre {
         return report
     }
 
-    /// Lets a follower that has applied more start its election first.
+    /// Lets a better candidate start its election first. This node must not refuse to lead: it can be the only one that
+    /// has the last entries.
     mutating func deferCandidacy(_ events: inout [Replica.Event]) {
         if replica.hearsLeader { candidacy.hasLongerLog = false }
-        let defers =
-            needsApplierReports && !candidacy.hasLongerLog
-            && replica.membership.voters.contains { $0 != standing.leader && isFit($0, through: applied.next) }
-        let extra = defers ? replica.limits.electionTicks : 0
+        let extra = extraTimeouts * replica.limits.electionTicks
         guard extra != candidacy.extraTicks, let drawn = candidacy.drawnTicks else { return }
         candidacy.extraTicks = extra
         events.append(.electionTicks(drawn + extra))
+    }
+
+    /// Number of election timeouts for which this node waits for a better candidate.
+    private var extraTimeouts: Int {
+        if candidacy.hasLongerLog { return 0 }
+        // Completing the index can take hours, and nothing is applied meanwhile.
+        if !hasIndex { return 10 }
+        let isBehind =
+            needsApplierReports
+            && replica.membership.voters.contains { $0 != standing.leader && isFit($0, through: applied.next) }
+        return isBehind ? 1 : 0
     }
 
     /// Transfers the lead if this leader cannot serve yet, and another voter can. A slow voter wins an election if it

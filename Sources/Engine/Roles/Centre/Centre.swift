@@ -50,7 +50,7 @@ package struct Centre: Sendable {
     var cutting: LogCutting
     var isStarting = true
     /// False until the search index is complete.
-    private var hasIndex: Bool
+    private(set) var hasIndex: Bool
     /// Last answer of `judgeLead`.
     private var mayLead = true
     let startEntry: ControlEntry
@@ -246,13 +246,6 @@ package struct Centre: Sendable {
     private var heir: ReplicaID? {
         guard isLeader, replica.transferTarget == nil, leadObstacles[replica.id] != nil else { return nil }
         return handover.heir(of: replica.id, among: replica.membership.voters.filter(isCaughtUp))
-    }
-
-    /// Time without a leader after which this node stands for election. Without a complete index it lets the others
-    /// stand first. It must not refuse to lead: it can be the only one that has the last entries.
-    func electionTicks(_ range: ClosedRange<Int>) -> ClosedRange<Int> {
-        let pause = hasIndex ? 0 : 10 * replica.limits.electionTicks
-        return range.lowerBound + pause...range.upperBound + pause
     }
 }
 
