@@ -26,6 +26,31 @@ struct PersonLookupTests {
         #expect(found.filter(\.isUrgent).map(\.number).sorted() == Array(register.subjects.prefix(3)))
     }
 
+    @Test(arguments: [
+        "Нұрғалиева Нұргүл Ғалымқызы", "Ахметов Ахмет Болатұлы", "Ахметов Болат Ахметович", "Омаров Болат Болатұлы",
+        "Иванов Иван Иванович",
+    ])
+    func wordsWithTheSameSoundFindEveryNoticeThatFits(name: String) throws {
+        let names = [name, name.split(separator: " ").dropLast().joined(separator: " ") + " -"]
+        func parties(born births: [String]) -> [String] { names.flatMap { name in births.map { "\(name) \($0)" } } }
+        for card in parties(born: ["1880-05-07", "-"]) {
+            let register = try SearchedRegister([(PartyIdentity(card), true)])
+            let said = try #require(register.statement(of: register.subjects[0]))
+            for question in parties(born: ["1880-05-07", "1880-05-08", "1893-11-21", "-"]) {
+                let sought = try #require(SoughtPerson(PartyIdentity(question), hash: PersonRegister.hash))
+                let isFound = try register.persons(for: PartyIdentity(question)).all.contains { $0.isUrgent }
+                #expect(isFound == (sought.fit(said) > .none), "\(question) against the notice of \(card)")
+            }
+        }
+    }
+
+    @Test func twoWordsWithTheSameSoundListNobodyWhoHasOnlyOneOfThem() throws {
+        let names = ["Ахметов Ахмет Болатұлы -", "Ахметов Ерлан Серікұлы -", "Омаров Ахмет Серікұлы -"]
+        let register = try SearchedRegister(names.map { (PartyIdentity($0), false) })
+        let found = try register.persons(for: PartyIdentity("Ахметов Ахмет - -"))
+        #expect(found.all.map(\.number) == [register.subjects[0]] && !found.isPartlyCompared)
+    }
+
     /// Few names, dates and numbers, so that cards often join and part persons.
     private static func card(_ dice: inout Dice, iins: [String?]) -> PartyIdentity {
         func pick<Value>(_ values: [Value]) -> Value { values[dice.below(values.count)] }

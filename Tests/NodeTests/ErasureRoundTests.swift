@@ -243,6 +243,14 @@ struct UnfoundSearchTests {
         #expect(!SoughtPersons([]).isNamed(in: "name Әбенова Әсел"))
     }
 
+    @Test func aSearchByTwoWordsWithTheSameSoundNamesTheirBearer() {
+        var person = PartyIdentity(slot: 0, isEntity: false)
+        person.name = PartyIdentity.Name(surname: "Ахметов", name: "Ахмет", patronymic: "Болатұлы")
+        #expect(SoughtPersons([person]).isNamed(in: "name Ахметов Ахмет"))
+        #expect(!SoughtPersons([person]).isNamed(in: "name Ахметов Ерлан"))
+        #expect(!SoughtPersons([person]).isNamed(in: "name Ахметов  1985-07-07"))
+    }
+
     @Test(arguments: [
         ("Ахметов", "Ержан", "name Akhmetov Yerzhan 1990-01-01", true),
         ("Ахметов", "Ержан", "name Akhmetov Yerlan 1990-01-01", false),

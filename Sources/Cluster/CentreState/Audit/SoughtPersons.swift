@@ -56,7 +56,7 @@ package struct SoughtPersons: Sendable {
     private static func keys(of party: PartyIdentity, hash: ([UInt8]) -> UInt64) -> [PersonTie] {
         guard let facts = PersonFacts(party) else { return [] }
         let stated = StatedIdentity(facts, hash: hash)
-        return stated.numberKeys + stated.datedKeys + stated.wordKeys
+        return stated.numberKeys + stated.datedKeys + stated.wordKeys + stated.repeatedWordKeys
     }
 }
 

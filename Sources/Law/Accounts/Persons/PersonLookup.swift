@@ -288,11 +288,21 @@ package struct PersonLookup<Source: SearchSource> {
             let found = try source.bearers(of: set.keys, limit: Self.maxCompared + 1)
             // A subject with two keys is in a complete list, unless two lists are cut.
             if found.count(where: { $0.count > Self.maxCompared }) >= set.least { isPartlyCompared = true }
-            lists += set.least == 1 ? found : [Self.repeated(in: found)]
+            if let sound = set.repeatedSound {
+                lists.append(try subjects(in: found, repeating: sound))
+            } else {
+                lists += set.least == 1 ? found : [Self.repeated(in: found)]
+            }
         }
         let all = Self.union(of: lists, limit: Self.maxCompared)
         if all.isCut { isPartlyCompared = true }
         return all.subjects
+    }
+
+    private mutating func subjects(in lists: [[SubjectNumber]], repeating sound: UInt16) throws -> [SubjectNumber] {
+        let all = Self.union(of: lists, limit: Self.maxCompared)
+        if all.isCut { isPartlyCompared = true }
+        return try all.subjects.sorted().filter { try source.statement(of: $0)?.repeatedSounds.contains(sound) == true }
     }
 
     /// Returns the subjects that are in two lists. A list that was cut may have any subject.

@@ -7,11 +7,14 @@ struct SearchKeySet: Hashable {
     var least: Int
     /// False if the keys only serve to find persons with an open entry who fit despite a mistake.
     var isListed: Bool
+    /// Sound that a subject must have in two words to be compared.
+    var repeatedSound: UInt16?
 
-    init(_ keys: [PersonTie], least: Int = 1, isListed: Bool = true) {
+    init(_ keys: [PersonTie], least: Int = 1, isListed: Bool = true, repeatedSound: UInt16? = nil) {
         self.keys = keys
         self.least = least
         self.isListed = isListed
+        self.repeatedSound = repeatedSound
     }
 }
 
@@ -34,6 +37,40 @@ extension StatedIdentity {
     var keysBesideAnyWord: [PersonTie] {
         guard let own = sounds.first else { return [] }
         return (0...UInt16.max).map { Self.key(min(own, $0), max(own, $0), in: Self.wordKey) }
+    }
+
+    /// Sounds of more than one word, as in Ахметов Ахмет. The index has such words as one.
+    var repeatedSounds: [UInt16] {
+        let words = words
+        return sounds.filter { sound in words.count { $0.sound == sound } > 1 }
+    }
+
+    /// Keys of two words with the same sound, for the audit log. The index of subjects does not have them.
+    package var repeatedWordKeys: [PersonTie] { repeatedSounds.map { Self.key($0, $0, in: Self.repeatedKey) } }
+
+    /// Returns the sets that find subjects by two words with the same sound. The index has no key of such a pair,
+    /// unless the name has no other word.
+    ///
+    /// - Parameters:
+    ///   - nearBirths: hashes of the birth dates that fit with a mistake, or of all days of a year.
+    ///   - isPair: true if the name has only two words. A subject can then have any third one.
+    func keysOfRepeatedSounds(nearBirths: Set<UInt32>, hasYear: Bool, isPair: Bool) -> [SearchKeySet] {
+        repeatedSounds.flatMap { sound in
+            func keys(beside others: some Sequence<UInt16>, in domain: UInt64) -> [PersonTie] {
+                others.map { Self.key(min(sound, $0), max(sound, $0), in: domain) }
+            }
+            let thirdWords = isPair ? 0...UInt16.max : sound...sound
+            guard hasBirth || hasYear else {
+                return [SearchKeySet(keys(beside: thirdWords, in: Self.wordKey), repeatedSound: sound)]
+            }
+            let near = nearBirths.sorted().map { Self.key(sound, on: $0) }
+            let threeWords = isPair ? [] : keys(beside: sounds, in: Self.wordKey)
+            return [
+                SearchKeySet(keys(beside: thirdWords, in: Self.undatedKey), repeatedSound: sound),
+                SearchKeySet(near, isListed: hasYear, repeatedSound: sound),
+                SearchKeySet(threeWords, isListed: false, repeatedSound: sound),
+            ]
+        }
     }
 
     /// The number of words of the name by which the index finds the subject.
@@ -75,6 +112,7 @@ extension StatedIdentity {
     private static let datedKey: UInt64 = 5
     private static let wordKey: UInt64 = 6
     private static let undatedKey: UInt64 = 7
+    private static let repeatedKey: UInt64 = 8
 
     private static func key(_ sound: UInt16, on day: UInt32) -> PersonTie {
         PersonTie(high: datedKey << 32 | UInt64(day), low: UInt64(sound))
@@ -84,10 +122,11 @@ extension StatedIdentity {
         PersonTie(high: domain << 32, low: UInt64(first) << 16 | UInt64(second))
     }
 
+    var words: [Word] { names + fathers + surnames + nameParts }
+
     private var sounds: [UInt16] {
         var sounds: [UInt16] = []
-        for word in names + fathers + surnames + nameParts
-        where !sounds.contains(word.sound) && sounds.count < Self.maxWords {
+        for word in words where !sounds.contains(word.sound) && sounds.count < Self.maxWords {
             sounds.append(word.sound)
         }
         return sounds.sorted()
