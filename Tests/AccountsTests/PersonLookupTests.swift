@@ -31,15 +31,19 @@ struct PersonLookupTests {
         "Иванов Иван Иванович",
     ])
     func wordsWithTheSameSoundFindEveryNoticeThatFits(name: String) throws {
-        let names = [name, name.split(separator: " ").dropLast().joined(separator: " ") + " -"]
+        let names = [name, name + "щ", name.split(separator: " ").dropLast().joined(separator: " ") + " -"]
         func parties(born births: [String]) -> [String] { names.flatMap { name in births.map { "\(name) \($0)" } } }
-        for card in parties(born: ["1880-05-07", "-"]) {
-            let register = try SearchedRegister([(PartyIdentity(card), true)])
+        for (card, formerNames) in parties(born: ["1880-05-07", "-"]).flatMap({ [($0, [String]()), ($0, ["Петров"])] })
+        {
+            var party = PartyIdentity(card)
+            party.previousNames = formerNames.map { PartyIdentity.Name(surname: $0, name: "", patronymic: "") }
+            let register = try SearchedRegister([(party, true)])
             let said = try #require(register.statement(of: register.subjects[0]))
             for question in parties(born: ["1880-05-07", "1880-05-08", "1893-11-21", "-"]) {
                 let sought = try #require(SoughtPerson(PartyIdentity(question), hash: PersonRegister.hash))
                 let isFound = try register.persons(for: PartyIdentity(question)).all.contains { $0.isUrgent }
-                #expect(isFound == (sought.fit(said) > .none), "\(question) against the notice of \(card)")
+                #expect(
+                    isFound == (sought.fit(said) > .none), "\(question) against the notice of \(card) \(formerNames)")
             }
         }
     }

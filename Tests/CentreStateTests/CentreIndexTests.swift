@@ -1,4 +1,4 @@
-import CentreState
+import Accounts
 import Consensus
 import Law
 import Records
@@ -7,6 +7,8 @@ import Storage
 import Testing
 import Vault
 import Wire
+
+@testable import CentreState
 
 /// Search indexes of the centre that a start finds incomplete.
 struct CentreIndexTests {
@@ -30,6 +32,33 @@ struct CentreIndexTests {
         shymkent.registerWanted("W2")
         try fixture.send(shymkent)
         #expect(try fixture.store.subjects.find(.iin("850707100017")).count == 1)
+    }
+
+    @Test(arguments: [0, 1])
+    func aStartAddsTheKeysOfRepeatedSoundsThatAnEarlierReleaseOmitted(indexedBeforeRollback: Int) throws {
+        for (document, father) in [("W1", "Болатұлы"), ("W2", "Серікұлы")] {
+            let name = ["surname": "Ахметов", "name": "Ахмет", "patronymic": father].sorted(by: <)
+            let person = name.map { ("person." + $0.key, Value.text($0.value)) }
+            almaty.register("WN-1", document, [("wanted_ground", .text("INQ")), ("case_no", .text("75-1"))] + person)
+        }
+        try fixture.send(almaty)
+        func found() throws -> [UInt64] {
+            let query = SubjectQuery.name(surname: "Ахметов", name: "Ахмет", birth: nil)
+            return try fixture.store.subjects.search(query).subjects.map(\.number.number).sorted()
+        }
+        let (store, subjects) = (fixture.store, try found())
+        try #require(subjects.count == 2)
+        for subject in subjects[indexedBeforeRollback...] {
+            let said = try store.file.read { try SearchRows(store, $0).statement(of: SubjectNumber(subject)) }
+            let tokens = try #require(said).repeatedSoundKeys.map { store.blind.token($0) }
+            try store.index.delete(tokens.map { NodeIndex.Term(token: $0, value: subject) })
+        }
+        #expect(store.index.indexedUpTo(.repeatedSounds) == subjects[1])
+        let mark = LogAddress(author: .repeatedSounds, index: subjects[indexedBeforeRollback] - 1)
+        try store.index.insert([], upTo: [mark])
+        #expect(try found().count == indexedBeforeRollback)
+        try fixture.reopen()
+        #expect(try found() == subjects)
     }
 
     /// A start must not take hours after a restore. So the node runs without its index until that is complete.

@@ -41,6 +41,12 @@ struct CentreIndexing {
         upTo.sorted { $0.key < $1.key }.map { LogAddress(author: $0.key, index: $0.value) }
     }
 
+    /// Records that the index has all keys of the subjects up to this number.
+    mutating func cover(subjects last: EntryIndex) {
+        upTo[.subjects] = last
+        upTo[.repeatedSounds] = last
+    }
+
     // MARK: Lookups in advance
 
     /// Looks up at once everything that the entries of a batch need.

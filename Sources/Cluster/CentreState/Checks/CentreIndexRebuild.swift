@@ -64,6 +64,7 @@ struct CentreIndexRebuild {
         let reach = try reach()
         // A restored store can be older than its index.
         if store.index.isAhead(of: reach.last) { try store.index.clear() }
+        if reach.rules == .present { try RepeatedSoundBackfill(store: store).run() }
         let missing = missingRows(reach)
         if isReadOnly || missing <= store.index.limits.rowsAtStart { return try run() }
         store.index.lacks = missing
@@ -229,8 +230,8 @@ struct CentreIndexRebuild {
             let (terms, next) = try store.file.read { try self.terms(ofSubjectsIn: table, after: last, $0) }
             guard let next else { return }
             last = next
-            let mark = LogAddress(author: .subjects, index: EntryIndex(last))
-            try store.index.insert([], terms: terms, upTo: rules == .deriving ? [] : [mark])
+            let marks = [AuthorNumber.subjects, .repeatedSounds].map { LogAddress(author: $0, index: EntryIndex(last)) }
+            try store.index.insert([], terms: terms, upTo: rules == .deriving ? [] : marks)
             try report.add(Self.partEntries)
         }
     }

@@ -166,7 +166,8 @@ struct PersonDerivation: CentreDuty {
     func end() throws {
         apply.change(persons: .present)
         for table in ["bond", "conflict"] { try connection.execute("DELETE FROM \(table)") }
-        apply.indexing.upTo[.subjects] = EntryIndex(try apply.counters.value(CentreCounters.subject))
+        let last = try apply.counters.value(CentreCounters.subject)
+        apply.indexing.cover(subjects: EntryIndex(last))
         apply.counters.set(CentreCounters.personsSince, Int64(apply.leaderMilliseconds))
         try tasks.put(off: .divided, on: 0)
         try tasks.put(off: .acts, on: 0)

@@ -285,7 +285,7 @@ struct PersonLinker: CentreDuty {
         }
         for key in stated.keys { apply.indexing.learn(key, leadsTo: subject.number) }
         if law.persons == .present {
-            apply.indexing.upTo[.subjects] = subject.number
+            apply.indexing.cover(subjects: subject.number)
             apply.knownPersons.learn(subject)
         }
         return subject

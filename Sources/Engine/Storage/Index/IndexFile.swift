@@ -11,6 +11,8 @@ extension AuthorNumber {
     static let downlink = AuthorNumber(firstMark.number + 2)
     /// Sum of the last indexed entries of all authors. Releases before feature level 6 do not update it.
     static let coveredSum = AuthorNumber(firstMark.number + 3)
+    /// Last subject whose keys of repeated sounds the index has. Releases before 6 do not update it.
+    package static let repeatedSounds = AuthorNumber(firstMark.number + 4)
 }
 
 /// Tables in the file of an index.

@@ -39,38 +39,40 @@ extension StatedIdentity {
         return (0...UInt16.max).map { Self.key(min(own, $0), max(own, $0), in: Self.wordKey) }
     }
 
-    /// Sounds of more than one word, as in Ахметов Ахмет. The index has such words as one.
-    var repeatedSounds: [UInt16] {
-        let words = words
-        return sounds.filter { sound in words.count { $0.sound == sound } > 1 }
-    }
+    /// Sounds of more than one word, as in Ахметов Ахмет. `wordKeys` and `datedKeys` treat such words as one.
+    var repeatedSounds: [UInt16] { sounds(inAtLeast: 2) }
 
-    /// Keys of two words with the same sound, for the audit log. The index of subjects does not have them.
+    /// Keys of two words with the same sound.
     package var repeatedWordKeys: [PersonTie] { repeatedSounds.map { Self.key($0, $0, in: Self.repeatedKey) } }
 
-    /// Returns the sets that find subjects by two words with the same sound. The index has no key of such a pair,
-    /// unless the name has no other word.
+    /// The part of `searchKeys` that stands for two words with the same sound.
+    package var repeatedSoundKeys: [PersonTie] { repeatedWordKeys + (hasBirth ? [] : undatedRepeatedKeys) }
+
+    private var undatedRepeatedKeys: [PersonTie] {
+        repeatedSounds.map { Self.key($0, $0, in: Self.undatedRepeatedKey) }
+    }
+
+    /// Returns the sets that find subjects by two words with the same sound.
     ///
-    /// - Parameters:
-    ///   - nearBirths: hashes of the birth dates that fit with a mistake, or of all days of a year.
-    ///   - isPair: true if the name has only two words. A subject can then have any third one.
-    func keysOfRepeatedSounds(nearBirths: Set<UInt32>, hasYear: Bool, isPair: Bool) -> [SearchKeySet] {
-        repeatedSounds.flatMap { sound in
-            func keys(beside others: some Sequence<UInt16>, in domain: UInt64) -> [PersonTie] {
-                others.map { Self.key(min(sound, $0), max(sound, $0), in: domain) }
-            }
-            let thirdWords = isPair ? 0...UInt16.max : sound...sound
-            guard hasBirth || hasYear else {
-                return [SearchKeySet(keys(beside: thirdWords, in: Self.wordKey), repeatedSound: sound)]
-            }
-            let near = nearBirths.sorted().map { Self.key(sound, on: $0) }
-            let threeWords = isPair ? [] : keys(beside: sounds, in: Self.wordKey)
-            return [
-                SearchKeySet(keys(beside: thirdWords, in: Self.undatedKey), repeatedSound: sound),
-                SearchKeySet(near, isListed: hasYear, repeatedSound: sound),
-                SearchKeySet(threeWords, isListed: false, repeatedSound: sound),
-            ]
+    /// - Parameter nearBirths: hashes of the birth dates that fit with a mistake, or of all days of a year.
+    func keysOfRepeatedSounds(nearBirths: Set<UInt32>, hasYear: Bool) -> [SearchKeySet] {
+        let repeated = repeatedSounds
+        if repeated.isEmpty { return [] }
+        guard hasBirth || hasYear else { return [SearchKeySet(repeatedWordKeys)] }
+        let near = repeated.map { sound in
+            SearchKeySet(nearBirths.sorted().map { Self.key(sound, on: $0) }, isListed: hasYear, repeatedSound: sound)
         }
+        // Three equal words fit despite another birth date. They share two keys, or one if all have the same sound.
+        return near + [
+            SearchKeySet(undatedRepeatedKeys),
+            SearchKeySet(wordCount > 1 ? wordKeys + repeatedWordKeys : [], least: 2, isListed: false),
+            SearchKeySet(sounds(inAtLeast: 3).map { Self.key($0, $0, in: Self.repeatedKey) }, isListed: false),
+        ]
+    }
+
+    private func sounds(inAtLeast count: Int) -> [UInt16] {
+        let words = words
+        return sounds.filter { sound in words.count { $0.sound == sound } >= count }
     }
 
     /// The number of words of the name by which the index finds the subject.
@@ -84,7 +86,7 @@ extension StatedIdentity {
     package var undatedKeys: [PersonTie] { pairs(in: Self.undatedKey) }
 
     /// Keys under which the index has the subject.
-    package var searchKeys: [PersonTie] { datedKeys + wordKeys + (hasBirth ? [] : undatedKeys) }
+    package var searchKeys: [PersonTie] { datedKeys + wordKeys + (hasBirth ? [] : undatedKeys) + repeatedSoundKeys }
 
     package var hasBirth: Bool { !births.isEmpty }
 
@@ -113,6 +115,7 @@ extension StatedIdentity {
     private static let wordKey: UInt64 = 6
     private static let undatedKey: UInt64 = 7
     private static let repeatedKey: UInt64 = 8
+    private static let undatedRepeatedKey: UInt64 = 9
 
     private static func key(_ sound: UInt16, on day: UInt32) -> PersonTie {
         PersonTie(high: datedKey << 32 | UInt64(day), low: UInt64(sound))

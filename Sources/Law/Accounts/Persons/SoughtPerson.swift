@@ -63,9 +63,7 @@ package struct SoughtPerson: Sendable {
 
     /// The keys under which the index has the subjects that fit (`PersonFit`).
     var keys: [SearchKeySet] {
-        let isPair = (parts.isEmpty ? said.words.count : parts.count) == 2
-        return keysOfDifferentSounds
-            + said.keysOfRepeatedSounds(nearBirths: nearBirths, hasYear: hasYear, isPair: isPair)
+        keysOfDifferentSounds + said.keysOfRepeatedSounds(nearBirths: nearBirths, hasYear: hasYear)
     }
 
     /// A pair of usual words has thousands of bearers. So with a birth date, a subject is only read if it also has that
