@@ -144,7 +144,8 @@ extension ProcessTests {
             if LongRun.isWanted { print("Stolen nodes, \(shell.officers.count) officers: \(.now - begun)") }
 
             for login in ["a.serikova"] + (LongRun.isWanted ? ["clerk-495"] : []) {
-                #expect(try signsIn(login, try #require(shell.officers[login]).password, shell), "\(login)")
+                let password = try #require(shell.officers[login]).password
+                try untilTrue("the new password of \(login) works") { try signsIn(login, password, shell) }
             }
             #expect(try !signsIn("a.serikova", old, shell))
         }

@@ -110,6 +110,12 @@ extension ProcessTests {
             try office.start()
             let notice = try register("WN-1", at: office)
             try untilTrue("the card is confirmed") { try office.confirmed().count == 1 }
+            // Accounts, passwords and confirmations travel separately. All passwords arrive in one list.
+            try untilTrue("the office has both accounts") { try office.json(["officer", "list"]).list.count == 2 }
+            try untilTrue("the office has the passwords") {
+                let body = Array(#"{"login":"registrar","password":"\#(passwords[0])"}"#.utf8)
+                return try RawHTTP.exchange(socket: office.socket, "POST", "/v1/sign-in", body: body).status == 201
+            }
             let clerk = try Browser(port: port, login: "registrar", password: passwords[0])
             let code = Authenticator.code(try #require(secrets[1]["one_time_secret"].text))
             let officer = try Browser(port: port, login: "requester", password: passwords[1], code: code)

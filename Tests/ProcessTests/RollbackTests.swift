@@ -169,6 +169,7 @@ extension ProcessTests {
             let (centre, office) = (house.cluster.centre, house.seat)
             let logins = ["dismissed", "leaked", "unchanged"]
             let passwords = try logins.map { try add($0, at: centre) }
+            try untilTrue("the office has the passwords") { try signsIn("unchanged", passwords[2], at: office) }
             _ = try house.backUp(centre)
             _ = try centre.done(["officer", "disable", "dismissed"] + Self.act)
             _ = try add("new", at: centre)

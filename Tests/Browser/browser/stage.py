@@ -37,6 +37,8 @@ class Stage:
         self.accounts = {login: self.add(login, "registrar", PLACE) for login in ["registrar", "registrar-2"]}
         self.documents = self.cluster.generate(PLACE, cards, seed=7, days=75)
         self.territory.register(self.documents)
+        last = {"login": "registrar-2", "password": self.accounts["registrar-2"]["password"]}
+        wait_until("the territory has the passwords", lambda: self.territory.ask("POST", "/v1/sign-in", last)[0] == 201)
         self.cookies, self.windows, self.periods = {}, {}, {}
         self.seeds = itertools.count(100)
         self.officer = self.current = None
