@@ -147,7 +147,8 @@ extension SystemWorld {
 
     func turn(_ host: TerritoryHost, _ run: Int) throws {
         guard host.run == run, host.isUp else { return }
-        guard agenda.now >= host.pausedUntil else {
+        host.isTurnPostponed = agenda.now < host.pausedUntil
+        if host.isTurnPostponed {
             return agenda.add(.turnTerritory(host, run: run), after: Int(host.pausedUntil - agenda.now))
         }
         host.hasTurn = false

@@ -38,6 +38,8 @@ final class TerritoryHost {
     var deferred: [TerritoryInput] = []
     var hasTurn = false
     var pausedUntil: UInt64 = 0
+    /// True while a turn waits for the end of a pause. A later, shorter pause does not move that turn.
+    var isTurnPostponed = false
     var fullUntil: UInt64 = 0
     var skew: Int64 = 0
     /// True if the last turn has set entries of another log aside.

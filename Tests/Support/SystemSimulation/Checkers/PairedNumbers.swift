@@ -124,8 +124,9 @@ struct PairedNumbers {
         for (ticket, caller) in waiting.sorted(by: { $0.key < $1.key })
         where caller.machine == host.number && caller.run == host.run {
             // The time does not count in which the node's own turns stand still.
-            if now < host.pausedUntil { waiting[ticket]?.since = now + PartnerLimits.tickMilliseconds * 1_000 }
-            guard now >= host.pausedUntil, now > caller.since + Self.answerLimit else { continue }
+            let isPaused = now < host.pausedUntil || host.isTurnPostponed
+            if isPaused { waiting[ticket]?.since = now + PartnerLimits.tickMilliseconds * 1_000 }
+            guard !isPaused, now > caller.since + Self.answerLimit else { continue }
             throw Violation("three seconds", "a caller has waited at \(host.label) since \(caller.since / 1_000) ms")
         }
     }
