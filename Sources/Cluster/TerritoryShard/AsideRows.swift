@@ -289,6 +289,17 @@ enum AsideRows {
             "SELECT 1 FROM aside WHERE at = ? AND digest = ?", entry.at.packed, entry.digest.bytes)
     }
 
+    /// Completes the row of an entry that was first set aside before its confirmed number arrived.
+    fileprivate static func addConfirmedNumber(
+        of entry: AsideEntry, _ connection: Connection, _ seat: TerritorySeat
+    ) throws {
+        guard let confirmed = entry.confirmed, let decoded = try? EntryCodec.decode(entry.bytes) else { return }
+        let update = try connection.statement(
+            "UPDATE aside SET confirmed = ? WHERE at = ? AND digest = ? AND confirmed IS NULL")
+        try update.run(confirmed.packed, entry.at.packed, entry.digest.bytes)
+        try FormerNumbers(connection: connection, seat: seat).insert(entry, decoded)
+    }
+
     fileprivate static func nextSource(_ connection: Connection) throws -> Int64 {
         let select = try connection.statement("SELECT IFNULL(max(source), 0) + 1 FROM aside")
         _ = try select.next()
@@ -309,6 +320,7 @@ struct AsideRun {
         _ entry: AsideEntry, after before: Origin?, _ connection: Connection, of seat: TerritorySeat
     ) throws -> Bool {
         guard try !AsideRows.holds(entry, connection) else {
+            try AsideRows.addConfirmedNumber(of: entry, connection, seat)
             source = nil
             return false
         }

@@ -64,6 +64,9 @@ extension TerritoryWriter {
             }
         }
         let end = LogAddress(author: common.author, index: (1 << 40) - 1).packed
+        // An entry that was set aside before, and then returned to its address, must move after all.
+        let requeue = try connection.statement("UPDATE aside SET moved = NULL WHERE at > ? AND at <= ? AND moved = at")
+        try requeue.run(common.packed, end)
         try reopen(without: common.packed + 1...end)
         if !isCopy { try deleteReceipts(after: common) }
         for (table, column) in Self.dependentRows + (isCopy ? [] : Self.receivedRows) {
