@@ -3,9 +3,10 @@ import Roles
 import Storage
 import StoreBase
 import StoreFixtures
-import TerritoryShard
 import Testing
 import Wire
+
+@testable import TerritoryShard
 
 /// Numbers that a document had before it was moved to another log are on papers. A territory finds the document by
 /// them.
@@ -93,6 +94,17 @@ extension MovingTests {
         let moved = try next(heir).filter { $0.origin.at == Self.at(4, 2) && $0.stands == nil }
         #expect(moved.map { $0.entry.formerPlaces.map(\.at) } == [[Self.at(4, 2), Self.at(9, 1)]])
         #expect(moved.first?.entry.formerPlaces.map(\.confirmed?.serial) == [52, 53])
+    }
+
+    @Test func aSecondAdoptionAddsTheConfirmedNumberThatTheFirstLacked() throws {
+        try registered(other).store.close()
+        let failed = try StoreBench(other)
+        let heir = try StoreBench(scratch, seat: Self.seat(9, 2), formers: [Self.log(4, 1, last: 0)])
+        _ = try heir.store.adopt(failed.store, isTrial: false)
+        try heir.store.file.turn { try $0.execute("UPDATE aside SET confirmed = NULL") }
+        #expect(try heir.store.adopt(failed.store, isTrial: false).count == 0)
+        let moved = try next(heir).first { $0.origin.at == Self.at(4, 2) }
+        #expect(moved?.entry.formerPlaces.map(\.confirmed?.serial) == [52])
     }
 
     /// A centre below level 4 could not read the places. The territory finds the documents all the same.

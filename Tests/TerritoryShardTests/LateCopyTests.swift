@@ -1,6 +1,5 @@
 import Law
 import Records
-import Roles
 import Storage
 import StoreBase
 import StoreFixtures
@@ -9,6 +8,7 @@ import Uplink
 import Vault
 import Wire
 
+@testable import Roles
 @testable import TerritoryShard
 
 /// Entries of a partner that arrive before or after the data that they need.
@@ -123,6 +123,25 @@ struct LateCopyTests {
             try index.close()
             try store.close()
         }
+    }
+
+    @Test(arguments: [false, true])
+    func anEntryThatIsSetAsideTwiceWaitsAgainUnlessItIsInAnotherLog(isInAnotherLog: Bool) throws {
+        let scratch = try Scratch()
+        let store = try StoreBench(scratch).store
+        let cut = ShardChange.setAside(after: LogAddress(author: Self.partner, index: 0), last: 1)
+        try commit([.former(opening, seat: 2)], copy: [opening], to: store)
+        try commit([cut], copy: [], to: store)
+        try commit([.former(opening, seat: 2)], copy: [opening], to: store)
+        let row = try #require(try store.aside.next(limit: 2).first).row
+        let address = isInAnotherLog ? LogAddress(author: store.seat.author, index: 1) : opening.at
+        var turn = TerritoryTurn()
+        (turn.moved, turn.state) = ([MovedRow(row: row, to: address)], store.recovered)
+        try store.commit(turn)
+        #expect(try store.aside.next(limit: 2).isEmpty)
+        try commit([cut], copy: [], to: store)
+        #expect(try store.aside.next(limit: 2).map(\.at) == (isInAnotherLog ? [] : [opening.at]))
+        try store.close()
     }
 
     @Test func anEntryOfAnotherBranchIsSetAsideWithoutTheNumberOfTheCentresEntry() throws {
