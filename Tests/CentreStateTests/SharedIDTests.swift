@@ -226,6 +226,21 @@ import Wire
         try expectEqualRowsElsewhere()
     }
 
+    @Test(arguments: [false, true]) func aMovedCopyJoinsItsRecordBesideAnotherCardOfTheLog(isFirst: Bool) throws {
+        let partner = try fixture.seat("KZ-75")
+        let cards = [(partner, "Абенова"), (almaty, "Бекова")]
+        for (node, surname) in isFirst ? cards : cards.reversed() { try search(node, surname) }
+        almaty.origin = Origin(at: LogAddress(author: AuthorNumber(90), index: 7), digest: Digest.of([7]).bytes)
+        #expect(try record(try search(almaty, "Абенова")).anchor == partner.last.packed)
+        almaty.origin = nil
+        try end(partner)
+        #expect(try wanted() == ["Бекова"])
+        try end(almaty, "E2")
+        #expect(try wanted() == [])
+        try expectAccountsToHold()
+        try expectEqualRowsElsewhere()
+    }
+
     // MARK: References
 
     @Test(arguments: [false, true]) func aReferenceMeansTheRecordThatItsTerritoryHolds(isLate: Bool) throws {

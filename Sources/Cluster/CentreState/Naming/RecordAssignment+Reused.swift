@@ -34,10 +34,16 @@ extension RecordAssignment {
     ///   - id: id by which the index finds the held document.
     ///   - held: the held document.
     func place(
-        _ opening: PreparedDocument, at: LogAddress, beside id: RecordID, _ held: KnownDocument
+        _ opening: PreparedDocument, at: LogAddress, in territory: String, beside id: RecordID, _ held: KnownDocument
     ) throws -> Place {
         let named = opening.entry.record
         if try isSame(opening, as: held, isHeld: true) { return Place(id: id, known: held) }
+        // The first record has no opener, so the search below skips it.
+        if id != named, let first = try apply.known(named), try isHeld(first.opening.packed, by: territory),
+            try isSame(opening, as: first, isHeld: true)
+        {
+            return Place(id: named, known: first)
+        }
         let same = try names.shared.openers(of: named).first { opener in
             try apply.known(RecordID(sharing: named, openedBy: opener))
                 .map { try isSame(opening, as: $0, isHeld: true) } ?? false

@@ -49,8 +49,8 @@ struct RecordAssignment: CentreDuty {
         }
         let anchor = known.opening.packed
         guard id == named, try !isHeld(anchor, by: author.territory) else {
-            if document.entry.act.opens, separatesAll { return try place(document, at: at, beside: id, known) }
-            return Place(id: id, known: known)
+            guard document.entry.act.opens, separatesAll else { return Place(id: id, known: known) }
+            return try place(document, at: at, in: author.territory, beside: id, known)
         }
         guard document.entry.act.opens else {
             if try replacesValues(document, of: anchor) { return Place(id: id, known: known) }
@@ -115,7 +115,7 @@ struct RecordAssignment: CentreDuty {
 
     /// Returns true if a territory has opened, received or changed a record. Its node then shows the record, even if
     /// another territory holds it by now.
-    private func isHeld(_ anchor: Int64, by territory: String) throws -> Bool {
+    func isHeld(_ anchor: Int64, by territory: String) throws -> Bool {
         let opener = apply.authors[LogAddress(packed: anchor).author]?.territory
         if opener == territory || territory == apply.authors[.centre]?.territory { return true }
         let select = try connection.statement(
