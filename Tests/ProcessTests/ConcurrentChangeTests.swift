@@ -112,6 +112,59 @@ extension ProcessTests {
             #expect(join.status == 1 && join.errors.contains("cancel one record"), "\(join)")
         }
 
+        @Test func anAdoptedCardShowsNoStepsOfAnotherCardWithItsId() throws {
+            let lost = try cluster.join("KZ-75")
+            centre.stop()
+            let adopted = try submit("CR-4", "file", ["sheets": 12], at: lost)
+            lost.stop()
+            try centre.start()
+            let token = try centre.done(["cluster", "token", "--territory", "KZ-75"]).output.prefix { $0 != "\n" }
+            let heir = Seat(name: "kz-75-2", directory: cluster.folder.path("kz-75-2"))
+            _ = try heir.done(["node", "join", "--name", heir.name, "--token", String(token), "--rebuild"])
+            try heir.start()
+            defer { heir.stop() }
+            let own = try submit("CR-4", "file", at: heir)
+            try submit("CR-5", "loan", ["case_ref": "POL-KZ-75/file"], at: heir)
+            try heir.waitForEmptyBacklog()
+            heir.stop()
+            _ = try heir.done(["node", "adopt", lost.directory])
+            try heir.start()
+            try untilTrue("the adopted card") { try centre.records().count == 3 }
+            for node in [centre, heir] {
+                #expect(try states(of: [own, adopted], at: node) == ["ISSUED", "STORED"], "\(node.name)")
+            }
+        }
+
+        @Test func aStepCountsForOnlyOneOfThePartnersCardsWithOneId() throws {
+            let (first, second) = try Partners().pair(in: cluster)
+            second.stop()
+            let one = try submit("CR-4", "file", at: first)
+            try first.waitForEmptyBacklog()
+            centre.stop()
+            first.stop()
+            try second.start()
+            let other = try submit("CR-4", "file", ["sheets": 12], at: second)
+            try first.start()
+            try centre.start()
+            let loan = try submit("CR-5", "loan", ["case_ref": other, "sheets": 12], at: second)
+            for node in [centre, first, second] {
+                try untilTrue("\(node.name) has all") { try node.records().count == 3 }
+                #expect(try states(of: [one, other, loan], at: node) == ["STORED", "ISSUED", "ISSUED"])
+                let link = try #require(try show(loan, at: node)["references"].list.first?["number"].text)
+                #expect(try show(link, at: node)["fields"]["sheets"].integer == 12, "\(node.name)")
+            }
+            let fields = ["movement=STORED"]
+            let refused = try first.run(["desk", "take", other] + fields)
+            #expect(refused.status != 0 && refused.errors.contains("would count for another card"), "\(refused)")
+            _ = try second.done(["desk", "take", other] + fields)
+            try second.waitForEmptyBacklog()
+            #expect(try states(of: [one, other], at: centre) == ["STORED", "STORED"])
+        }
+
+        private func states(of numbers: [String], at node: Seat) throws -> [String?] {
+            try numbers.map { try node.json(["desk", "show", $0])["state"].text }
+        }
+
         private static func article(_ code: String) -> [String: Any] { ["articles": [["code": code, "part": "2"]]] }
 
         /// Submits the whole example card of a kind with some changes, and returns its number.

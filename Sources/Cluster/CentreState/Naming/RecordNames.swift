@@ -121,8 +121,8 @@ extension CentreRecords {
     /// True if some records have one sender and document id.
     package var hasSharedNames: Bool { store.names.withLock { !$0.shared.isEmpty } }
 
-    /// Returns the document id by which the centre finds the document that a card of this author means.
-    package func document(_ document: String, of sender: String, in author: AuthorNumber) -> String {
-        store.names.withLock { $0.document(document, of: sender, in: author) }
+    /// Returns the document id by which the centre finds the document that the card at this address means.
+    package func document(_ document: String, of sender: String, inCardAt at: LogAddress) -> String {
+        store.names.withLock { $0.document(document, of: sender, in: at.author, at: at) }
     }
 }

@@ -86,6 +86,8 @@ package struct ReadRecord {
     package let edition: Edition
     /// Day on which the centre accounted the record; nil at a territory.
     package var accounted: Day?
+    /// True at a territory that holds another record with the same sender and document id.
+    package var sharesID = false
     /// Acts that hide personal data of the record.
     package private(set) var restrictions: [RestrictionAnswer]
     /// Those of them that hide a person, and not only values before a correction.

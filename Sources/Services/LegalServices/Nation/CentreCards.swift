@@ -154,9 +154,9 @@ package struct CentreCards: DocumentService {
     }
 
     package func named(_ record: ReadRecord) -> ReadRecord {
-        guard store.records.hasSharedNames, let author = record.documents.first?.at.author else { return record }
+        guard store.records.hasSharedNames, let anchor = record.documents.first?.at else { return record }
         func name(_ document: String, _ sender: String) -> String {
-            store.records.document(document, of: sender, in: author)
+            store.records.document(document, of: sender, inCardAt: anchor)
         }
         func named(_ write: Write) -> Write {
             guard record.kind.field(write.field)?.namesRecord == true, case .text(let text)? = write.value,

@@ -115,10 +115,25 @@ package protocol ProceedingStore: Sendable {
     /// Returns the record with names that lead to one record each. At the centre, cards of several territories can have
     /// one name (`RecordName`).
     func named(_ record: ReadRecord) -> ReadRecord
+    /// Returns the record that an author means by this record's id. It can be another one if `sharesID` is true.
+    ///
+    /// - Parameter author: nil for this node.
+    func record(withIDOf record: ReadRecord, meantBy author: AuthorNumber?) throws(NodeError) -> ReadRecord
 }
 
 extension ProceedingStore {
     package func named(_ record: ReadRecord) -> ReadRecord { record }
+
+    package func record(withIDOf record: ReadRecord, meantBy author: AuthorNumber?) throws(NodeError) -> ReadRecord {
+        record
+    }
+
+    /// Returns false if an author means another record by this record's id.
+    func isMeant(_ record: ReadRecord, by author: AuthorNumber?) throws(NodeError) -> Bool {
+        guard record.sharesID else { return true }
+        let meant = try self.record(withIDOf: record, meantBy: author)
+        return meant.documents[0].at == record.documents[0].at
+    }
 
     /// Returns the proceeding that a record opened; nil if it opened none or is cancelled.
     package func proceeding(openedBy opening: ReadRecord) throws(NodeError) -> FoundProceeding? {
@@ -145,7 +160,7 @@ extension ProceedingStore {
             for record in try records(kind: kind, path: path, text: card.name) {
                 // The index also keeps former values.
                 guard var step = ProceedingCard(named(record), senderRegister),
-                    step.values.text(reference) == card.name
+                    step.values.text(reference) == card.name, try isMeant(opening, by: record.documents[0].at.author)
                 else { continue }
                 step.isOutdated = basis.outdates(step, own: record.version)
                 steps[step.name] = record
@@ -190,9 +205,11 @@ extension ProceedingStore {
     }
 
     /// Returns the proceeding of the opening card with this name, `SENDER/DOCUMENT`.
-    package func proceeding(named name: String) throws(NodeError) -> FoundProceeding? {
-        guard let identity = Drafter.identity(named: name) else { return nil }
-        let found = try record(of: identity).flatMap { record throws(NodeError) in try proceeding(openedBy: record) }
+    ///
+    /// - Parameter card: card that contains the name; nil for a new card of this node.
+    package func proceeding(named name: String, in card: ReadRecord? = nil) throws(NodeError) -> FoundProceeding? {
+        guard let identity = Drafter.identity(named: name), let held = try record(of: identity) else { return nil }
+        let found = try proceeding(openedBy: record(withIDOf: held, meantBy: card?.documents[0].at.author))
         // The name can be that of a correction. A step that named it would never be found again.
         return found?.state.opening.name == name ? found : nil
     }
@@ -203,7 +220,7 @@ extension ProceedingStore {
             let reference = proceeding.steps.first(where: { $0.kind == record.kind.code })?.reference
         else { return try self.proceeding(openedBy: record) }
         return try named(record).values.text(reference).flatMap { name throws(NodeError) in
-            try self.proceeding(named: name)
+            try self.proceeding(named: name, in: record)
         }
     }
 
@@ -213,7 +230,7 @@ extension ProceedingStore {
         if let found = try proceeding(of: record) { return found }
         let open = record.edition.proceedings.flatMap(\.openCards).first { $0.kind == record.kind.code }
         guard let reference = open?.reference, let name = try name(in: reference, of: record) else { return nil }
-        return try proceeding(named: name)
+        return try proceeding(named: name, in: record)
     }
 }
 

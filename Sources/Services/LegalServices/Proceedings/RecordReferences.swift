@@ -1,3 +1,4 @@
+import Accounts
 import CentreState
 package import Contract
 package import Law
@@ -25,7 +26,17 @@ extension ProceedingStore {
 
     /// Returns the record that a field of a record means; nil if the field is empty, or if this node lacks the record.
     func record(in field: FieldNumber, of record: ReadRecord) throws(NodeError) -> ReadRecord? {
-        try name(in: field, of: record).flatMap(Drafter.identity(named:)).flatMap(self.record(of:))
+        let held = try name(in: field, of: record).flatMap(Drafter.identity(named:)).flatMap(self.record(of:))
+        guard let held, held.sharesID, let text = record.values.text(field) else { return held }
+        if let numbered = try self.record(withIDOf: held, numbered: text) { return numbered }
+        return try self.record(withIDOf: held, meantBy: record.documents[0].at.author)
+    }
+
+    /// Returns the record that a number selects among those with one id; nil for any other text.
+    func record(withIDOf held: ReadRecord, numbered text: String) throws(NodeError) -> ReadRecord? {
+        guard held.sharesID, PrintedNumbers.isNumber(text) else { return nil }
+        let found = try record(numbered: AccountNumber(text).map { ConfirmedNumber($0.serial).text } ?? text)
+        return found?.documents[0].entry.record == held.documents[0].entry.record ? found : nil
     }
 
     /// Returns the numbers of the records that the references of a record mean.

@@ -40,7 +40,7 @@ package struct StepDocument {
         if found.edition.region(body) != nil { own.append((.region, body)) }
         for (role, text) in own { fields.set(kind.field(role: role)?.path, .string(text)) }
         let reference = found.state.proceeding.steps.first { $0.kind == kind.code }?.reference
-        fields.set(reference.flatMap(kind.field)?.path, .string(name))
+        fields.set(reference.flatMap(kind.field)?.path, .string(found.opening.sharesID ? found.opening.number : name))
         if case .object(let given) = request.fields {
             for member in given { fields.set(member.name, member.value) }
         }

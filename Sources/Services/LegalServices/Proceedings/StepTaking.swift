@@ -91,6 +91,9 @@ extension DocumentService {
         guard let found = try self.proceeding(named: name) else {
             return .refused([.openingNotHeld(written, field.path)])
         }
+        if let numbered = try record(withIDOf: found.opening, numbered: written), try !isMeant(numbered, by: nil) {
+            return .refused([.sharedID(field.path)])
+        }
         try found.requireUnchanged(since: seen)
         let judgement = found.judgement(of: role, at: judgingNode, today: Day(milliseconds: now()))
         if let problem = try problem(of: document, in: found, by: judgement) { return .refused([problem]) }
@@ -189,6 +192,19 @@ extension Problem {
             en: "submit a new card, and let two officers decide on it",
             kk: "жаңа карточка тапсырыңыз, ол бойынша екі қызметкер шешім қабылдасын",
             ru: "передайте новую карточку, и пусть по ней примут решение два сотрудника"))
+
+    fileprivate static func sharedID(_ path: String) -> Problem {
+        Problem(
+            code: "P003", path: path,
+            message: Labels(
+                en: "at this node, the step would count for another card with the same sender and document id",
+                kk: "бұл торапта қадам жіберушісі мен құжат нөмірі осындай басқа карточкаға есептелер еді",
+                ru: "на этом узле шаг относился бы к другой карточке с тем же отправителем и номером документа"),
+            remedy: Labels(
+                en: "cancel this card and register it under a new document id",
+                kk: "бұл карточканы жойып, оны жаңа құжат нөмірімен тіркеңіз",
+                ru: "аннулируйте эту карточку и зарегистрируйте её под новым номером документа"))
+    }
 
     fileprivate static func openingNotHeld(_ name: String, _ path: String) -> Problem {
         Problem(

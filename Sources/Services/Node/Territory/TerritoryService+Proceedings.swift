@@ -23,6 +23,19 @@ extension TerritoryService {
         }
     }
 
+    /// Follows the centre's rule: the id means the first such card in the author's log, or else the first one that the
+    /// centre has confirmed.
+    func record(withIDOf record: ReadRecord, meantBy author: AuthorNumber?) throws(NodeError) -> ReadRecord {
+        guard record.sharesID, let opening = record.documents.first else { return record }
+        let author = author ?? node.seat.author
+        func rank(_ one: ReadRecord) -> (EntryIndex, Int64) {
+            let own = one.documents.filter { $0.entry.act.opens && $0.at.author == author }
+            return (own.map(\.at.index).min() ?? .max, one.confirmed?.packed ?? .max)
+        }
+        return try records(linkedTo: NodeError.translated(node.store.opening(of: opening.at)))
+            .filter { $0.documents[0].entry.record == opening.entry.record }.min { rank($0) < rank($1) } ?? record
+    }
+
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord] {
         var records: [ReadRecord] = []
         for opening in try openings(

@@ -137,9 +137,11 @@ extension TerritoryService {
             numbers[one.at] = one.confirmed ?? held?.confirmed
         }
         let own = node.store.formers.map(\.author) + [node.seat.author]
-        return try documents.separated(numbers: numbers, in: catalogue, isOwn: own.contains).map {
-            part throws(NodeError) in
-            try record(of: part, part.compactMap { document in stored.first { $0.at == document.at } })
+        let parts = documents.separated(numbers: numbers, in: catalogue, isOwn: own.contains)
+        return try parts.map { part throws(NodeError) in
+            var one = try record(of: part, part.compactMap { document in stored.first { $0.at == document.at } })
+            one?.sharesID = parts.count > 1
+            return one
         }.compactMap(\.self)
     }
 
