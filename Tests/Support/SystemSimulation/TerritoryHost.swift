@@ -311,8 +311,8 @@ final class TerritoryHost {
         if turn.isDurable { durablePass = pass }
         let after = disk.committedLogBytes(Self.file) ?? 0
         if turn.isDurable { synced = after } else if after < before { synced = 0 }
-        try index.insert(turn.appended)
         try index.insert(came)
+        try index.insert(turn.appended)
         try index.insert(back)
         if let state = turn.state { try index.cover(downlink: state.downlink) }
         while try index.work() {}

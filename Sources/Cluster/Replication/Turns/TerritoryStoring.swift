@@ -70,7 +70,8 @@ package struct TerritoryStoring: Sendable {
         // The decisions come first: an entry of the same turn can need a new edition for its search terms.
         let marks = putInForce(decisions)
         let logs = [turn.appended, foreign(of: turn)] + (try formers(of: turn))
-        for entries in logs {
+        // Foreign entries come first: a card that this turn has both received and registered must keep its own row.
+        for entries in [logs[1], logs[0]] + logs.dropFirst(2) {
             // Otherwise the index would note them as its last ones, and never get the missing rows. Until it is
             // complete, the node appends no documents.
             if index.lacks == 0 { try index.insert(entries) }
