@@ -30,6 +30,17 @@ struct EqualTimestampTests {
         #expect(records.map(\.count) == (chosen == 0 ? [2, 1] : [1, 2]))
     }
 
+    @Test(arguments: [0, 1])
+    func aCorrectionThatNamesNoEntryReachesTheCardThatTheCentreConfirmedFirst(first: Int) throws {
+        let cards = [2, 3].map { Document(author: $0, .register, id: "17", []) }
+        let correction = Document(author: 4, .correct, id: "18", [Write(field: 1, place: 0, value: .text("new"))])
+        let numbers = [
+            cards[first].at: Serial(year: 2026, serial: 1), cards[1 - first].at: Serial(year: 2026, serial: 2),
+        ]
+        let records = (cards + [correction]).separated(numbers: numbers, in: try Catalogue.embedded()) { _ in true }
+        #expect(records.map(\.count) == (first == 0 ? [2, 1] : [1, 2]))
+    }
+
     @Test func aCopyOfAReceivedCardJoinsThatCardEvenFromAnEarlierAddress() throws {
         let cards = zip([2, 3, 4], ["first", "second", "second"]).map {
             Document(author: $0, .register, id: "17", [Write(field: 999, place: 0, value: .text($1))])

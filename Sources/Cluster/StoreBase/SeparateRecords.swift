@@ -64,13 +64,17 @@ extension Array where Element: OpenedDocument {
             }
         }
         guard records.count > 1 else { return [self] }
+        let confirmed = records.map { numbers[$0[0].at] ?? Serial(year: .max, serial: .max) }
+            .map { ($0.year, $0.serial) }
         for amendment in filter({ !$0.entry.act.opens }).sorted(by: { ($0.stamp, $0.at) < ($1.stamp, $1.at) }) {
             let named = records.indices.filter { records[$0][0].entry.record == amendment.entry.record }
             let place =
                 named.first { records[$0].areAddressed(by: amendment.allWrites) }
                 ?? named.first { records[$0].areReferenced(by: amendment.allWrites) }
                 ?? named.first { records[$0].contains { $0.entry.act.opens && $0.at.author == amendment.at.author } }
-            records[place ?? named.first ?? 0].append(amendment)
+            // Otherwise the centre takes its first record, which can have reached this node later.
+            let first = named.min { confirmed[$0] < confirmed[$1] }
+            records[place ?? first ?? 0].append(amendment)
         }
         return records
     }
