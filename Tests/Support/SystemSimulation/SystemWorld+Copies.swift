@@ -160,6 +160,8 @@ extension SystemWorld {
             }
             let fenced = hosts.filter(isFencedForGood)
             if fenced.count == hosts.count {
+                // This also replaces a new seat under which its node has not restarted yet.
+                for host in hosts { host.isSuspect = true }
                 askSeat(at: site, isRebuild: true)
             } else if let last = fenced.last,
                 let first = hosts.first(where: { $0.isUp && $0.role?.status().isConnected == true })

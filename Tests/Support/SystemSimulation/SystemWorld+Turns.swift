@@ -175,6 +175,7 @@ extension SystemWorld {
         try host.shard.numbers.wrote(turn.appended, host.label)
         for line in try host.commit(turn, planted: nodeBug) {
             written.wrote(line)
+            noteConfirmation(line.appended, by: host)
             say("\(host.label) writes \(Self.sentence(line.appended))")
             try given.wrote(line, by: host)
         }

@@ -12,6 +12,8 @@ struct ErasureReceipts {
 
     /// Matters whose receipt was checked.
     private(set) var given: Set<UInt32> = []
+    /// For each confirmation: how far the centre or the confirming node had the other logs when it was written.
+    var arrived: [LogAddress: [AuthorNumber: EntryIndex]] = [:]
 
     mutating func give(_ matter: UInt32) -> Bool { given.insert(matter).inserted }
 }
@@ -36,6 +38,15 @@ struct ClosedBlock: Hashable {
 }
 
 extension SystemWorld {
+    func noteConfirmation(_ appended: AppendedEntry, by host: TerritoryHost) {
+        guard case .access(let access) = appended.entry.body, access.action == ErasureReceipts.action else { return }
+        var arrived = [appended.at.author: appended.at.index, AuthorNumber.centre: EntryIndex.max]
+        for author in archive.territories.keys.map({ AuthorNumber($0) }) where author != appended.at.author {
+            arrived[author] = max(archive.last(of: author.number), host.role?.state.copy(of: author)?.held ?? 0)
+        }
+        receipts.arrived[appended.at] = arrived
+    }
+
     /// Gives due receipts, and checks that each is true when it is given: no key at a counted node opens the data.
     func receiptsAreTrue() throws {
         guard hasPersonalActs, let leader, let store = leader.store else { return }
@@ -48,7 +59,7 @@ extension SystemWorld {
                 // Data that a node wrote after its confirmation are destroyed in its next round.
                 confirmations[block.at.author].map { block.at.index < $0 } ?? true
             }
-            try opensNowhere(blocks, by: "after the receipt of matter \(matter.number)")
+            try opensNowhere(blocks, confirmations, by: "after the receipt of matter \(matter.number)")
         }
     }
 
@@ -76,7 +87,9 @@ extension SystemWorld {
     /// Checks that no node with a place in the group or a seat has a key of these blocks. A machine whose files were
     /// copied or restored can still have one until it has the whole downlink. A restarted one can have one until its
     /// first round through the destroyed data that it knows of.
-    private func opensNowhere(_ blocks: [ClosedBlock], by moment: String) throws {
+    private func opensNowhere(
+        _ blocks: [ClosedBlock], _ confirmations: [AuthorNumber: EntryIndex], by moment: String
+    ) throws {
         for host in members {
             guard let keys = host.keys else { continue }
             try keys.mustNotOpen(blocks, "centre-\(host.id)", moment)
@@ -85,7 +98,11 @@ extension SystemWorld {
             let knowsNone = hasLastActs && host.law.current.personal.destroyed.isEmpty
             guard host.erasure.nextRound > 0 || knowsNone else { continue }
             guard let keys = host.keys, host.role?.state.awaitsDownlink == false else { continue }
-            try keys.mustNotOpen(blocks, host.label, moment)
+            // Data that arrive after this node's confirmation also wait for its next round.
+            let author = host.seat.author
+            let arrived = confirmations[author].flatMap { receipts.arrived[LogAddress(author: author, index: $0)] }
+            let earlier = blocks.filter { $0.at.index <= arrived?[$0.at.author, default: 0] ?? .max }
+            try keys.mustNotOpen(earlier, host.label, moment)
         }
     }
 
