@@ -81,6 +81,20 @@ import Wire
         #expect(bench.log.isEmpty)
     }
 
+    @Test func aNodeThatItsPartnerHasFencedRequestsANewSeatAfterARestart() throws {
+        var pair = PartnerBench.paired()
+        let image = pair.nodes[1]
+        for name in ["a", "b", "c"] { _ = pair.outcome(of: Bench.draft(name), at: 1) }
+        pair.restart(1, from: image)
+        pair.pass(5_000)
+        var state = Territory.genesis(of: Bench.seat)
+        state.fence = pair.nodes[1].role.state.fence
+        var (bench, _) = started(.unconfirmed, state: state)
+        _ = bench.run(.seed(try #require(Secret([UInt8](repeating: 7, count: 32)))))
+        #expect(question(bench.connect(Session(1))) != nil)
+        #expect(bench.role.state.fence != nil, "the node can restart again before it has the seat")
+    }
+
     @Test func copiedFilesRequestANewSeatAfterTheCentreHasTheirEntries() throws {
         var before = Bench()
         _ = before.submit(Bench.draft("a"), Bench.draft("b"))

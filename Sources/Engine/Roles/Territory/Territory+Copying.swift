@@ -130,6 +130,9 @@ extension Territory {
         is kept
         """
 
+    /// The fence that `stopOutrun` has stored. The centre cannot see its cause, so only a new seat ends it.
+    var outrunFence: String? { state.fence?.hasSuffix(Self.outrun) == true ? state.fence : nil }
+
     /// Ends this log, because the partner has entries of it that this node lacks. The next numbers of this seat may be
     /// on paper already. As with copied files, the node delivers its entries, and gets a new seat.
     private mutating func stopOutrun(by end: Frontier, _ pair: inout Partnership, _ work: inout TurnWork) {

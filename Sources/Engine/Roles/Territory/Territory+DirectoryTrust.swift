@@ -27,7 +27,7 @@ extension Territory {
         case .confirmed: work.turn.effectsAfterCommit.append(.startDecided)
         case .unconfirmed: restoring.waitsUntil = work.moment.steadyMilliseconds + TerritoryLimits.firstWordMilliseconds
         case .copied:
-            work.turn.remarks.append(Self.copiedReason)
+            work.turn.remarks.append(outrunFence ?? Self.copiedReason)
             work.turn.effectsAfterCommit.append(.startDecided)
         }
     }

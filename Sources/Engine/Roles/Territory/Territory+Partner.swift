@@ -24,7 +24,10 @@ extension Territory {
         let partners = state.formers.filter { $0.kind == .partner }
         partnership?.life = life
         partnership?.isStarting = !partners.isEmpty
-        if let fence = state.fence, fence.hasSuffix(Self.outrun) { partnership?.outrun = fence }
+        if let outrunFence {
+            partnership?.outrun = outrunFence
+            restoring.trust = .copied
+        }
         partnership?.heardAt = work.steady
         partnership?.pairing.sinceMilliseconds = work.moment.wallMilliseconds
         partnership?.pairing.acknowledged = min(state.last, partners.map(\.acknowledged).max() ?? 0)

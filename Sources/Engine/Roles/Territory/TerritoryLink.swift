@@ -69,7 +69,7 @@ extension Territory {
             case .acknowledged(let frontier):
                 state.keep(frontier)
                 // The centre has accepted entries of this log, so an earlier refusal no longer applies.
-                state.fence = nil
+                state.fence = outrunFence
                 state.isCloned = false
                 startServing(unconfirmedBecause: nil, &work)
                 askFormer(&work)
