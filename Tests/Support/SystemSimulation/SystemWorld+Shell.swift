@@ -146,7 +146,7 @@ extension SystemWorld {
         case .answer(let ticket, let outcomes):
             callers.isAnswered(ticket.number)
             paired.isAnswered(ticket)
-            try oracle.answered(ticket, outcomes, by: host)
+            try oracle.answered(ticket, outcomes, by: host, centres: centres)
             try paired.answered(outcomes, by: host, archive)
             count(.refusedAlone, if: host.partnerSettings?.requiresCopy == true && host.role?.pairing?.phase == .alone)
         case .send(let session, let message): try send(message, on: session, isUpward: true)

@@ -1,3 +1,4 @@
+import CentreState
 import NodeBase
 import Records
 import Roles
@@ -47,11 +48,15 @@ extension TerritoryHost {
     }
 
     /// Returns true if the text of a record may be destroyed here.
-    func isDestroyed(_ record: RecordID) -> Bool {
+    func isDestroyed(_ record: RecordID, _ centres: [CentreHost]) -> Bool {
         let register = law.current.personal
         if register.closures(of: record).contains(where: { $0.state == .destroyed }) { return true }
         // A restored shard lacks decisions whose keys this node has deleted already.
-        return ((try? confirmedErasures()) ?? 0) > register.destroyed.count
+        if ((try? confirmedErasures()) ?? 0) > register.destroyed.count { return true }
+        // A read-only node deletes keys without confirming it.
+        let closures = centres.flatMap { $0.store?.lawInForce.current.personal.closures(of: record) ?? [] }
+        return closures.contains { $0.state == .destroyed }
+            && (try? read(record))?.entries.contains { $0.opens && !$0.isOpen(except: []) } == true
     }
 
     /// Number of destructions that this node has confirmed.

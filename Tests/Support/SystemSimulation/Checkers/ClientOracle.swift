@@ -110,7 +110,9 @@ struct ClientOracle {
     func record(of document: DocumentEntry) -> RecordID { meaning(of: document)?.record ?? document.record }
 
     /// Checks I2: an acknowledged entry is in the log at the time of the answer, and a repeat gets the same number.
-    mutating func answered(_ ticket: Ticket, _ outcomes: [SubmitOutcome], by host: TerritoryHost) throws {
+    mutating func answered(
+        _ ticket: Ticket, _ outcomes: [SubmitOutcome], by host: TerritoryHost, centres: [CentreHost]
+    ) throws {
         guard let drafts = waiting.removeValue(forKey: ticket.number) else { return }
         guard drafts.count == outcomes.count else {
             throw Violation("intake", "\(host.label) answers \(outcomes.count) of \(drafts.count) documents")
@@ -135,7 +137,7 @@ struct ClientOracle {
                 try note(draft, at, number, by: host)
             case .repeated(let at, let number): try repeated(draft, at, number, by: host)
             // A document cannot be compared with one whose text was destroyed.
-            case .otherContent where host.isDestroyed(draft.record): break
+            case .otherContent where host.isDestroyed(draft.record, centres): break
             case .otherContent where isReused(draft.identity): break
             case .otherContent: throw Violation("intake", "\(host.label) holds other content of \(draft.document)")
             case .refused(let code, let field):
