@@ -86,6 +86,7 @@ extension ConsensusWorld {
     /// Ends the node for good.
     func endForGood(_ node: SimulatedNode, _ why: String) {
         say("\(node.id) \(why): it ends for good")
+        if rollback?.id == node.id { rollback = nil }
         end(node)
         node.isDead = true
         node.hasLostData = true
