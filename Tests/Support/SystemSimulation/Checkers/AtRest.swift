@@ -66,6 +66,8 @@ extension SystemWorld {
             guard entries.allSatisfy({ $0.isOpen(except: closures) }) else {
                 throw Violation("keys", "the centre cannot open a block of record \(id)")
             }
+            // A correction can outlive both disks that had its opening. `pairedNumbersHold` checks that both are lost.
+            if hasPartners, !plain.opened.contains(id), entries.merged == nil { continue }
             guard let view = entries.merged else { throw Violation("I2", "nothing opens record \(id)") }
             let kind = entries.first(where: \.opens).flatMap { Papers.kind($0.document) }
             let closed = kind?.fields(in: closures, of: id) ?? []

@@ -10,6 +10,8 @@ struct PlainRecords {
     var records: [RecordID: PlainRecord] = [:]
     /// Records that their id does not identify, by their keys in `records`.
     private(set) var reused: [RecordID: (id: RecordID, entries: [LogAddress])] = [:]
+    /// Records with an opening in the archive.
+    private(set) var opened: Set<RecordID> = []
     private let written: WrittenLogs
     private let archive: Archive
     private let oracle: ClientOracle
@@ -50,6 +52,7 @@ struct PlainRecords {
         let act = try meant(by: document, at).act
         let key = oracle.record(of: document)
         try records[key, default: PlainRecord()].add(at, act: act, writes)
+        if act.opens { opened.insert(key) }
         if oracle.retried[key] == SimulatedKeys.identity(document) { records[key]?.copies.append(at) }
         if key != document.record { reused[key, default: (document.record, [])].entries.append(at) }
     }
