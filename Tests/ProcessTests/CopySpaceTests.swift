@@ -70,6 +70,8 @@ extension ProcessTests {
                 try taken.waitForEmptyBacklog()
                 #expect(try centre.json(["node", "status"])["state"].text == "serving")
                 #expect(try copies(at: centre) == [])
+                // Without a pause, a fast machine fills the rest of the disk with these cards.
+                Thread.sleep(forTimeInterval: 5)
             }
 
             disk.free()
