@@ -62,17 +62,18 @@ extension ProcessTests {
             #expect(centre.log.contains("a copy of the store needs"))
             // This time is long enough for another attempt to make a copy.
             let end = ContinuousClock.now + CopyOffers.pause + .seconds(2)
-            var seed = 20
-            while ContinuousClock.now < end {
-                seed += 1
-                let taken = try #require(cluster.territories["KZ-75"])
-                _ = try taken.register(try cluster.generate("KZ-75", count: 20, seed: seed))
-                try taken.waitForEmptyBacklog()
+            let territory = try #require(cluster.territories["KZ-75"])
+            // More cards could fill the rest of the disk.
+            func register(seed: Int) throws {
+                _ = try territory.register(try cluster.generate("KZ-75", count: 20, seed: seed))
+                try territory.waitForEmptyBacklog()
+            }
+            try register(seed: 21)
+            repeat {
                 #expect(try centre.json(["node", "status"])["state"].text == "serving")
                 #expect(try copies(at: centre) == [])
-                // Without a pause, a fast machine fills the rest of the disk with these cards.
-                Thread.sleep(forTimeInterval: 5)
-            }
+            } while ContinuousClock.now < end
+            try register(seed: 22)
 
             disk.free()
             try untilTrue("the follower has the copy: \(follower.log.suffix(1_000))") {
