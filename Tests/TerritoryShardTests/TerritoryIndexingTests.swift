@@ -91,6 +91,32 @@ struct TerritoryIndexingTests {
         #expect(try entriesRead(atAStartIn: scratch, by: seat) == 1)
     }
 
+    /// Both copies of a directory registered the card. The process ended before the index had the centre's copy.
+    @Test func aStartDuringARestoreIndexesTheCopyThatReplacesAnEntrySetAside() throws {
+        let scratch = try Scratch()
+        var seat = Fixture.seat
+        (seat.author, seat.seat) = (AuthorNumber(8), 2)
+        let bench = try StoreBench(scratch, seat: seat, formers: [FormerLog(author: 4, seat: 1, last: 1, told: 1)])
+        let returned = entry(LogAddress(author: AuthorNumber(4), index: 1))
+        var state = bench.role.state
+        for place in state.formers.indices { (state.formers[place].held, state.formers[place].local) = (1, 1) }
+        var turn = TerritoryTurn()
+        (turn.taken, turn.formers, turn.state) = ([.former(returned, seat: 1)], state.formers, state)
+        try bench.store.commit(turn)
+        var aside = entry(LogAddress(author: AuthorNumber(4), index: 9))
+        let identity = try #require(returned.indexed?.identity)
+        aside.indexed?.identity = identity
+        let index = try NodeIndex(path: scratch.file("index.sqlite"), owner: Fixture.owner)
+        try index.insert([aside])
+        try TerritoryIndexing(
+            store: bench.store, index: index, opener: MirrorOpening(),
+            blind: BlindIndexKey(Secret(Array(repeating: 5, count: 32))!), catalogue: try Catalogue.embedded()
+        ).complete()
+        #expect(try index.known([identity])[identity]?.opening == returned.at)
+        try index.close()
+        try bench.store.close()
+    }
+
     /// Starts and stops in order.
     private func entriesRead(
         atAStartIn scratch: Scratch, by seat: TerritorySeat = Fixture.seat,

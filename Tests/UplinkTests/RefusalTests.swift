@@ -139,6 +139,29 @@ import Vault
         #expect(link.archive.count == 10)
     }
 
+    @Test func aNodeIsNotFencedIfItsNewerEntriesOvertakeItsHello() {
+        var link = Link(entries: 10)
+        link.connect()
+        link.append(Link.entry(10))
+        link.archive = link.log
+        link.settle()
+        #expect(link.fences.isEmpty && !link.isUp)
+        link.connect()
+        link.settle()
+        #expect(link.sender.state == .streaming && link.sender.backlog == 0)
+    }
+
+    @Test func aRestoredNodeThatWritesAfterItsHelloIsFencedByTheNextOne() {
+        var link = Link(entries: 6)
+        link.archive = Link(entries: 10).log
+        link.connect()
+        link.append(Link.entry(6, filled: 0xEE))
+        link.settle()
+        link.connect()
+        link.settle()
+        #expect(link.fences.map(\.code) == [.diverged])
+    }
+
     @Test func aNodeRestoredAndWrittenToHasDiverged() {
         for written in [2, 4, 9] {
             var link = Link(entries: 10)

@@ -154,6 +154,10 @@ package struct TerritoryIndexing: Sendable {
             count += entries.count
             let read = try read(entries).filter { $0.identity != nil }
             var known = try index.knownSoFar(read.compactMap(\.identity))
+            if state.awaitsDownlink {
+                // The index can still name a copy that was set aside. Corrections would then not find the record.
+                for identity in try store.aside.displaced(among: known) { known[identity] = nil }
+            }
             var missing = read.filter { one in
                 one.at.index > index.indexedUpTo(one.at.author) || one.identity.map { known[$0] == nil } ?? false
             }[...]

@@ -60,7 +60,7 @@ package struct UplinkSender: Sendable {
     /// Last entry that may be sent now; nil for no limit. The next one waits for an entry of another log.
     package var sendsUpTo: UInt64?
 
-    /// Last entry sent in this session. The next batch continues after it.
+    /// Last entry sent in this session, or named in its hello until the welcome. The next batch continues after it.
     private var sent: Frontier
     private var underWay: [UnderWay] = []
     private var underWayBytes = 0
@@ -124,6 +124,7 @@ package struct UplinkSender: Sendable {
         lastHeard = now
         lastKeepAlive = now
         helloWall = hello.wallMilliseconds
+        sent = Frontier(author: hello.author, index: hello.last, digest: hello.digest)
         return [.send(.hello(hello))]
     }
 
@@ -235,6 +236,12 @@ package struct UplinkSender: Sendable {
         switch (state, message) {
         case (.disconnected, _), (.refused, _):
             return []
+        case (.helloSent, .refused(let refusal)) where refusal.code == .behind && sent.index < held.index:
+            // A partner or a bundle can have delivered the newer entries before the hello arrived. If the log was
+            // restored instead, the next hello includes them, and the centre finds that the logs have diverged.
+            forgetSession()
+            state = .disconnected
+            return [.close(reason: "the log has grown since the hello: reconnecting to compare it again")]
         case (_, .refused(let refusal)):
             return refused(refusal, tellingCentre: false)
         case (.helloSent, .recovered(let recovered)) where recovered.author == held.author:

@@ -21,6 +21,8 @@ package enum PlantedLinkBug: String, CaseIterable, Sendable {
     case stalledLeaderKept
     /// A territory that reaches only followers does not use their relays.
     case relayUnused
+    /// A node whose newer entries have overtaken its hello accepts the refusal as restored from an older copy.
+    case overtakenHelloFences
 }
 
 extension PlantedLinkBug {

@@ -38,6 +38,8 @@ package enum PlantedStoreBug: String, CaseIterable, Sendable {
     case unlinkedForgotten
     /// If the opening of a record is set aside, no other entry of the record becomes its opening.
     case openingGoneWithAside
+    /// After a restart during a restore, the index still names the copy of a card that was set aside.
+    case asideStaysIndexed
     /// A closed body hands over the records that it opened first or received, but not those that it opened as well.
     case handedFirstAlone
     /// Records of a closed body go to its successor although the successor is closed, too.
