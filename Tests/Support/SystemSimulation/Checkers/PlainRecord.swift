@@ -19,6 +19,8 @@ struct PlainRecord {
     /// Copies of the correction that its sender has retried at another node.
     var copies: [LogAddress] = []
 
+    var addresses: [LogAddress] { entries.keys.sorted() }
+
     /// Adds an entry with all values that its author meant, including the sealed ones.
     mutating func add(_ at: LogAddress, act: DocumentAct, _ writes: [Write]) throws {
         guard entries[at] == nil else { return }

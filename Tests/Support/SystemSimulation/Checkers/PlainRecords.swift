@@ -59,7 +59,9 @@ struct PlainRecords {
 
     /// Returns the centre's record for a key of the model.
     func find(_ key: RecordID, in store: CentreStore) throws -> StoredRecord? {
-        guard let entries = reused[key]?.entries else { return try store.records.find(key) }
+        if reused[key] == nil, let found = try store.records.find(key) { return found }
+        // Amendments whose opening is lost wait in a record to which no id leads.
+        let entries = reused[key]?.entries ?? (opened.contains(key) ? [] : records[key]?.addresses ?? [])
         return try entries.compactMap { try store.records.record(at: $0.packed) }.first
     }
 
