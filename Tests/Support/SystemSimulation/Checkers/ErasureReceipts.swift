@@ -12,7 +12,9 @@ struct ErasureReceipts {
 
     /// Matters whose receipt was checked.
     private(set) var given: Set<UInt32> = []
-    /// For each confirmation: how far the centre or the confirming node had the other logs when it was written.
+    /// For each matter: how far the centre had the logs when the destruction was ordered.
+    var ordered: [UInt64: [UInt32: EntryIndex]] = [:]
+    /// For each confirmation: how far the confirming node had to know the other logs. It can lack later entries.
     var arrived: [LogAddress: [AuthorNumber: EntryIndex]] = [:]
 
     mutating func give(_ matter: UInt32) -> Bool { given.insert(matter).inserted }
@@ -41,8 +43,9 @@ extension SystemWorld {
     func noteConfirmation(_ appended: AppendedEntry, by host: TerritoryHost) {
         guard case .access(let access) = appended.entry.body, access.action == ErasureReceipts.action else { return }
         var arrived = [appended.at.author: appended.at.index, AuthorNumber.centre: EntryIndex.max]
+        let ordered = receipts.ordered[access.position] ?? archive.logs.mapValues { EntryIndex($0.count) }
         for author in archive.territories.keys.map({ AuthorNumber($0) }) where author != appended.at.author {
-            arrived[author] = max(archive.last(of: author.number), host.role?.state.copy(of: author)?.held ?? 0)
+            arrived[author] = max(ordered[author.number] ?? 0, host.role?.state.copy(of: author)?.held ?? 0)
         }
         receipts.arrived[appended.at] = arrived
     }
