@@ -82,7 +82,7 @@ extension SystemWorld {
             verb, number: number, parts: parts, ground: "94-V/25/2/8", day: today,
             until: verb == .hold ? Day(today.number + 3_650) : nil)
         say("an officer decides in matter \(number): \(verb), \(parts.count) parts")
-        if verb == .destroy { receipts.ordered[UInt64(number)] = archive.logs.mapValues { EntryIndex($0.count) } }
+        if verb == .destroy { receipts.orderedAt[UInt64(number)] = now }
         let decision = PersonalActs.decision(act, paper: "\(nextSeating)")
         give(.submit(Ticket(nextSeating), [.control(.decision(decision))]), to: leader)
     }

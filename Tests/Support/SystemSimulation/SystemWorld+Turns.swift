@@ -63,7 +63,10 @@ extension SystemWorld {
         let held = archive.order.count
         try checkLevel(applied, at: host)
         try alike.applied(applied, by: host, &archive, written)
-        for line in archive.order[held...] { say("the centre holds \(Self.sentence(line.appended))") }
+        for line in archive.order[held...] {
+            say("the centre holds \(Self.sentence(line.appended))")
+            receipts.applied.append((line.appended.at, now))
+        }
         trace.note(applied)
         give(.applied(applied), to: host)
         scheduleApply(host)

@@ -151,7 +151,7 @@ extension SystemWorld {
             }
         }
         for (id, model) in plain.records.sorted(by: { $0.key < $1.key })
-        where holds(id) {
+        where plain.opened.contains(id) && holds(id) {
             let read = try plain.reused[id].map { try territory.read($0.id, containing: $0.entries[0]) }
             guard let shown = try read ?? territory.read(id), let view = shown.entries.merged else {
                 let record = try plain.find(id, in: store)

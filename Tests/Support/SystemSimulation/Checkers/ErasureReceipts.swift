@@ -4,6 +4,7 @@ import Roles
 import Simulation
 import StoreBase
 import TerritoryShard
+import Uplink
 
 /// Receipts of destructions, given as `PersonalHolders` gives them: once every node of the centre has carried out the
 /// orders, and every territory has confirmed in its log.
@@ -12,8 +13,10 @@ struct ErasureReceipts {
 
     /// Matters whose receipt was checked.
     private(set) var given: Set<UInt32> = []
-    /// For each matter: how far the centre had the logs when the destruction was ordered.
-    var ordered: [UInt64: [UInt32: EntryIndex]] = [:]
+    /// Time at which the destruction of each matter was ordered.
+    var orderedAt: [UInt64: UInt64] = [:]
+    /// Entries of the archive, with the time at which the centre applied them.
+    var applied: [(at: LogAddress, time: UInt64)] = []
     /// For each confirmation: how far the confirming node had to know the other logs. It can lack later entries.
     var arrived: [LogAddress: [AuthorNumber: EntryIndex]] = [:]
 
@@ -43,9 +46,13 @@ extension SystemWorld {
     func noteConfirmation(_ appended: AppendedEntry, by host: TerritoryHost) {
         guard case .access(let access) = appended.entry.body, access.action == ErasureReceipts.action else { return }
         var arrived = [appended.at.author: appended.at.index, AuthorNumber.centre: EntryIndex.max]
-        let ordered = receipts.ordered[access.position] ?? archive.logs.mapValues { EntryIndex($0.count) }
+        let orderedAt = receipts.orderedAt[access.position] ?? now
         for author in archive.territories.keys.map({ AuthorNumber($0) }) where author != appended.at.author {
-            arrived[author] = max(ordered[author.number] ?? 0, host.role?.state.copy(of: author)?.held ?? 0)
+            let copy = host.role?.state.copy(of: author)
+            // A node learns with the keep-alives how far the centre has its partner's log.
+            let delay = copy == nil ? 0 : UplinkLimits.keepAliveMilliseconds * 1_000
+            let known = receipts.applied.last { $0.at.author == author && $0.time + delay <= orderedAt }
+            arrived[author] = max(known?.at.index ?? 0, copy?.held ?? 0)
         }
         receipts.arrived[appended.at] = arrived
     }

@@ -50,11 +50,23 @@ struct PlainRecords {
 
     private mutating func add(_ at: LogAddress, _ document: DocumentEntry, writes: [Write]) throws {
         let act = try meant(by: document, at).act
-        let key = oracle.record(of: document)
+        let key = try waitingKey(of: document, at: at, writes) ?? oracle.record(of: document)
         try records[key, default: PlainRecord()].add(at, act: act, writes)
         if act.opens { opened.insert(key) }
         if oracle.retried[key] == SimulatedKeys.identity(document) { records[key]?.copies.append(at) }
         if key != document.record { reused[key, default: (document.record, [])].entries.append(at) }
+    }
+
+    /// Returns the key of an amendment that waits for its territory's lost opening, although another territory has
+    /// opened the same card. Returns nil for other entries.
+    private func waitingKey(of document: DocumentEntry, at: LogAddress, _ writes: [Write]) throws -> RecordID? {
+        guard let territory = archive.territories[at.author.number],
+            archive.openers[document.record]?.contains(territory) == false,
+            try meant(by: document, at).seen.values.contains(where: { address(of: $0) == nil })
+        else { return nil }
+        let key = RecordID(name: "\(territory)/\(document.record)")
+        let waiting = reused[key]?.entries ?? []
+        return writes.flatMap(\.replaces).allSatisfy { waiting.contains($0.at) } ? key : nil
     }
 
     /// Returns the centre's record for a key of the model.
