@@ -106,8 +106,10 @@ struct TerritoryIndexingTests {
         var aside = entry(LogAddress(author: AuthorNumber(4), index: 9))
         let identity = try #require(returned.indexed?.identity)
         aside.indexed?.identity = identity
+        let before = try NodeIndex(path: scratch.file("index.sqlite"), owner: Fixture.owner)
+        try before.insert([aside])
+        try before.close()
         let index = try NodeIndex(path: scratch.file("index.sqlite"), owner: Fixture.owner)
-        try index.insert([aside])
         try TerritoryIndexing(
             store: bench.store, index: index, opener: MirrorOpening(),
             blind: BlindIndexKey(Secret(Array(repeating: 5, count: 32))!), catalogue: try Catalogue.embedded()
