@@ -123,8 +123,13 @@ extension ProcessTests {
             _ = try heir.done(["node", "join", "--name", heir.name, "--token", String(token), "--rebuild"])
             try heir.start()
             defer { heir.stop() }
-            let own = try submit("CR-4", "file", at: heir)
-            try submit("CR-5", "loan", ["case_ref": "POL-KZ-75/file"], at: heir)
+            // A rebuilt node restarts once it has the downlink, which can interrupt a command.
+            try untilTrue("the downlink") { heir.log.contains("the centre has been heard") }
+            var own = ""
+            try untilTrue("both cards are registered") {
+                own = try submit("CR-4", "file", at: heir)
+                return try !submit("CR-5", "loan", ["case_ref": "POL-KZ-75/file"], at: heir).isEmpty
+            }
             try heir.waitForEmptyBacklog()
             heir.stop()
             _ = try heir.done(["node", "adopt", lost.directory])
