@@ -123,7 +123,10 @@ extension ConsensusWorld {
         isHealing = true
         healingSince = agenda.now
         let longest = nodes.filter(\.isUp).map(\.replica.lastMark.index).max() ?? 0
-        uncommittedAtHealing = UInt64(history.last.distance(to: max(history.last, longest)))
+        // The next commit can need the voter that is furthest behind, which must first get the committed entries.
+        let voters = nodes.filter { !$0.isDead && $0.membership.isVoter($0.id) }
+        let shortest = voters.map(\.store.current.state.index).reduce(history.last, min)
+        backlogAtHealing = UInt64(shortest.distance(to: max(history.last, longest)))
         replays = 0
         say("no more faults from here")
         network.heal()
@@ -162,7 +165,7 @@ extension ConsensusWorld {
     static var healingLimit: UInt64 { 60_000_000 }
     /// Time after the last fault within which every earlier request must have an answer, in virtual microseconds.
     /// With the smallest limits of messages, each waiting entry needs a round trip of its own.
-    private var answerLimit: UInt64 { 15_000_000 + 25_000 * uncommittedAtHealing }
+    private var answerLimit: UInt64 { 15_000_000 + 25_000 * backlogAtHealing }
 
     /// Returns true if the group has come to rest: the leader has no joint phase, all living members have applied the
     /// goal, and every caller from before the healing has an answer.

@@ -50,7 +50,8 @@ package final class ConsensusWorld {
     var nodes: [SimulatedNode] = []
     var isHealing = false
     var healingSince: UInt64 = 0
-    var uncommittedAtHealing: UInt64 = 0
+    /// Number of entries that the last voter still had to apply when the faults ended.
+    var backlogAtHealing: UInt64 = 0
     /// Index that all nodes must reach after the faults have ended.
     var goal: LogIndex?
     var nextContext: UInt64 = 1
