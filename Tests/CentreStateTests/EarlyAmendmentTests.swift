@@ -101,6 +101,21 @@ import Wire
         try expectNothingWaits(order)
     }
 
+    /// The partner has received the correction of a third node's card, but not that card.
+    @Test(arguments: orders) func aCancellationThatSawAnotherCardsCorrectionEndsOnlyItsOwnCard(order: [Int]) throws {
+        let third = try fixture.seat("KZ-75")
+        _ = (search(third, "Абенова"), search(opener, "Бекова"))
+        let field = try #require(third.kind("WN-1").field(path: "person.surname")).number
+        let write = Write(field: field, place: 0, value: .text("Серікова"), replaces: [Dot(at: third.last, place: 2)])
+        _ = third.amend(.correct, "WN-1", record: ("MVD", "1"), "1-c", [write])
+        let seen = [opener.last, third.last].map { Dot(at: $0, place: Dot.placeOfSeen) }.sorted()
+        let mark = Write(field: RecordField.cancelled, place: 0, value: nil, replaces: seen)
+        _ = partner.amend(.cancel, "WN-1", record: ("MVD", "1"), "1-x", [mark])
+        for place in order { try fixture.send([third, opener, partner][place]) }
+        #expect(try wanted() == ["Серікова"])
+        try expectNothingWaits(order)
+    }
+
     @Test func votersAgreeAfterARebuiltIndex() throws {
         _ = (search(stranger, "Абенова"), search(opener, "Бекова"), try amend(.correct, "1-c", surname: "Серікова"))
         try send([0, 2])

@@ -30,6 +30,21 @@ struct EqualTimestampTests {
         #expect(records.map(\.count) == (chosen == 0 ? [2, 1] : [1, 2]))
     }
 
+    @Test(arguments: [0, 1], [true, false])
+    func aCorrectionThatReplacesAValueOfTheOtherCardStaysWithItsOpening(chosen: Int, isSimultaneous: Bool) throws {
+        var cards = [2, 3].map { Document(author: $0, .register, id: "17", []) }
+        if !isSimultaneous { cards[1].stamp = Stamp(bits: 1 << 39) }
+        func write(replacing seen: [Document]) -> [Write] {
+            let dots = seen.map { Dot(at: $0.at, place: 0) }
+            return LastingNames(seen).added(to: [Write(field: 1, place: 0, value: .text("new"), replaces: dots)])
+        }
+        let other = Document(author: 4, .correct, id: "18", write(replacing: [cards[1 - chosen]]))
+        let own = Document(author: 5, .correct, id: "19", write(replacing: [cards[chosen], other]))
+        let numbers = [cards[0].at: Serial(year: 2026, serial: 1), cards[1].at: Serial(year: 2026, serial: 2)]
+        let records = (cards + [other, own]).separated(numbers: numbers, in: try Catalogue.embedded()) { _ in true }
+        #expect(records.map { $0.last?.entry.document } == (chosen == 0 ? ["19", "18"] : ["18", "19"]))
+    }
+
     @Test(arguments: [0, 1])
     func aCorrectionThatNamesNoEntryReachesTheCardThatTheCentreConfirmedFirst(first: Int) throws {
         let cards = [2, 3].map { Document(author: $0, .register, id: "17", []) }

@@ -21,15 +21,33 @@ extension OpenedDocument {
 }
 
 extension Array where Element: OpenedDocument {
+    /// Returns the index of the record that an amendment's writes refer to; nil if they refer to none.
+    ///
+    /// A reference to an opening outranks all others. A node that has only one of two cards with an id shows the
+    /// amendments of both on it, so its next amendment can also refer to those of the other card.
+    package static func index(referencedBy writes: [Write], among records: [Self]) -> Int? {
+        let referenced = records.indices.filter { records[$0].areReferenced(by: writes) }
+        let opened = referenced.filter { records[$0].isOpeningReferenced(by: writes) }
+        let best = opened.isEmpty ? referenced : opened
+        return best.first { records[$0].filter(\.entry.act.opens).areAddressed(by: writes) }
+            ?? best.first { records[$0].areAddressed(by: writes) } ?? best.first
+    }
+
+    /// Returns true if the writes refer to an opening of this record, or to any entry of a record without an opening.
+    package func isOpeningReferenced(by writes: [Write]) -> Bool {
+        let openings = filter(\.entry.act.opens)
+        return (openings.isEmpty ? self : openings).areReferenced(by: writes)
+    }
+
     /// Returns true if the writes of an amendment refer to one of these documents.
-    package func areReferenced(by writes: [Write]) -> Bool {
+    private func areReferenced(by writes: [Write]) -> Bool {
         let entries = Set(LastingNames(self).resolved(writes).flatMap(\.replaces).map(\.at))
         return contains { entries.contains($0.at) }
     }
 
     /// Returns true if the writes refer to one of these documents both by its lasting name and by its address. Cards
     /// with one id and one timestamp share their lasting name, so only the address distinguishes them.
-    package func areAddressed(by writes: [Write]) -> Bool {
+    private func areAddressed(by writes: [Write]) -> Bool {
         let entries = Set(writes.flatMap(\.replaces).map(\.at))
         return filter { entries.contains($0.at) }.areReferenced(by: writes)
     }
@@ -69,8 +87,7 @@ extension Array where Element: OpenedDocument {
         for amendment in filter({ !$0.entry.act.opens }).sorted(by: { ($0.stamp, $0.at) < ($1.stamp, $1.at) }) {
             let named = records.indices.filter { records[$0][0].entry.record == amendment.entry.record }
             let place =
-                named.first { records[$0].areAddressed(by: amendment.allWrites) }
-                ?? named.first { records[$0].areReferenced(by: amendment.allWrites) }
+                Self.index(referencedBy: amendment.allWrites, among: named.map { records[$0] }).map { named[$0] }
                 ?? named.first { records[$0].contains { $0.entry.act.opens && $0.at.author == amendment.at.author } }
             // Otherwise the centre takes its first record, which can have reached this node later.
             let first = named.min { confirmed[$0] < confirmed[$1] }

@@ -41,9 +41,8 @@ struct EarlyAmendments: CentreDuty {
             !first.entry.writes.seenEntries.isEmpty
         {
             // The territory can have another card with this id.
-            guard try apply.reading.record(anchor)?.documents.areReferenced(by: first.entry.writes) == true else {
-                return
-            }
+            let documents = try apply.reading.record(anchor)?.documents ?? []
+            guard documents.isOpeningReferenced(by: first.entry.writes) else { return }
         }
         try RecordJoining(apply: apply).join(early: early.opening.packed, to: anchor)
         try count(-1)

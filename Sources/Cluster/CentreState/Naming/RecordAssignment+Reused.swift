@@ -23,9 +23,10 @@ extension RecordAssignment {
             guard !seen.isEmpty, let known = try apply.known(named), !seen.contains(known.opening) else { return nil }
         }
         let writes = amendment.entry.writes + amendment.opened.flatMap(\.writes)
-        let referenced = try records(named: named).filter { $0.record.documents.areReferenced(by: writes) }
-        let found = referenced.first { $0.record.documents.areAddressed(by: writes) } ?? referenced.first
-        return try found?.place ?? (seen.isEmpty ? nil : apply.early.place(amendment, of: author))
+        let all = try records(named: named)
+        let found = [CentreDocument].index(referencedBy: writes, among: all.map(\.record.documents)).map { all[$0] }
+        if seen.isEmpty || found?.record.documents.isOpeningReferenced(by: writes) == true { return found?.place }
+        return try apply.early.place(amendment, of: author) ?? found?.place
     }
 
     /// Returns the record of an opening whose territory already holds a document with its id.

@@ -12,6 +12,8 @@ package enum PlantedMergeBug: String, CaseIterable, Sendable {
     case referencesNotRewritten
     /// Data are destroyed although a hold bars it.
     case holdIgnored
+    /// Among records with one id, an amendment reaches the first that has any entry to which it refers.
+    case anyEntrySelectsRecord
 }
 
 extension PlantedMergeBug {
