@@ -125,6 +125,60 @@ extension ProcessTests {
             #expect(shown[0]["state"].text == "cancelled", "\(shown[0])")
         }
 
+        /// Follows "Both partners lost" in backup.md.
+        @Test(.enabled(if: LongRun.isWanted)) func newIDsCancelNoticesThatWereLostWithBothPartners() throws {
+            let office = try Office()
+            let (first, second, centre) = (office.first, office.second, office.centre)
+            let desk = try Desk(first)
+            let own: [String: Any] = ["sender_subject": "POL-KZ-75", "region": "KZ-75", "settlement": 1_526_384]
+            let notices = try ["a", "b", "b-new"].map { try desk.card("WN-1", own.merging(["doc_id": $0]) { $1 }) }
+            func cancellation(_ id: String, of notice: String) -> [UInt8] {
+                let line = """
+                    {"form_code":"WN-1","kind":"CAN","doc_id":"\(id)","doc_date":"\(Today.text(daysAgo: 0))",\
+                    "sender_subject":"POL-KZ-75","sender_unit":"1","official":"Бекова А.",\
+                    "supersedes":"\(notice)","correction_reason":"ERR"}
+                    """
+                return Array(line.utf8) + [10]
+            }
+            func submit(_ documents: [UInt8], at node: Seat) throws {
+                let file = office.house.cluster.folder.path("documents.ndjson")
+                try TestFile.write(documents, to: file)
+                try untilTrue("\(node.name) accepts the documents") {
+                    try node.done(["register", "--kind", "auto", "--file", file]).status == 0
+                }
+            }
+            try office.awaitPairing()
+            centre.stop()
+            try submit(notices[0] + notices[1], at: first)
+            // These cards push the second node's own entries into a later file of its bundle.
+            try office.register(300, at: first, isCopied: false)
+            try untilTrue("the copy is whole") { try second.records().count == office.given.count + 2 }
+            try submit(cancellation("a-x", of: "a") + cancellation("b-x", of: "b"), at: second)
+            first.kill()
+            try untilTrue("the loss is noticed") { try second.nodeStatus()["copies"].integer == 1 }
+            let files = try Bundles.export(second, office.house.cluster.folder.path("parts"), maxSize: "64K")
+            second.kill()
+            try centre.start()
+            _ = try centre.run(["bundle", "import", try #require(files.dropFirst().last)])
+
+            let heir = try office.house.joins("kz-75-3", at: centre, ["--rebuild"])
+            try heir.start()
+            try untilTrue("the downlink") { heir.log.contains("the centre has been heard") }
+            let waiting = try centre.json(["finding", "list", "--code", "V011", "--open", "--territory", "KZ-75"]).list
+            let ids = try waiting.map {
+                try centre.json(["record", "history", $0["number"].text ?? ""])[0]["document"].text
+            }
+            #expect(Set(ids) == ["a-x", "b-x"], "\(waiting)")
+            try submit(notices[2] + cancellation("b-new-x", of: "b-new") + notices[0], at: heir)
+            try submit(cancellation("a-new-x", of: "a"), at: heir)
+            for node in [heir, centre] {
+                try untilTrue("both notices are cancelled at \(node.name)") {
+                    let records = try node.records().filter { $0["provisional"].text?.hasSuffix("-P3") == true }
+                    return records.map { $0["state"].text } == ["cancelled", "cancelled"]
+                }
+            }
+        }
+
         @Test func newKeysAndADestructionReachACopyThatIsMadeAfterThem() throws {
             let office = try Office()
             let (first, second, centre) = (office.first, office.second, office.centre)
