@@ -196,7 +196,9 @@ def form_figures(stage):
         total = max(whole.values())
         assert digits(shown["sums"][0]) == total, f"{language}: {shown['sums']}, in the file {total}"
         assert digits(shown["total"][0]) == total, f"{language}: the table's total is {shown['total']}, not {total}"
-        assert total in [digits(one) for one in shown["chart"]], f"{language}: the chart does not show {total}"
+        # Before December, the label of the last value begins with its year.
+        labels = [digits(one.rsplit(":", 1)[-1]) for one in shown["chart"]]
+        assert total in labels, f"{language}: the chart does not show {total}"
         for region, number in shown["rows"]:
             assert digits(number) == whole.get(region, 0), f"{language}: {region} {number}, not {whole.get(region)}"
         parts = {int(row["value"]) for row in rows if row["indicator"] == chosen and row["cut"]}
