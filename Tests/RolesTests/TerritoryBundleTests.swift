@@ -110,6 +110,29 @@ struct TerritoryBundleTests {
         #expect(!bench.role.state.awaitsDownlink && bench.role.state.mustRebuildIndex)
     }
 
+    @Test func aNodeRequestsTheDownlinkIfAReceiptCompletesItsFormerLogsWhileItConnects() throws {
+        let start = LogChain.genesis(cluster: Bench.seat.cluster, author: 2).digest
+        var writer = Bench()
+        let entry = try #require(writer.run(.submit(Ticket(1), [Bench.draft("a")])).appended.last).bytes
+        let batch = Batch(author: 2, first: 1, entries: [entry], digest: LogChain.digest(after: start, entry))
+        var state = Territory.genesis(of: Bench.seat)
+        state.awaitsDownlink = true
+        state.formers = [
+            FormerProgress(author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 0, goal: 1, told: 1)
+        ]
+        var bench = Bench(state: state)
+        func requested(_ turn: TerritoryTurn) -> [UInt64] {
+            turn.effectsAfterCommit.compactMap {
+                if case .send(_, .hello(let hello)) = $0 { hello.downlink } else { nil }
+            }
+        }
+        #expect(requested(bench.run(.linkUp(Session(1)))) == [UplinkLimits.noDownlink])
+        let turn = bench.run(.carriedMessage(Ticket(2), .former(batch)))
+        #expect(outcomes(turn) == [.stored])
+        #expect(turn.effectsAfterCommit.contains { if case .close(Session(1), _) = $0 { true } else { false } })
+        #expect(requested(bench.run(.linkUp(Session(2)))) == [0])
+    }
+
     @Test func onlyALogThatCannotContinueRequestsASeat() {
         func requests(_ trust: DirectoryTrust, fence: String? = nil, isCloned: Bool = false) -> CarriedRequests {
             var state = Territory.genesis(of: Bench.seat)

@@ -4,7 +4,12 @@ extension Territory {
     /// Handles a message of the centre that arrived in a receipt. While the line works, only its messages count.
     mutating func takeCarried(_ ticket: Ticket, _ message: UplinkMessage, _ work: inout TurnWork) {
         if let obstacle { return work.turn.effectsAfterCommit.append(.carried(ticket, obstacle)) }
+        let lackedLogs = !state.hasAllFormerLogs
         let fault = isStreaming ? nil : takeCarried(message, &work)
+        // The hello of a session that awaits its welcome has declined the downlink, and only a new hello requests it.
+        if lackedLogs, state.hasAllFormerLogs, let session {
+            leave(session, "a receipt has completed the former logs: the next session starts the downlink", &work)
+        }
         work.turn.effectsAfterCommit.append(.carried(ticket, fault.map { .refused($0) } ?? .stored))
     }
 

@@ -40,6 +40,8 @@ package enum PlantedRoleBug: String, CaseIterable, Sendable {
     case downlinkBeforeFormers
     /// A receipt in a bundle brings the downlink before the former logs are complete.
     case carriedBeforeFormers
+    /// A session that has declined the downlink stays open after a receipt completes the former logs.
+    case downlinkStaysDeclined
     /// Index rows of entries aside count as rows of the entries that are now in their places.
     case setAsideBelieved
     /// A document counts as a repeat if another territory registered it and this node holds the record.
