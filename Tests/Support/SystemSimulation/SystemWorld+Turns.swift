@@ -193,6 +193,7 @@ extension SystemWorld {
         host.hasJustSetAside = false
         for case .setAside(let common, let last) in turn.taken {
             host.hasJustSetAside = true
+            oracle.hasSetAside(host.number, after: common)
             host.reusedKeys.forks.append(common)
             say("\(host.label) sets aside \(common.index + 1) to \(last) of \(common.author.number)")
         }

@@ -185,8 +185,16 @@ struct ClientOracle {
             SimulatedKeys.identity(entry) == draft.identity, entry.number == number,
             !isReused(draft.identity) || entry.writes == draft.writes
         else { throw Violation("I2", "\(host.label) answers \(draft.document) with \(number), which is not its own") }
-        lastAnswers[host.number, default: [:]][draft.identity] = LastAnswer(
-            at: at, number: number, bytes: bytes, answer: answers)
+        let answer = LastAnswer(at: at, number: number, bytes: bytes, answer: answers)
+        lastAnswers[host.number, default: [:]][draft.identity] = aside == nil ? answer : nil
+    }
+
+    /// Notes that a machine has set the entries after `common` aside. Repeats then name the moved entries, also if a
+    /// partner that runs twice sends the old ones again.
+    mutating func hasSetAside(_ number: Int, after common: LogAddress) {
+        lastAnswers[number] = lastAnswers[number]?.filter {
+            $0.value.at.author != common.author || $0.value.at.index <= common.index
+        }
     }
 
     // MARK: Disks
