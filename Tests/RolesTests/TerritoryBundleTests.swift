@@ -110,16 +110,23 @@ struct TerritoryBundleTests {
         #expect(!bench.role.state.awaitsDownlink && bench.role.state.mustRebuildIndex)
     }
 
-    @Test func aNodeRequestsTheDownlinkIfAReceiptCompletesItsFormerLogsWhileItConnects() throws {
+    /// A batch brings the last missing entry. A welcome sets aside an entry that the centre never received.
+    @Test(arguments: [true, false])
+    func aNodeRequestsTheDownlinkIfAReceiptCompletesItsFormerLogsWhileItConnects(byBatch: Bool) throws {
         let start = LogChain.genesis(cluster: Bench.seat.cluster, author: 2).digest
         var writer = Bench()
         let entry = try #require(writer.run(.submit(Ticket(1), [Bench.draft("a")])).appended.last).bytes
         let batch = Batch(author: 2, first: 1, entries: [entry], digest: LogChain.digest(after: start, entry))
         var state = Territory.genesis(of: Bench.seat)
         state.awaitsDownlink = true
+        let goal: EntryIndex = byBatch ? 1 : 0
         state.formers = [
-            FormerProgress(author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 0, goal: 1, told: 1)
+            FormerProgress(
+                author: AuthorNumber(2), seat: 1, held: 0, digest: start, local: 1 - goal, goal: goal, told: goal)
         ]
+        let welcome = Welcome(
+            frontier: Frontier(author: 4, index: 0, digest: state.digest), pass: [], wallMilliseconds: 0,
+            windowBytes: 0, downlinkLast: 0)
         var bench = Bench(state: state)
         func requested(_ turn: TerritoryTurn) -> [UInt64] {
             turn.effectsAfterCommit.compactMap {
@@ -127,7 +134,7 @@ struct TerritoryBundleTests {
             }
         }
         #expect(requested(bench.run(.linkUp(Session(1)))) == [UplinkLimits.noDownlink])
-        let turn = bench.run(.carriedMessage(Ticket(2), .former(batch)))
+        let turn = bench.run(.carriedMessage(Ticket(2), byBatch ? .former(batch) : .welcome(welcome)))
         #expect(outcomes(turn) == [.stored])
         #expect(turn.effectsAfterCommit.contains { if case .close(Session(1), _) = $0 { true } else { false } })
         #expect(requested(bench.run(.linkUp(Session(2)))) == [0])

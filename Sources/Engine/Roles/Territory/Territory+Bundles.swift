@@ -7,9 +7,7 @@ extension Territory {
         let lackedLogs = !state.hasAllFormerLogs
         let fault = isStreaming ? nil : takeCarried(message, &work)
         // The hello of a session that awaits its welcome has declined the downlink, and only a new hello requests it.
-        if lackedLogs, state.hasAllFormerLogs, let session {
-            leave(session, "a receipt has completed the former logs: the next session starts the downlink", &work)
-        }
+        if lackedLogs, state.hasAllFormerLogs, let session { leaveWhole(session, &work) }
         work.turn.effectsAfterCommit.append(.carried(ticket, fault.map { .refused($0) } ?? .stored))
     }
 

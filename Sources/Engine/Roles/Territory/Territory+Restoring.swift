@@ -125,7 +125,8 @@ extension Territory {
         return isReadable ? nil : "entry \(log.held + 1) of author \(batch.author) cannot be decoded"
     }
 
-    private mutating func leaveWhole(_ session: Session, _ work: inout TurnWork) {
+    /// Closes a session that has declined the downlink, because all former logs have arrived since its hello.
+    mutating func leaveWhole(_ session: Session, _ work: inout TurnWork) {
         work.turn.remarks.append("this node has all former logs of \(seat.territory)")
         leave(session, "all former logs are here: the next session starts the downlink", &work)
     }
