@@ -51,6 +51,6 @@ extension PathResolver {
         return CitationPath(
             set: code.field, code: member, part: self.member("part", of: code.field),
             point: self.member("point", of: code.field), edition: self.member("edition", of: code.field), list: list,
-            days: CitationDays { (try? path(named: $0, cell))?.field })
+            days: CitationDays { paths[$0]?.field })
     }
 }

@@ -2,7 +2,7 @@ import JSON
 
 /// Resolves the paths of one card kind, and reads conditions, operands and computations that use them.
 struct PathResolver {
-    private var paths: [String: FieldPath] = [:]
+    private(set) var paths: [String: FieldPath] = [:]
     private var lists: [FieldPath: String] = [:]
     /// Codes of each code list, for words that another field gives.
     private let codes: [String: [String]]
