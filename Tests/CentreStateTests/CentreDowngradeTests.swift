@@ -15,11 +15,11 @@ import Wire
         }
     }
 
-    @Test(arguments: [Level.fourth, .fifth]) func onlyAGroupAtTheOlderLevelCanGoBack(level: Level) throws {
+    @Test(arguments: [Level.fourth, .fifth, .sixth]) func onlyAGroupAtTheOlderLevelCanGoBack(level: Level) throws {
         let fixture = try CentreFixture(at: level)
         try goBack(fixture, to: level)
         try fixture.raise()
-        #expect(throws: StorageError.heldBack(at: level.number, group: 6)) { try goBack(fixture, to: level) }
+        #expect(throws: StorageError.heldBack(at: level.number, group: 7)) { try goBack(fixture, to: level) }
     }
 
     /// Commits to the store are not synced, because the log can repeat them. After a power loss, the store can lack the

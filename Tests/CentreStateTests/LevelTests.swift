@@ -129,7 +129,7 @@ struct LevelTests {
     }
 
     /// A centre of release 2.0.0 rises in one step.
-    @Test(arguments: [Level.fourth, .fifth, .sixth])
+    @Test(arguments: [Level.fourth, .fifth, .sixth, .seventh])
     func aStoreBelowTheOldestLevelRisesInOneStep(level: Level) throws {
         try fixture.reopen { try fixture.damage("INSERT INTO level VALUES(2, 'esep 2.0.0', 0)") }
         #expect(fixture.store.levelInForce.current == .oldest)

@@ -49,18 +49,18 @@ extension ProcessTests {
             centre.stop()
             centre.extra = []
             try centre.start()
-            try untilTrue("the level rises") { try level(centre) == 6 }
+            try untilTrue("the level rises") { try level(centre) == 7 }
             // The territory is still held, like one with an older program.
             try registers(cluster, seat, seed: 3)
-            try untilTrue("the territory knows the centre's level") { try level(seat) == 6 }
+            try untilTrue("the territory knows the centre's level") { try level(seat) == 7 }
             #expect(try seat.json(["node", "status"])["highest_level"].integer == 4)
 
             centre.stop()
             let late = try centre.run(["node", "downgrade", "--to-level", "4"])
-            #expect(late.status == 1 && late.errors.contains("group works at level 6"), "\(late)")
+            #expect(late.status == 1 && late.errors.contains("group works at level 7"), "\(late)")
             centre.extra = Self.hold
             let said = refusal(centre)
-            #expect(said.contains("group works at level 6") && said.contains("--highest-level 4"), "\(said)")
+            #expect(said.contains("group works at level 7") && said.contains("--highest-level 4"), "\(said)")
             centre.extra = []
             try centre.start()
             try registers(cluster, seat, seed: 4)
@@ -106,8 +106,8 @@ extension ProcessTests {
             try untilTrue("the learner is back") {
                 try centre.run(["cluster", "config", "--level", "5", "--dry-run"]).status == 0
             }
-            let unknown = try raiseWhenConnected(7)
-            #expect(unknown.status == 1 && "\(unknown)".contains("lacks level 7"), "\(unknown)")
+            let unknown = try raiseWhenConnected(8)
+            #expect(unknown.status == 1 && "\(unknown)".contains("lacks level 8"), "\(unknown)")
             #expect(try level(centre) == 4)
 
             #expect(try raiseWhenConnected(5).json["changed"].flag == true)
@@ -125,8 +125,8 @@ extension ProcessTests {
                 try node.start()
                 #expect(try node.nodeStatus()["highest_level"].integer == 5)
             }
-            try untilTrue("the next decision is accepted") { try raise(6).status == 0 }
-            try untilTrue("the territory follows it") { try seat.nodeStatus()["highest_level"].integer == 6 }
+            try untilTrue("the next decision is accepted") { try raise(7).status == 0 }
+            try untilTrue("the territory follows it") { try seat.nodeStatus()["highest_level"].integer == 7 }
             try registers(cluster, seat, seed: 2)
         }
 
@@ -169,14 +169,14 @@ extension ProcessTests {
             cluster.centre.stop()
             cluster.centre.extra = []
             try cluster.centre.start()
-            try untilTrue("the level rises") { try level(cluster.centre) == 6 }
+            try untilTrue("the level rises") { try level(cluster.centre) == 7 }
             let (bundle, receipt) = (cluster.folder.path("bundle"), cluster.folder.path("receipt"))
             _ = try seat.done(["bundle", "export", "--to", bundle])
             _ = try cluster.centre.done(["bundle", "import", bundle, "--receipt", receipt])
             _ = try seat.done(["bundle", "import", receipt])
             seat.stop()
             try seat.start()
-            #expect(try level(seat) == 6)
+            #expect(try level(seat) == 7)
         }
 
         @Test func aTerritoryThatWorkedAtALaterLevelIsNotHeldBelowIt() throws {
@@ -185,11 +185,11 @@ extension ProcessTests {
             cluster.centre.stop()
             cluster.centre.extra = []
             try cluster.centre.start()
-            try untilTrue("the territory works at the new level", tries: 600) { try level(seat) == 6 }
+            try untilTrue("the territory works at the new level", tries: 600) { try level(seat) == 7 }
             seat.stop()
             seat.extra = Self.hold
             let said = refusal(seat)
-            #expect(said.contains("has worked at level 6") && said.contains("Nothing was changed"), "\(said)")
+            #expect(said.contains("has worked at level 7") && said.contains("Nothing was changed"), "\(said)")
             seat.extra = []
             try seat.start()
             try registers(cluster, seat, seed: 1)

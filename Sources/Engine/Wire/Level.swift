@@ -22,12 +22,14 @@ package struct Level: Hashable, Comparable, Sendable {
     package static let fifth = Level(number: 5)
     /// The sixth release.
     package static let sixth = Level(number: 6)
+    /// The seventh release.
+    package static let seventh = Level(number: 7)
     /// The lowest level at which a group of the centre works. A store of an earlier release rises with the first leader
     /// after the upgrade, so its nodes are upgraded together.
     package static let oldest = fourth
     /// The highest level that this program supports. A node can be held at a lower one, so code that asks for the
     /// level of a node uses `LevelInForce.highest`.
-    package static let newest = sixth
+    package static let newest = seventh
     /// The lowest level of a territory's program with which this centre works. There is no upper bound: a territory
     /// with a newer program works at the level of the centre. `ops/docs/operating/upgrading.md` states the same range.
     package static let oldestTerritory = first

@@ -497,8 +497,12 @@ static const unsigned char o_5_envelope[] = {
 static const unsigned char o_5_rules[] = {
 #embed "Released/5/rules.json"
 };
+static const unsigned char o_6_envelope[] = {
+#embed "Released/6/envelope.json"
+};
 
 static const struct esep_law_file released[] = {
+    {"6", "envelope.json", o_6_envelope, sizeof o_6_envelope},
     {"5", "CR-1.json", o_5_cr_1, sizeof o_5_cr_1},
     {"5", "code_lists.json", o_5_code_lists, sizeof o_5_code_lists},
     {"5", "BREACH.json", o_5_breach, sizeof o_5_breach},

@@ -5,7 +5,7 @@ package import Wire
 /// Release of this program.
 package enum Release {
     /// The first number equals `Level.newest`, so that an operator can see which release supports a level.
-    package static let version = "6.0.0"
+    package static let version = "7.0.0"
     /// Name of the program in greetings, in the journal and in error messages.
     package static let software = "esep " + version
     /// Highest level that this program supports, and at which a node can be held.

@@ -1,6 +1,6 @@
 import LawData
 
-/// The program's own editions as earlier releases apply them. A group at level 5 has voters of release 5.0.0, which
+/// The program's own editions as earlier releases apply them. A group at level 6 has voters of release 6.0.0, which
 /// must derive equal rows. A territory works at level 3 while its centre does.
 ///
 /// `LawData/Released` has the files that differ from those of the next level.
@@ -18,7 +18,7 @@ package enum ReleasedLaw {
     }
 
     /// Level of the text in `LawData/Editions`.
-    package static let presentLevel = 6
+    package static let presentLevel = 7
 
     /// Returns the files of a release that differ from those of the next one. A file without content did not exist.
     private static func files(ofRelease release: String) -> [String: [UInt8]] {
@@ -52,7 +52,12 @@ package enum ReleasedLaw {
     /// Returns the editions at a level below the present one, before an enacted edition is added.
     package static func catalogue(at level: Int, of beginning: Beginning = .later) throws(CatalogueDefect) -> Catalogue
     {
-        try (level >= 5 ? fifth : level == 4 ? fourth : beginning == .first ? first : third).get()
+        switch level {
+        case 6...: try sixth.get()
+        case 5: try fifth.get()
+        case 4: try fourth.get()
+        default: try (beginning == .first ? first : third).get()
+        }
     }
 
     // Each is loaded once in a process, and only if it is needed.
@@ -60,6 +65,7 @@ package enum ReleasedLaw {
     private static let third = load(sources(at: 3))
     private static let fourth = load(sources(at: 4))
     private static let fifth = load(sources(at: 5))
+    private static let sixth = load(sources(at: 6))
 
     private static func load(_ sources: [EditionSource]) -> Result<Catalogue, CatalogueDefect> {
         do throws(CatalogueDefect) {
