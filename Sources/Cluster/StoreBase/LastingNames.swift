@@ -19,12 +19,14 @@ package struct LastingNames: Sendable {
     package init() {}
 
     package init(_ documents: [some OpenedDocument]) {
-        for document in documents {
-            let bits = (document.stamp.bits &* 0x9E37_79B9_7F4A_7C15) ^ document.entry.identity.high
-            let name = LogAddress(author: Self.author, index: max(1, bits >> 24))
-            names[document.at] = name
-            addresses[name, default: []].append(document.at)
-        }
+        for document in documents { insert(document) }
+    }
+
+    package mutating func insert(_ document: some OpenedDocument) {
+        let bits = (document.stamp.bits &* 0x9E37_79B9_7F4A_7C15) ^ document.entry.identity.high
+        let name = LogAddress(author: Self.author, index: max(1, bits >> 24))
+        names[document.at] = name
+        addresses[name, default: []].append(document.at)
     }
 
     /// Returns the writes with the names of the values that they replace, after the dots.
@@ -40,7 +42,7 @@ package struct LastingNames: Sendable {
 
     /// Returns the writes with the present dots of the values that they replace. Two nodes can both have moved an
     /// entry. A territory then has it twice, and the centre only at the address that arrived first.
-    func resolved(_ writes: [Write]) -> [Write] {
+    package func resolved(_ writes: [Write]) -> [Write] {
         writes.map { write in
             let lasting = write.replaces.filter { $0.at.author == Self.author }
             let dots = (lasting.isEmpty ? write.replaces : lasting).flatMap { dot -> [Dot] in

@@ -68,7 +68,7 @@ package struct StepBasis: Hashable, Sendable {
 }
 
 extension DocumentEntry {
-    /// True for a correction, unless it only takes names of a person out of texts, or brings them back.
+    /// True for a correction, unless it has no effect, or only removes or restores names of a person in texts.
     package var changesValues: Bool {
         act == .correct
             && !writes.contains { write in

@@ -63,6 +63,7 @@ package final class TerritoryStore: Sendable {
         if try file.read(FormerNumbers.areUnread) {
             try file.turn { try FormerNumbers(connection: $0, seat: seat).readOlder(formers: state.formers) }
         }
+        if !isReadOnly { try AsideEntries(file: file, seat: seat).completeUndecoded() }
         if !isReadOnly, try file.read(KindIndex.isMissing) { try file.turn(synced: false) { try KindIndex.make($0) } }
         if !isReadOnly, try !file.read(EntryTermIndex.exists) {
             try file.turn(synced: false) { try EntryTermIndex(connection: $0).create() }

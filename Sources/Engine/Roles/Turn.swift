@@ -104,6 +104,8 @@ package enum SubmitOutcome: Hashable, Sendable {
     case otherContent
     /// Refused with a rule's code, such as V011. Nothing was stored.
     case refused(code: String, field: String)
+    /// The entry would not decode, for the given reason. Nothing was stored.
+    case unreadable(String)
     /// The node cannot register now, and stored nothing. The sender can submit the same document later.
     case unavailable(Unavailability)
 }

@@ -14,10 +14,37 @@ package enum EntryCodec {
         return writer.bytes
     }
 
-    package static func decode(_ bytes: [UInt8]) throws(WireError) -> Entry {
-        let limit = bytes.count > Limits.entryBytes && isDecision(bytes) ? Limits.decisionBytes : Limits.entryBytes
+    /// Encodes an entry for a log, and throws unless the bytes decode. `encode` alone checks nothing.
+    ///
+    /// A moved entry was acknowledged in its first log, so the lenient limits apply to it.
+    package static func encodeVerified(_ entry: Entry) throws(WireError) -> [UInt8] {
+        let bytes = encode(entry)
+        _ = try entry.origin == nil ? decodeStrictly(bytes) : decode(bytes)
+        return bytes
+    }
+
+    /// Decodes a stored entry.
+    package static func decode(_ bytes: [UInt8]) throws(WireError) -> Entry { try decodeWithLevel(bytes).entry }
+
+    /// Decodes a stored entry, and returns the lowest level whose programs can read it.
+    package static func decodeWithLevel(_ bytes: [UInt8]) throws(WireError) -> (entry: Entry, level: Level) {
+        do throws(WireError) {
+            let entry = try decodeStrictly(bytes)
+            return (entry, entry.level)
+        } catch {
+            guard let entry = try? decode(bytes, limits: .lenient) else { throw error }
+            return (entry, max(entry.level, .seventh))
+        }
+    }
+
+    package static func decodeStrictly(_ bytes: [UInt8]) throws(WireError) -> Entry {
+        try decode(bytes, limits: .strict)
+    }
+
+    private static func decode(_ bytes: [UInt8], limits: EntryLimits) throws(WireError) -> Entry {
+        let limit = bytes.count > limits.entryBytes && isDecision(bytes) ? Limits.decisionBytes : limits.entryBytes
         guard bytes.count <= limit else { throw .tooLarge("entry", limit: limit) }
-        return try ProtoReader.canonical(bytes)
+        return try ProtoReader.canonical(bytes, limits: limits)
     }
 
     /// Returns the record of a document entry, and nil for any other entry. Reads only the beginning of the entry. A

@@ -103,7 +103,7 @@ extension DocumentEntry: StrictMessage {
         try coder.value(7, &sender, "sender")
         try coder.value(8, &document, "document")
         try coder.code(9, writes: &writes, "entry")
-        try coder.list(10, &blocks, "blocks")
+        try coder.list(10, &blocks, "blocks", most: coder.limits.blocks)
     }
 }
 
@@ -117,8 +117,9 @@ extension SealedBlock: StrictMessage {
         try coder.value(2, &slot, "slot")
         try coder.value(3, &rawLength, "raw length")
         // Code that expands the block trusts this length, so the length is limited here.
-        try coder.check(rawLength <= Limits.blockBytes, .tooLarge("block", limit: Limits.blockBytes))
-        try coder.value(4, &sealed, "block", limit: Limits.entryBytes)
+        let limits = coder.limits
+        try coder.check(rawLength <= limits.blockBytes, .tooLarge("block", limit: limits.blockBytes))
+        try coder.value(4, &sealed, "block", limit: limits.entryBytes)
     }
 }
 

@@ -4,6 +4,7 @@ import Records
 ///
 /// Names are for errors. A value that the reader does not find stays as it is.
 protocol FieldCoder {
+    var limits: EntryLimits { get }
     /// - Parameter limit: most bytes of a text or a byte string.
     mutating func code<Value: FieldValue>(
         _ field: Int, _ value: inout Value, _ name: String, limit: Int
@@ -141,7 +142,7 @@ extension FieldCoder {
 
     /// Passes the entries of one batch.
     mutating func entries(
-        _ field: Int, _ entries: inout [[UInt8]], limit: Int = Limits.entryBytes
+        _ field: Int, _ entries: inout [[UInt8]], limit: Int = Limits.storedEntryBytes
     ) throws(WireError) {
         try list(field, &entries, "batch", most: Limits.batchEntries, limit: limit)
         try check(
@@ -151,6 +152,8 @@ extension FieldCoder {
 }
 
 extension ProtoWriter: FieldCoder {
+    var limits: EntryLimits { .strict }
+
     mutating func code(_ field: Int, _ value: inout some FieldValue, _ name: String, limit: Int) {
         self.value(field, value)
     }
@@ -247,7 +250,7 @@ extension ProtoReader: FieldCoder {
         // Without room from the start, the list of a usual document grows five times.
         if writes.isEmpty, isAt(field, ProtoWriter.lengthForm) { writes.reserveCapacity(16) }
         while isAt(field, ProtoWriter.lengthForm) {
-            guard writes.count < Limits.writes else { throw .tooLarge(name, limit: Limits.writes) }
+            guard writes.count < limits.writes else { throw .tooLarge(name, limit: limits.writes) }
             writes.append(try write(after: writes.last?.place))
             try advance(after: field)
         }

@@ -1,7 +1,7 @@
 package import Records
 
 extension Entry {
-    /// The lowest level whose programs can read this entry.
+    /// The lowest level whose programs can read the fields of this entry.
     ///
     /// A new field or body needs a case here. The centre then refuses such an entry until that level is in force, and
     /// does not send it to a territory with an older program.
@@ -18,8 +18,8 @@ extension Entry {
 extension EntryCodec {
     /// Decodes an entry, and refuses one of a later level.
     package static func decode(_ bytes: [UInt8], at level: Level) throws(WireError) -> Entry {
-        let entry = try decode(bytes)
-        guard entry.level <= level else { throw .laterLevel(entry.level.number) }
+        let (entry, needed) = try decodeWithLevel(bytes)
+        guard needed <= level else { throw .laterLevel(needed.number) }
         return entry
     }
 

@@ -14,6 +14,10 @@ package enum Limits {
     package static let entryBytes = 512 << 10
     /// Bytes of an entry with a decision of the centre. It can hold a whole edition of the catalogue.
     package static let decisionBytes = 3 << 20
+    /// Bytes of an entry under `EntryLimits.lenient`. Batches, bundles and the downlink have room for this size.
+    package static let storedEntryBytes = decisionBytes
+    /// Bytes of a block's plaintext under `EntryLimits.lenient`.
+    package static let storedBlockBytes = 32 << 20
     /// Bytes of all entries of one batch. A batch may exceed this limit by one entry.
     package static let batchBytes = 4 << 20
     package static let batchEntries = 1 << 16

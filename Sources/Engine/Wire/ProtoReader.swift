@@ -10,6 +10,7 @@ struct ProtoReader {
     var state = State()
     /// False once something was read that the writer may write in another way.
     var isSurelyCanonical = true
+    private(set) var limits = EntryLimits.strict
 
     struct Tag {
         var field: Int
@@ -47,9 +48,12 @@ struct ProtoReader {
 
     /// Reads a message that has only one valid encoding. The result is encoded again and compared, unless the reader
     /// has seen that this would give the same bytes. It sees that for documents, which nearly all entries are.
-    static func canonical<Message: WireMessage>(_ bytes: [UInt8]) throws(WireError) -> Message {
+    static func canonical<Message: WireMessage>(
+        _ bytes: [UInt8], limits: EntryLimits = .strict
+    ) throws(WireError) -> Message {
         let (message, isCanonical) = try reading(bytes) {
             (reader: inout ProtoReader) throws(WireError) -> (Message, Bool) in
+            reader.limits = limits
             let message = try Message(reading: &reader)
             return (message, reader.isSurelyCanonical)
         }

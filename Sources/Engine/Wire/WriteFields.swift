@@ -84,7 +84,7 @@ extension ProtoReader {
                 }
             }
             guard place <= UInt16.max else { throw .outOfRange("place") }
-            guard value != nil || !replaces.isEmpty else { throw .missing("value") }
+            guard value != nil || !replaces.isEmpty || reader.limits.allowsEmptyWrites else { throw .missing("value") }
             return Write(field: field, place: UInt16(place), value: value, replaces: replaces)
         }
     }
@@ -103,7 +103,7 @@ extension ProtoReader {
     }
 
     private mutating func dots() throws(WireError) -> [Dot] {
-        try all("replaces", most: Limits.replacedDots) { (reader: inout ProtoReader) throws(WireError) in
+        try all("replaces", most: limits.replacedDots) { (reader: inout ProtoReader) throws(WireError) in
             Dot(at: try reader.address(), place: try reader.value("place"))
         }
     }
@@ -151,7 +151,7 @@ extension ProtoReader {
     }
 
     private mutating func members(depth: Int) throws(WireError) -> [Value.Member] {
-        guard depth <= Limits.groupDepth else { throw .tooLarge("groups within groups", limit: Limits.groupDepth) }
+        guard depth <= limits.groupDepth else { throw .tooLarge("groups within groups", limit: limits.groupDepth) }
         return try nested { (reader: inout ProtoReader) throws(WireError) in
             var members: [Value.Member] = []
             while let tag = try reader.next() {

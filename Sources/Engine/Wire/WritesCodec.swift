@@ -23,9 +23,13 @@ package enum WritesCodec {
     package static func encode(_ plain: BlockPlain) -> [UInt8] { plain.encodedFields }
 
     /// Throws if encoding the decoded block gives other bytes.
+    ///
+    /// Only an oversized block gets the lenient limits, because its entry needs level 7. Any other block must give the
+    /// same result at voters of all releases.
     package static func decode(_ bytes: [UInt8]) throws(WireError) -> BlockPlain {
-        guard bytes.count <= Limits.blockBytes else { throw .tooLarge("block", limit: Limits.blockBytes) }
-        return try ProtoReader.canonical(bytes)
+        let limits: EntryLimits = bytes.count > Limits.blockBytes ? .lenient : .strict
+        guard bytes.count <= limits.blockBytes else { throw .tooLarge("block", limit: limits.blockBytes) }
+        return try ProtoReader.canonical(bytes, limits: limits)
     }
 }
 

@@ -96,8 +96,8 @@ package struct CentrePreparer: Sendable {
             let index = batch.first + UInt64(offset)
             do throws(WireError) {
                 let at = LogAddress(author: batch.author, index: index)
-                let entry = try EntryCodec.decode(bytes)
-                level = max(level, entry.level)
+                let (entry, needed) = try EntryCodec.decodeWithLevel(bytes)
+                level = max(level, needed)
                 prepared.append(prepare(entry, bytes, at: at, leaderMilliseconds: leaderMilliseconds))
             } catch {
                 return .unreadable(

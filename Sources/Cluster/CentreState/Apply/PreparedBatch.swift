@@ -53,7 +53,7 @@ package struct OwnEntry: Sendable {
     init(_ bytes: [UInt8]) {
         self.bytes = bytes
         do throws(WireError) {
-            read = .success(try EntryCodec.decode(bytes))
+            read = .success(try EntryCodec.decodeStrictly(bytes))
         } catch {
             read = .failure(error)
         }

@@ -35,7 +35,7 @@ package struct LeftOutEntry: Codable, Hashable, Sendable {
         let line = ControlEntry.member(
             action: MemberAction.entryLeftOut, number: index, name: String(what.prefix(1_000)),
             address: String(reason.prefix(1_000)), officer: officer)
-        kept.append(EntryCodec.encode(Entry(stamp: stamp, seen: 0, body: .control(line))))
+        kept.append(try EntryCodec.encodeVerified(Entry(stamp: stamp, seen: 0, body: .control(line))))
         return Proposal(leaderMilliseconds: proposal.leaderMilliseconds, payload: .own(kept)).encoded()
     }
 }

@@ -117,7 +117,7 @@ package final class BlockOpener: BlockDecryptor {
         if let only, only != author.number { return nil }
         guard let packed = decrypt(block, author: author, record: record, salt: salt),
             let raw = try? LZ4Block.expand(
-                packed, rawLength: Int(block.rawLength), limit: Limits.blockBytes, dictionary: dictionary)
+                packed, rawLength: Int(block.rawLength), limit: Limits.storedBlockBytes, dictionary: dictionary)
         else { return nil }
         return try? WritesCodec.decode(raw)
     }

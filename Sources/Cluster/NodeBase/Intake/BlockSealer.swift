@@ -31,53 +31,14 @@ package struct BlockSealer {
         self.leaves = leaves
     }
 
-    /// Splits writes into clear ones and blocks, as the catalogue places their fields, and seals the blocks.
-    ///
-    /// - Parameters:
-    ///   - content: digest of the document's canonical bytes. It is stored in block 0, which every document has.
-    ///   - hidesNumbers: true to seal the numbers of cases and acts, too.
+    /// Encrypts the blocks of a document.
     mutating func seal(
-        _ writes: some Collection<Write>, of kind: CardKind, edition: Day, record: RecordID, content: Digest,
-        signature: [UInt8], hidesNumbers: Bool
-    ) throws(StorageError) -> (clear: [Write], blocks: [SealedBlock]) {
-        var clear: [Write] = []
-        clear.reserveCapacity(writes.count)
-        var bySlot: [(slot: UInt16, writes: [Write])] = [(0, [])]
-        var elements: [FieldNumber: UInt16] = [:]
-        for write in writes {
-            let slot: UInt16
-            switch Self.placement(of: write, in: kind) {
-            case .clear:
-                guard hidesNumbers, write.value != nil, kind.writtenNumbers.contains(write.field) else {
-                    clear.append(write)
-                    continue
-                }
-                slot = SealedBlock.numbersSlot
-            case .text: slot = 0
-            case .person(let own): slot = own
-            case .eachPerson(let first):
-                slot = UInt16(clamping: Int(first) + Int(elements[write.field, default: 0]))
-                elements[write.field, default: 0] += 1
-            }
-            let held = bySlot.firstIndex { $0.slot == slot } ?? bySlot.count
-            if held == bySlot.count {
-                bySlot.append((slot, []))
-                // Most blocks are about a person, who has some 16 values.
-                bySlot[held].writes.reserveCapacity(16)
-            }
-            bySlot[held].writes.append(write)
-        }
-        bySlot.sort { $0.slot < $1.slot }
+        _ parts: DocumentParts, of kind: CardKind, edition: Day, record: RecordID
+    ) throws(StorageError) -> [SealedBlock] {
         let dictionary = dictionary(of: kind, edition)
-        var blocks: [SealedBlock] = []
-        blocks.reserveCapacity(bySlot.count)
-        for (slot, writes) in bySlot {
-            let plain =
-                slot == 0
-                ? BlockPlain(writes: writes, content: content, signature: signature) : BlockPlain(writes: writes)
-            blocks.append(try seal(plain, slot: slot, record: record, dictionary: dictionary))
+        return try parts.blocks.map { block throws(StorageError) in
+            try seal(block.plain, slot: block.slot, record: record, dictionary: dictionary)
         }
-        return (clear, blocks)
     }
 
     private mutating func dictionary(of kind: CardKind, _ edition: Day) -> LZ4Dictionary {
@@ -86,11 +47,6 @@ package struct BlockSealer {
         // A node that does not know the edition yet can learn it soon.
         if dictionary !== dictionaries.none { last = (kind, edition, dictionary) }
         return dictionary
-    }
-
-    /// Returns the place of a write. A removal has no value to hide, so it is always clear.
-    private static func placement(of write: Write, in kind: CardKind) -> Placement {
-        write.value == nil ? .clear : kind.placement(of: write.field)
     }
 
     /// Seals a block of an access entry: basis and purpose, or search terms.

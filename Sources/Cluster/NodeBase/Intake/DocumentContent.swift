@@ -13,6 +13,8 @@ package struct DocumentContent: Hashable {
 
     /// Number of occurrences of each value.
     private var counts: [Written: Int] = [:]
+    /// Fields that have a value in the record after a stored entry.
+    private var present: Set<FieldNumber> = []
 
     init(of document: CheckedDocument) {
         let isAmendment = document.act == .correction || document.act == .cancellation
@@ -33,6 +35,7 @@ package struct DocumentContent: Hashable {
     package init(of stored: ReadDocument, kind: CardKind, wholeLists: [FieldNumber], in values: [FieldValue]) {
         let changed = (stored.entry.writes + stored.openedWrites).filter { !wholeLists.contains($0.field) }
         let listed = values.filter { wholeLists.contains($0.field) }
+        present = Set(values.map(\.field))
         count(
             changed.map { Written(field: $0.field, value: $0.value) }
                 + listed.map { Written(field: $0.field, value: $0.value) }, of: kind,
@@ -64,8 +67,10 @@ package struct DocumentContent: Hashable {
             let given = fact.words(from: document.valuesByField, in: document.edition).map(Value.text)
             return !stored.contains(field.number) && document.valuesByField[field.number].map(\.value) == given
         }.map(\.number)
-        return counts.filter { !derived.contains($0.key.field) }
-            == sent.counts.filter { !derived.contains($0.key.field) }
+        // An entry omits the removal of an absent value.
+        let absent = changed.subtracting(stored).subtracting(present).filter { document.changes.contains(.clear($0)) }
+        let stated = sent.counts.filter { $0.key.value != nil || !absent.contains($0.key.field) }
+        return counts.filter { !derived.contains($0.key.field) } == stated.filter { !derived.contains($0.key.field) }
     }
 
     /// Returns a value as a reader sees it: all kinds of space are equal.

@@ -60,7 +60,7 @@ package struct Drafter {
         /// compare it with them.
         case draft(Draft, CheckedDocument?, warnings: [Problem])
         case refused([Problem])
-        /// Refusal of a new card. If the card is already stored, the response is its number.
+        /// Refusal of a document. If it is already stored, the response is its number.
         case refusedUnlessRepeated(CheckedDocument, Problem)
         /// The keyring could not reserve a key number for a block. Nothing was stored.
         case failed(StorageError)
@@ -206,6 +206,7 @@ package struct Drafter {
         }
         if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
         if let problem = senders.loadProblem(of: document, correcting: record) { return .refused([problem]) }
+        if let problem = record.problemOfUnreadRemoval(in: document) { return .refused([problem]) }
         let broken = document.problems(correcting: values)
         if !broken.isEmpty { return .refused(broken) }
         let changes =
@@ -215,6 +216,9 @@ package struct Drafter {
                 changes + (restores ? [.restore] : []), previous: card?.previous ?? [:], wholeLists: stated.wholeLists,
                 renewed: record.documents.isEmpty ? [] : Set(document.changes.map(\.field)))
             writes = document.kind.namingOrigins(writes, in: shown, earlier: earlier)
+            if !restores, record.isUnchanged(by: document.changes, wholeLists: stated.wholeLists) {
+                writes = record.markingNoEffect(writes)
+            }
             writes = record.listingSeen(after: writes, withCorrections: false)
             // The centre sees only entries that stay where they are.
             if territory != nil, level.current >= .fifth { writes = record.names.added(to: writes) }
@@ -293,17 +297,22 @@ package struct Drafter {
         }
         let identity = Self.identity(sender: document.sender, document: document.document)
         let content = Digest.of(document.canonical)
+        let parts = DocumentParts(
+            writes, of: document.kind, content: content, signature: isSigned(document) ? [1] : [],
+            hidesNumbers: level.current >= .fourth)
+        do throws(WireError) {
+            if document.mayExceedEntryLimits { try parts.verify() }
+        } catch {
+            return .refusedUnlessRepeated(document, .exceedsEntry("\(error)"))
+        }
         // Blocks are bound to the identity of their document, because the record of a correction becomes known only in
         // the turn.
-        let clear: [Write]
+        let clear = isSealing ? parts.clear : Array(writes)
         let blocks: [SealedBlock]
         do throws(StorageError) {
-            (clear, blocks) =
-                try !isSealing
-                ? (Array(writes), [])
-                : sealer.seal(
-                    writes, of: document.kind, edition: document.edition.from, record: identity, content: content,
-                    signature: isSigned(document) ? [1] : [], hidesNumbers: level.current >= .fourth)
+            blocks =
+                try isSealing
+                ? sealer.seal(parts, of: document.kind, edition: document.edition.from, record: identity) : []
         } catch {
             return .failed(error)
         }

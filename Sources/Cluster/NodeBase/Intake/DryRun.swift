@@ -86,21 +86,21 @@ struct DryRun {
 
     /// Returns a record as it would be after the documents so far; nil if it is unknown or forgotten.
     private func shown(_ record: RecordID, stored: ShownRecord?, in edition: Edition) -> ShownRecord? {
-        var stored = stored
-        // Remembered entries never move, so they name others by address alone.
-        stored?.names = LastingNames()
         guard let own = entries[record] else { return stored }
         var documents = stored?.documents ?? []
+        var names = LastingNames(documents)
         for (index, bytes) in own {
-            guard let entry = try? EntryCodec.decode(bytes), case .document(let body) = entry.body else { return nil }
+            guard let entry = try? EntryCodec.decode(bytes), case .document(var body) = entry.body else { return nil }
+            body.writes = names.resolved(body.writes)
             let at = LogAddress(author: Self.author, index: index)
             documents.append(ReadDocument(at: at, stamp: entry.stamp, isSuspect: false, entry: body, opened: []))
+            names.insert(documents[documents.count - 1])
         }
         guard !own.isEmpty, let first = documents.first?.entry, first.act.opens, let kind = edition.kind(first.kind)
         else { return nil }
         return ShownRecord(
             record: record, view: documents.merged(as: kind), isAmbiguous: stored?.isAmbiguous ?? false,
-            documents: documents)
+            names: names, documents: documents, hasUnreadBlocks: stored?.hasUnreadBlocks ?? false)
     }
 
     private mutating func conclude(

@@ -143,6 +143,7 @@ package struct IntakeBatch {
                     outcomes.append(number.map { .repeated(number: $0) } ?? .refused([.otherContent]))
                 case .refused(let code, let field):
                     outcomes.append(.refused([Problem(refusal: code, field: field)]))
+                case .unreadable(let cause): outcomes.append(.refused([.exceedsEntry(cause)]))
                 case .unavailable(let why): throw NodeError(why)
                 }
             }

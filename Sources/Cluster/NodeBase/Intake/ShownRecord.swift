@@ -12,13 +12,15 @@ package struct ShownRecord: Sendable {
     var names = LastingNames()
     /// Documents of the record; empty unless `NationLaw.detectsAllConflicts`.
     var documents: [ReadDocument] = []
+    var hasUnreadBlocks = false
 }
 
 extension ShownRecord {
     package init(_ record: RecordID, _ read: ReadRecord) {
         self.init(
             record: record, view: read.unrestricted.merged, names: LastingNames(read.documents),
-            documents: read.detectsAllConflicts ? read.unrestricted.documents : [])
+            documents: read.detectsAllConflicts ? read.unrestricted.documents : [],
+            hasUnreadBlocks: read.documents.contains(where: \.isUnread))
     }
 
     /// Returns the refusal of an amendment that may mean another record, or nil.

@@ -27,7 +27,7 @@ extension RecordView {
     /// new value replaces a whole discrepancy, but no value that the author did not see.
     ///
     /// An element that the set already contains and a value equal to the present one are written, too, because the
-    /// author stated them.
+    /// author stated them. Removing an absent value changes nothing.
     ///
     /// - Parameters:
     ///   - previous: the author's own version of the record. Removing an element that only this version has is
@@ -41,9 +41,13 @@ extension RecordView {
         guard changes.count + wholeLists.count < Int(Dot.placeOfSeen) else { throw .tooManyWrites }
         var writes: [Write] = []
         writes.reserveCapacity(changes.count)
-        for (offset, change) in changes.enumerated() {
-            let place = UInt16(offset)
+        for change in changes {
+            let place = UInt16(writes.count)
             switch change {
+            case .set(let field, nil) where self[field] == nil:
+                // The author's version must lose the value, too. Otherwise stating it again would count as a repeat.
+                guard let own = previous[field], !own.isEmpty else { continue }
+                writes.append(Write(field: field, place: place, value: nil, replaces: own.map(\.dot).sorted()))
             case .set(let field, let value):
                 let shown = self[field].map { ($0.versions.map(\.dot) + $0.hiddenDots).sorted() } ?? []
                 writes.append(Write(field: field, place: place, value: value, replaces: shown))

@@ -109,7 +109,8 @@ extension [RecordMerge.Document] {
 }
 
 extension Dot {
-    /// Place that no value has. A correction that only cleans texts replaces it in the opening, which changes nothing.
+    /// Place that no value has. A correction replaces it in the opening to state that it only cleans texts, or has no
+    /// effect.
     package static let placeOfCleaning = UInt16.max - 1
     /// Place that no value has. An amendment replaces it in an entry to state that its author saw the entry.
     package static let placeOfSeen = UInt16.max - 2

@@ -89,7 +89,7 @@ extension Centre {
         var software = ""
         if case .started(_, let own) = startEntry { software = own }
         let raise = LevelRaise(level: common.number, software: software)
-        let entry = ownActs.entry(of: .control(.levelRaised(raise)), by: clock, moment)
-        propose(.own([EntryCodec.encode(entry)]), from: .level, &events, moment)
+        let entry = ownActs.encode(.levelRaised(raise), by: clock, moment)
+        propose(.own([entry]), from: .level, &events, moment)
     }
 }

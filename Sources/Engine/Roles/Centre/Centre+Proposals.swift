@@ -15,8 +15,8 @@ extension Centre {
         guard case .beforeStart(let term) = lead, isLeader, applied >= lastBeforeLead else { return }
         lead = .startProposed(term)
         ownActs.rewind()
-        let entry = ownActs.entry(of: .control(startEntry), by: clock, moment)
-        propose(.own([EntryCodec.encode(entry)]), from: .start, &events, moment)
+        let entry = ownActs.encode(startEntry, by: clock, moment)
+        propose(.own([entry]), from: .start, &events, moment)
     }
 
     /// Proposes an entry that holds only the leader's time, if a grace has ended by this clock. So all voters judge the

@@ -42,7 +42,16 @@ struct OwnActs: Sendable {
         for proposed in underWay { drawn.merge(proposed.numbers, uniquingKeysWith: max) }
     }
 
-    mutating func entry(of act: OwnAct, by clock: ClockWatch, _ moment: Moment) -> Entry {
+    /// Encodes an entry that contains no input of a user, such as the start of a leader.
+    mutating func encode(_ control: ControlEntry, by clock: ClockWatch, _ moment: Moment) -> [UInt8] {
+        do throws(WireError) {
+            return try EntryCodec.encodeVerified(entry(of: .control(control), by: clock, moment))
+        } catch {
+            preconditionFailure("an entry of the program itself does not decode: \(error)")
+        }
+    }
+
+    private mutating func entry(of act: OwnAct, by clock: ClockWatch, _ moment: Moment) -> Entry {
         stamp = stamp.next(now: moment.wallMilliseconds)
         let body: Entry.Body
         switch act {
@@ -88,9 +97,9 @@ struct OwnActs: Sendable {
         _ moment: Moment
     ) -> TurnActs? {
         let before = (drawn, stamp)
-        let entries = acts.map { EntryCodec.encode(entry(of: $0, by: clock, moment)) }
+        let (entries, refusal) = encode(acts, at: level, by: clock, moment)
         let size = entries.reduce(0) { $0 + $1.count }
-        if let refusal = refusal(of: entries, size, at: level) {
+        if let refusal {
             // Nothing was proposed, so the drawn numbers are free again.
             (drawn, stamp) = before
             turn.answer(ticket, refusal, acts: acts.count)
@@ -110,17 +119,25 @@ struct OwnActs: Sendable {
         return turnActs.shares.isEmpty ? nil : turnActs
     }
 
-    /// Decodes every entry as the voters will. An entry that they cannot decode must not enter the log.
-    private func refusal(of entries: [[UInt8]], _ size: Int, at level: Level) -> OwnOutcome? {
-        guard size <= CentreTurnLimits.ownBytes else {
-            return .refused(
-                code: "too-large",
-                reason:
-                    "the request needs \(size) bytes of entries, and at most \(CentreTurnLimits.ownBytes) are allowed")
+    /// Encodes the acts of one caller. An entry that the voters cannot decode must not enter the log.
+    private mutating func encode(
+        _ acts: [OwnAct], at level: Level, by clock: ClockWatch, _ moment: Moment
+    ) -> (entries: [[UInt8]], refusal: OwnOutcome?) {
+        var entries: [[UInt8]] = []
+        do throws(WireError) {
+            for act in acts {
+                let entry = entry(of: act, by: clock, moment)
+                guard entry.level <= level else { throw .laterLevel(entry.level.number) }
+                entries.append(try EntryCodec.encodeVerified(entry))
+            }
+        } catch {
+            let reason = "entry \(entries.count + 1) cannot be read: \(error)"
+            return ([], .refused(code: OwnOutcome.unreadable, reason: reason))
         }
-        return EntryCodec.fault(in: entries, from: 1, at: level).map {
-            .refused(code: OwnOutcome.unreadable, reason: $0)
-        }
+        let size = entries.reduce(0) { $0 + $1.count }
+        guard size > CentreTurnLimits.ownBytes else { return (entries, nil) }
+        let reason = "the request needs \(size) bytes of entries, and at most \(CentreTurnLimits.ownBytes) are allowed"
+        return ([], .refused(code: "too-large", reason: reason))
     }
 }
 

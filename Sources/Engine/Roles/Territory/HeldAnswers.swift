@@ -61,7 +61,7 @@ extension SubmitOutcome {
     fileprivate func index(in author: AuthorNumber) -> EntryIndex {
         switch self {
         case .registered(let at, _), .repeated(let at, _): at.author == author ? at.index : 0
-        case .otherContent, .refused, .unavailable: 0
+        case .otherContent, .refused, .unreadable, .unavailable: 0
         }
     }
 }

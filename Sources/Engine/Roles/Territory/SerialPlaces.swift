@@ -23,6 +23,12 @@ struct SerialPlaces: Sendable {
         return Serial(year: year, serial: counters[place].last)
     }
 
+    /// Frees the last serial of a series, because its document was not stored.
+    mutating func undoNext(kind: String, year: UInt16, in counters: inout [SerialCounter]) {
+        let place = place(kind, year, &counters)
+        counters[place].last -= 1
+    }
+
     /// Continues a series after `number`, if it has not come so far.
     mutating func raise(kind: String, to number: Serial, in counters: inout [SerialCounter]) {
         let place = place(kind, number.year, &counters)

@@ -59,7 +59,12 @@ extension Territory {
         let known = KnownDocument(
             at: at, content: draft.content, record: record, opening: opening, number: number, kind: draft.kind)
         let indexed = AppendedEntry.Indexed(identity: draft.identity, document: known, tokens: draft.tokens)
-        append(.document(document), stamp: stamp, indexed: indexed, &work)
+        do throws(WireError) {
+            try append(Entry(stamp: stamp, seen: state.downlink, body: .document(document)), indexed: indexed, &work)
+        } catch {
+            serials.undoNext(kind: draft.kind, year: year, in: &state.counters)
+            return .unreadable("\(error)")
+        }
         work.written[draft.identity] = known
         return .registered(at: at, number: number)
     }
@@ -99,7 +104,11 @@ extension Territory {
             return
         }
         appendStart(&work)
-        append(.access(entry), stamp: state.stamp.next(now: work.moment.wallMilliseconds), indexed: nil, &work)
+        do throws(WireError) {
+            try append(.access(entry), &work)
+        } catch {
+            return work.turn.effectsAfterCommit.append(.answer(ticket, [.unavailable(.exhausted("\(error)"))]))
+        }
         let at = LogAddress(author: seat.author, index: state.last)
         work.turn.effectsAfterCommit.append(.recorded(ticket, at: at))
     }
@@ -109,17 +118,22 @@ extension Territory {
     mutating func appendStart(_ work: inout TurnWork) {
         guard hasSpace, let control = start else { return }
         start = nil
-        append(.control(control), stamp: state.stamp.next(now: work.moment.wallMilliseconds), indexed: nil, &work)
+        do throws(WireError) {
+            try append(.control(control), &work)
+        } catch {
+            preconditionFailure("the start entry does not decode: \(error)")
+        }
     }
 
-    private mutating func append(
-        _ body: Entry.Body, stamp: Stamp, indexed: AppendedEntry.Indexed?, _ work: inout TurnWork
-    ) {
-        append(Entry(stamp: stamp, seen: state.downlink, body: body), indexed: indexed, &work)
+    /// Appends an entry of the audit log.
+    mutating func append(_ body: Entry.Body, _ work: inout TurnWork) throws(WireError) {
+        let stamp = state.stamp.next(now: work.moment.wallMilliseconds)
+        try append(Entry(stamp: stamp, seen: state.downlink, body: body), indexed: nil, &work)
     }
 
-    mutating func append(_ entry: Entry, indexed: AppendedEntry.Indexed?, _ work: inout TurnWork) {
-        let bytes = EntryCodec.encode(entry)
+    /// The only way into this node's log. Throws without a change if the entry would not decode.
+    mutating func append(_ entry: Entry, indexed: AppendedEntry.Indexed?, _ work: inout TurnWork) throws(WireError) {
+        let bytes = try EntryCodec.encodeVerified(entry)
         state.last += 1
         state.digest = LogChain.digest(after: state.digest, bytes)
         state.stamp = max(state.stamp, entry.stamp)

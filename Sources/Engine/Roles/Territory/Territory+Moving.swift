@@ -45,11 +45,17 @@ extension Territory {
         // If another entry took the place, the shell must seal the entries again for later places.
         guard hasSpace, first == state.last + 1 else { return continueMoving(&work) }
         for moved in entries {
-            let to = moved.stands ?? append(moved, &work)
-            work.turn.moved.append(MovedRow(row: moved.row, to: to))
+            do throws(WireError) {
+                let to = try moved.stands == nil ? append(moved, &work) : moved.stands
+                work.turn.moved.append(MovedRow(row: moved.row, to: to))
+            } catch {
+                if !restoring.isMoveHeld { work.turn.remarks.append("an entry cannot be moved: \(error)") }
+                restoring.isMoveHeld = true
+                return
+            }
+            state.aside -= min(state.aside, 1)
+            work.turn.isDurable = true
         }
-        state.aside -= min(state.aside, UInt64(entries.count))
-        work.turn.isDurable = true
         if state.aside == 0 {
             work.turn.remarks.append(
                 "all entries that were set aside are now in the log of author \(seat.author.number)")
@@ -57,7 +63,8 @@ extension Territory {
         continueMoving(&work)
     }
 
-    private mutating func append(_ moved: MovedEntry, _ work: inout TurnWork) -> LogAddress? {
+    private mutating func append(_ moved: MovedEntry, _ work: inout TurnWork) throws(WireError) -> LogAddress? {
+        let numbering = (serials, state.counters)
         let at = LogAddress(author: seat.author, index: state.last + 1)
         let entry = moved.entry
         var indexed: AppendedEntry.Indexed?
@@ -76,12 +83,17 @@ extension Territory {
             indexed = AppendedEntry.Indexed(
                 document, identity: identity, at: at, content: moved.content, tokens: moved.tokens, joining: before,
                 isRepeat: before.map { isOwn($0.at.author) } ?? false)
-            if let known = indexed?.document, known.at == at { work.written[identity] = known }
         }
-        append(
-            Entry(
-                stamp: entry.stamp, seen: entry.seen, body: body, origin: moved.origin,
-                formerPlaces: entry.formerPlaces), indexed: indexed, &work)
+        do throws(WireError) {
+            try append(
+                Entry(
+                    stamp: entry.stamp, seen: entry.seen, body: body, origin: moved.origin,
+                    formerPlaces: entry.formerPlaces), indexed: indexed, &work)
+        } catch {
+            (serials, state.counters) = numbering
+            throw error
+        }
+        if let indexed, indexed.document.at == at { work.written[indexed.identity] = indexed.document }
         return at
     }
 

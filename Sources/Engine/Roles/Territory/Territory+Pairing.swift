@@ -87,8 +87,11 @@ extension Territory {
         appendStart(&work)
         let control = ControlEntry.member(
             action: Pairing.action + phase.rawValue, number: UInt64(log.seat), name: log.name, address: "", officer: "")
-        let stamp = state.stamp.next(now: work.moment.wallMilliseconds)
-        append(Entry(stamp: stamp, seen: state.downlink, body: .control(control)), indexed: nil, &work)
+        do {
+            try append(.control(control), &work)
+        } catch {
+            work.turn.remarks.append("the audit log cannot store the partner's state: \(error)")
+        }
     }
 }
 

@@ -191,6 +191,7 @@ extension SubmitOutcome {
         switch outcome {
         case .document(let at, let provisional, _): self = .registered(at: at, number: provisional)
         case .refused(OwnOutcome.diskFull, _): self = .unavailable(.diskFull)
+        case .refused(OwnOutcome.unreadable, let reason): self = .unreadable(reason)
         case .refused(let code, _):
             self = outcome.unavailability.map { .unavailable($0) } ?? .refused(code: code, field: "")
         case .indefinite(let reason): self = .unavailable(.indefinite(reason))

@@ -307,7 +307,13 @@ extension LocalNodeFactory {
                 let skip = SkippedNumbers.entry(count, after: recovery)
                 entries.append(Entry(stamp: entries[0].stamp.next(now: now), seen: 0, body: .control(skip)))
             }
-            let proposal = Proposal(leaderMilliseconds: now, payload: .own(entries.map { EntryCodec.encode($0) }))
+            let encoded: [[UInt8]]
+            do throws(WireError) {
+                encoded = try entries.map(EntryCodec.encodeVerified)
+            } catch {
+                throw .failed(file: files.directory.raftLog, code: 0, message: "the recovery is invalid: \(error)")
+            }
+            let proposal = Proposal(leaderMilliseconds: now, payload: .own(encoded))
             let term = Term(order.term)
             let first = stored.last.next
             let rewritten = try order.leftOut.map { left throws(StorageError) in
