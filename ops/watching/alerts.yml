@@ -103,6 +103,14 @@ groups:
           summary: "Two copies of the node of {{ $labels.territory }} ran. One of them is fenced."
           manual: Node states
 
+      - alert: EsepTerritoryRefused
+        expr: esep_territory_refused > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The centre refuses the log of {{ $labels.territory }}, so wanted checks are incomplete."
+          manual: A refused log
+
       # The leader reports the last known values of all territories, also of those without a line. `max by` keeps the
       # alert when the leader changes.
       - alert: EsepTerritoryOldProgram

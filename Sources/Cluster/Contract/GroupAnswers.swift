@@ -191,6 +191,8 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var level: UInt64?
     /// Sentences that name the members that are disconnected or have failed.
     @OptionalMember package var failures: [String] = []
+    /// Sentences that name the logs that the centre refuses. They are critical, but make no restart unsafe.
+    @OptionalMember package var refusedLogs: [String] = []
     /// Sentences about work that the operators should do soon.
     @OptionalMember package var warnings: [String] = []
     /// Sentence with the number of territories whose cards do not arrive; absent if all arrive.
@@ -200,7 +202,7 @@ package struct ClusterCheckAnswer: PlainAnswer, DescribedValue {
 
     private enum CodingKeys: String, CodingKey {
         case leader, quorum, tolerated = "failures_tolerated", live, verdicts = "nodes", level, warnings, arrivals
-        case failures, lenientSettings
+        case failures, lenientSettings, refusedLogs
     }
 
     package init(

@@ -5,21 +5,25 @@ package struct FreshnessAnswer: PlainAnswer, DescribedValue {
     package var territory: String
     /// Number of entries of the territory's current author that the centre holds.
     package var frontier: UInt64
-    /// Seconds since the last message of the territory; null before the first one.
+    /// Seconds since the last message of the territory; null before the first one, and while `refused`.
     package var ageSeconds: UInt64?
+    /// True if the centre refuses a log of the territory, and therefore lacks its newer cards.
+    @OptionalMember package var refused: Bool = false
 
-    package init(territory: String, frontier: UInt64, ageSeconds: UInt64?) {
+    package init(territory: String, frontier: UInt64, ageSeconds: UInt64?, refused: Bool = false) {
         self.territory = territory
         self.frontier = frontier
         self.ageSeconds = ageSeconds
+        self.refused = refused
     }
 
     /// Avoids the cost of `Codable`, because each wanted check encodes all territories.
     package var json: JSONValue {
-        .object([
+        let members: [JSONValue.Member] = [
             .init("territory", .string(territory)), .init("frontier", .count(frontier)),
             .init("age_seconds", ageSeconds.map { .count($0) } ?? .null),
-        ])
+        ]
+        return .object(refused ? members + [.init("refused", .bool(true))] : members)
     }
 }
 

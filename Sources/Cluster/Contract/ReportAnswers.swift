@@ -194,6 +194,8 @@ package struct ReportRunAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var unfinished: [String] = []
     /// Least number of records that the centre cannot read. The figures can lack them; absent if there are none.
     @OptionalMember package var unreadRecords: UInt64? = nil
+    /// Territories with a refused log. The figures can lack their cards and corrections.
+    @OptionalMember package var refusedTerritories: [String] = []
     /// Codes of the form's sections. Each is counted only on request.
     @OptionalMember package var sections: [String] = []
     /// The section that was asked for.

@@ -7,6 +7,11 @@ extension ReportRunAnswer {
         kk: "ТОЛЫҚ ЕМЕС: бұл сандар есептелгенде кейбір жазбалар оқылмады",
         ru: "НЕПОЛНО: при подсчёте этих цифр часть записей не удалось прочитать")
 
+    /// Notices about unreadable records and refused logs.
+    package var gapMarks: [Labels] {
+        [unreadRecords == nil ? nil : Self.unreadMark, GapWords.refusedLogs(of: refusedTerritories)].compactMap(\.self)
+    }
+
     package enum CSVStyle {
         /// Commas between cells and decimal points (RFC 4180).
         case programs
@@ -62,6 +67,10 @@ extension ReportRunAnswer {
         if let unreadRecords {
             let line = Figure(indicator: "", label: Self.unreadMark.en, unit: "", territory: "", value: .null)
             add(line, cut: "unread", code: String(unreadRecords))
+        }
+        for code in refusedTerritories {
+            let label = GapWords.refusedLogs(of: [code])?.en ?? ""
+            add(Figure(indicator: "", label: label, unit: "", territory: code, value: .null), cut: "refused", code: code)
         }
         let text = lines.map { $0 + "\r\n" }.joined()
         return style == .excel ? "\u{FEFF}" + text : text

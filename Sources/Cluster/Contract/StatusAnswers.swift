@@ -19,10 +19,12 @@ package struct TerritoryAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var seat: UInt64?
     /// Seconds for which entries have waited on the line without one arriving; absent while they arrive.
     @OptionalMember package var stalledSeconds: UInt64?
+    /// Reason why the centre refuses the node's log; absent if it does not.
+    @OptionalMember package var refusal: String?
 
     private enum CodingKeys: String, CodingKey {
         case territory, node, state, frontier, backlog, lastContactSeconds, seating, cap = "line_cap", report, seat,
-            stalledSeconds
+            stalledSeconds, refusal
     }
 
     package init(

@@ -111,6 +111,8 @@ package struct WantedAnswer: PlainAnswer, DescribedValue {
     @OptionalMember package var wantedNamesakes: UInt64 = 0
     /// Number of territories that the centre has not heard from in the last hour.
     @OptionalMember package var silentTerritories: UInt64 = 0
+    /// Territories with a refused log. They are no `Gap`, because released clients reject an unknown one.
+    @OptionalMember package var refusedTerritories: [String] = []
     /// Records with conflicting values, except those that the first search names.
     @OptionalMember package var conflicts: [ConflictMark] = []
     /// Senders whose legacy registers are still being loaded.
@@ -158,10 +160,15 @@ extension WantedAnswer {
         openLoads = answer.openLoads
         conflicts = answer.conflicts.filter { searches.first?.entry.conflicts.contains($0) != true }
         if state == .noOpenSearch, conflicts.contains(where: \.affectsWanted) { state = .unknown }
+        refusedTerritories = answer.freshness.filter(\.refused).map(\.territory)
+        if state == .noOpenSearch, !refusedTerritories.isEmpty { state = .unknown }
         let listed = chosen == nil ? answer.subjects.flatMap { Self.searches(of: $0, isMeant: false) } : []
         wantedNamesakes = UInt64(Set(listed.map(\.subject)).subtracting(searches.map(\.subject)).count)
-        silentTerritories = UInt64(answer.freshness.count(where: \.isSilent))
+        silentTerritories = UInt64(answer.freshness.count { $0.isSilent && !$0.refused })
     }
+
+    /// True if the centre has and can read all data that it should have compared.
+    package var isComplete: Bool { gaps.isEmpty && refusedTerritories.isEmpty }
 
     /// Returns how many wanted persons the answer lacks at least. The list of found persons, and each list of persons
     /// who are perhaps the same, can leave out the same people, or people whom another list shows.

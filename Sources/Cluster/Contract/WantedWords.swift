@@ -35,6 +35,7 @@ package struct WantedWords {
         if answer.searches.count > 1 { counts.append(fill(Self.further, String(answer.searches.count - 1))) }
         if answer.leftOut > 0 { counts.append(fill(Self.leftOut, String(answer.leftOut))) }
         line.parts += counts + answer.gaps.map { Self.words(for: $0)[language] }
+        if let gap = GapWords.refusedLogs(of: answer.refusedTerritories) { line.parts.append(gap[language]) }
         if !answer.openLoads.isEmpty { line.parts.append(fill(Self.loading, answer.openLoads.abridged)) }
         if answer.searches.isEmpty, answer.wantedNamesakes > 0 {
             line.parts.append(fill(Self.namesakes, String(answer.wantedNamesakes)))

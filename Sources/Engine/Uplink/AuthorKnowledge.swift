@@ -23,6 +23,8 @@ package struct AuthorKnowledge: Hashable, Sendable {
     package var recovered: RecoveryNotice?
     /// True if the downlink must wait, because the centre recovers confirmed numbers.
     package var downlinkWaits = false
+    /// Value of `Welcome.logRefusal`.
+    package var logRefusal: String?
     package var cap = LineCap.none
     /// Maximum bytes of entries in flight from the node.
     package var windowBytes = UplinkLimits.windowBytes

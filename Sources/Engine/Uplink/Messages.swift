@@ -81,6 +81,8 @@ package struct Welcome: Hashable, Sendable {
     package var downlinkLast: UInt64
     /// True if the centre can read batches in the slim form. A node that knows this form then uses it.
     package var takesSlimBatches: Bool
+    /// Reason why the centre discards the batches of this session; nil if it accepts them. Sent from level 7 on.
+    package var logRefusal: String?
 
     package init(
         frontier: Frontier, pass: [UInt8], wallMilliseconds: UInt64, windowBytes: UInt32, downlinkLast: UInt64,
@@ -117,6 +119,9 @@ package struct Refusal: Hashable, Sendable, Error {
         case badMessage = 11
         /// The office was closed or has another node. The centre no longer accepts this one.
         case retired = 12
+
+        /// False if the cause is the state of the centre, so that the refusal says nothing about the node or its log.
+        package var isAboutLog: Bool { self != .notLeader && self != .overloaded }
 
         /// False if the same node can be accepted a moment later.
         package var isLasting: Bool {

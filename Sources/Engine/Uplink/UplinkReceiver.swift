@@ -151,9 +151,10 @@ package struct UplinkReceiver: Sendable {
         downlink.begin(taken: taken)
         downlink.capped(knowledge.cap)
         _ = downlink.pass(now: now, wallMilliseconds: wallMilliseconds)
-        let welcome = Welcome(
+        var welcome = Welcome(
             frontier: knowledge.frontier, pass: record.current, wallMilliseconds: wallMilliseconds,
             windowBytes: knowledge.windowBytes, downlinkLast: knowledge.downlinkLast, takesSlimBatches: true)
+        welcome.logRefusal = knowledge.logRefusal
         let asked = knowledge.recovered.map { [Action.sendNotice($0)] } ?? []
         return asked
             + [.welcome(welcome, storing: record), .backlogReported(nil)]
@@ -402,6 +403,12 @@ package struct UplinkReceiver: Sendable {
     package mutating func dropped(_ reason: String) -> [Action] {
         guard case .streaming = state else { return [] }
         return refuse(.overloaded, reason)
+    }
+
+    /// Ends the session, because the centre cannot apply a staged batch.
+    package mutating func rejected(_ reason: String) -> [Action] {
+        guard case .streaming = state else { return [] }
+        return refuse(.badBatch, reason)
     }
 
     /// Ends the session of an author that was closed.

@@ -51,7 +51,11 @@ package struct UplinkSender: Sendable {
 
     package private(set) var state = State.disconnected
     /// Last frontier that the centre has sent, over all sessions.
-    package private(set) var acknowledged: Frontier
+    package private(set) var acknowledged: Frontier {
+        didSet {
+            if acknowledged.index > oldValue.index || backlog == 0 { (logRefusal, refusedBatches) = (nil, 0) }
+        }
+    }
     /// Last entry that is durable here.
     package private(set) var held: Frontier
     /// True while this node may still add earlier entries with their old stamps. The keep-alives report it.
@@ -66,6 +70,7 @@ package struct UplinkSender: Sendable {
     private var underWayBytes = 0
     private var windowBytes = 0
     private var isSlim = false
+    private var welcomeRefusal: String?
     private var batchSize = BatchSize()
     private var isReading = false
     private var meter = CapMeter()
@@ -80,6 +85,12 @@ package struct UplinkSender: Sendable {
     private var failures = 0
     /// Number of refusals since the last welcome or new seat.
     private var refusals = 0
+    /// Reason why the centre refuses the next entries; nil once it has accepted some. A welcome does not end this.
+    package private(set) var logRefusal: String?
+    /// Number of sessions that have ended with a refused batch since the frontier last moved.
+    private var refusedBatches = 0
+    /// True from the refusal of a batch until the next dial is scheduled.
+    private var isBatchRefused = false
     private var helloWall: UInt64 = 0
     private var watch = BacklogWatch()
     /// True if the latest session has done its work: the centre has acknowledged entries, or none were due.
@@ -152,6 +163,12 @@ package struct UplinkSender: Sendable {
         }
         state = .disconnected
         let limits = UplinkLimits.dialPauses
+        if isBatchRefused {
+            isBatchRefused = false
+            refusedBatches += 1
+            let pause = min(UplinkLimits.refusedPause.upperBound, limits.lowerBound << UInt64(min(refusedBatches, 16)))
+            return pause / 2...pause
+        }
         let pause = min(limits.upperBound, limits.lowerBound << UInt64(min(failures, 16)))
         failures += 1
         return pause / 2...pause
@@ -293,6 +310,7 @@ package struct UplinkSender: Sendable {
         refusals = 0
         windowBytes = Int(welcome.windowBytes)
         isSlim = welcome.takesSlimBatches
+        welcomeRefusal = welcome.logRefusal
         let greeting: [Action] = [
             .keepPass(welcome.pass),
             .welcomed(wallMilliseconds: welcome.wallMilliseconds, downlinkLast: welcome.downlinkLast),
@@ -334,6 +352,7 @@ package struct UplinkSender: Sendable {
         // After a recovery with loss, the centre may have less than before. It then receives the missing entries again.
         acknowledged = frontier
         hasDelivered = backlog == 0
+        logRefusal = welcomeRefusal ?? logRefusal
         // This message leaves after the pass is stored, so it proves to the centre that the pass arrived.
         let word = keepAlive(helloWall)
         defer { unread = [] }
@@ -372,7 +391,10 @@ package struct UplinkSender: Sendable {
             actions.append(.fenced(refusal))
         case .wrongCluster, .wrongVersion, .unknownAuthor, .wrongName:
             state = .refused(refusal)
-        case .badBatch, .notLeader, .overloaded, .badMessage:
+        case .badBatch:
+            state = .disconnected
+            (logRefusal, isBatchRefused) = (refusal.reason, true)
+        case .notLeader, .overloaded, .badMessage:
             state = .disconnected
         }
         actions.append(.close(reason: refusal.reason))

@@ -131,6 +131,7 @@ extension Welcome: WireMessage {
         try coder.value(4, &windowBytes, "window")
         try coder.value(5, &downlinkLast, "downlink")
         try coder.value(6, &takesSlimBatches, "slim batches")
+        try coder.value(7, &logRefusal, "refusal")
     }
 }
 

@@ -81,9 +81,9 @@ struct ClusterCheckCommand: Command {
         discussion: """
             The exit status is 0 if every checked node can be restarted, and 1 otherwise. With --nagios, 0 means \
             healthy; 1 means that the centre tolerates no further failure or has a warning, such as a certificate that \
-            expires within 60 days; 2 means no quorum or no leader; 3 means that the node refused the request, for \
-            example because your session expired. Permissive security settings are listed, but do not affect the exit \
-            status.
+            expires within 60 days; 2 means no quorum, no leader, or that the centre refuses a territory's log; 3 \
+            means that the node refused the request, for example because your session expired. Permissive security \
+            settings are listed, but do not affect the exit status.
 
               esep cluster check --node centre-2 --data centre-1
 
@@ -145,6 +145,7 @@ struct ClusterCheckCommand: Command {
         if json {
             Console.say(check.json)
         } else {
+            for refusal in check.refusedLogs { Console.say("CRITICAL: \(refusal)") }
             for failure in check.failures { Console.say(failure) }
             var table = Table(.text("restart now?"), .text("node"), .number("highest level"), .text("why"))
             for verdict in check.verdicts {

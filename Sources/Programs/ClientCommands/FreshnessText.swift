@@ -6,7 +6,10 @@ import Terminal
 package enum FreshnessText {
     /// Returns one line with the last received entry and its age for each territory.
     static func heard(_ freshness: [FreshnessAnswer]) -> String {
-        let each = freshness.map { "\($0.territory) to entry \($0.frontier) (\(DisplayText.age($0.ageSeconds)))" }
+        let each = freshness.map { one in
+            let age = one.refused ? "later entries REFUSED" : DisplayText.age(one.ageSeconds)
+            return "\(one.territory) to entry \(one.frontier) (\(age))"
+        }
         return each.isEmpty ? "No territory has sent data yet." : "Data received: " + each.joined(separator: ", ") + "."
     }
 

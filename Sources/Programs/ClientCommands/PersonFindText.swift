@@ -32,7 +32,7 @@ private struct PersonFindText {
             Table.wrapped(DisplayText.printable(line.text), width: Table.screenWidth ?? .max)
         }
         var parts = [searches.joined(separator: "\n")] + answer.subjects.flatMap(paragraphs)
-        if answer.subjects.isEmpty, wanted.gaps.isEmpty, answer.conflicts.isEmpty {
+        if answer.subjects.isEmpty, wanted.isComplete, answer.conflicts.isEmpty {
             parts.append("No person or organisation was found.")
         }
         if answer.leftOut > 0 {

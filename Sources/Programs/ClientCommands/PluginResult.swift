@@ -98,14 +98,14 @@ extension PluginResult {
     /// Judges the state of the centre's group.
     package init(_ check: ClusterCheckAnswer) {
         let state: State =
-            if check.live < check.quorum { .critical } else {
+            if check.live < check.quorum || !check.refusedLogs.isEmpty { .critical } else {
                 check.spare == 0 || !check.warnings.isEmpty ? .warning : .ok
             }
         let text = "\(check.leader) leads, \(check.live) voters connected, quorum \(check.quorum)."
         let failures = check.failures.map { $0.hasSuffix(".") ? $0 : $0 + "." }
         let summary: [String] = [text, check.arrivals].compactMap(\.self)
         self.init(
-            "CENTRE", state, (failures + summary + check.warnings).joined(separator: " "),
+            "CENTRE", state, (check.refusedLogs + failures + summary + check.warnings).joined(separator: " "),
             figures: ["live=\(check.live)", "quorum=\(check.quorum)", "tolerated=\(check.spare)"])
     }
 }

@@ -91,7 +91,6 @@ extension ReportRunAnswer {
             "data of \(periods.map(\.period).joined(separator: ", ")) missing, wholly or in part: "
                 + territories.joined(separator: ", ")
         }.sorted()
-        if unreadRecords != nil { gaps.append(Self.unreadMark.en) }
-        return gaps
+        return gaps + gapMarks.map(\.en)
     }
 }

@@ -37,6 +37,7 @@ struct TerritoryShow: NodeCommand {
         var table = Table(.text("territory"), .text(territory.territory))
         table.add("node", territory.node)
         table.add("state", territory.shownState)
+        if let refusal = territory.refusal { table.add("log refused because", refusal) }
         table.add("last contact", DisplayText.age(territory.lastContactSeconds))
         table.add("entries at the centre", DisplayText.grouped(territory.frontier))
         table.add("entries waiting to be sent", territory.backlog.map(DisplayText.grouped) ?? "?")

@@ -35,7 +35,7 @@ extension SystemWorld {
         case .reseat(let session, let peer, let question):
             if hasSecondSeats, let line = lines[session] { try sessions.isGiven(question.author, to: line, in: self) }
             reseat(session, peer, question, at: host)
-        case .question, .membership, .refusedPeer, .committed, .certify: break
+        case .question, .membership, .refusedPeer, .committed, .certify, .logRefused: break
         }
     }
 

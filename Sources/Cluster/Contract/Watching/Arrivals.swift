@@ -16,8 +16,8 @@ package struct Arrivals: Sendable {
     package init(_ all: [TerritoryAnswer]) {
         nodes = all.filter { $0.flow != .closed }
         total = Self.territories(nodes)
-        withoutLine = total - Self.territories(nodes.filter { $0.flow == .arriving || $0.flow == .stalled })
-        stalled = Self.territories(nodes.filter { $0.flow == .stalled })
+        withoutLine = total - Self.territories(nodes.filter { [.arriving, .stalled, .refused].contains($0.flow) })
+        stalled = Self.territories(nodes.filter { $0.flow == .stalled || $0.flow == .refused })
     }
 
     private static func territories(_ nodes: [TerritoryAnswer]) -> Int { Set(nodes.map(\.territory)).count }
@@ -28,6 +28,9 @@ package struct Arrivals: Sendable {
             .filter { $0.0 > 0 }.map { "\($0) of \(total) territories \($1)." }
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
+
+    /// One sentence for each refused log.
+    package var refusals: [String] { nodes.compactMap(\.refusalWarning) }
 
     /// Sentences about nodes that need an operator. One office without a line is normal, but most offices are not.
     package var concerns: [String] {
@@ -44,7 +47,7 @@ package struct Arrivals: Sendable {
             names(nodes.filter { $0.flow == .stalled }).map {
                 "Cards of \($0) do not arrive, although there is a connection."
             },
-            names(nodes.filter { $0.flow == .fenced }).map { "The centre refuses the log of \($0)." },
+            names(nodes.filter { $0.flow >= .refused }).map { "The centre refuses the log of \($0)." },
             names(away(forSeconds: Self.silentDays * 86_400)).map { "There was no contact with \($0) for a week." },
         ].compactMap(\.self)
     }
@@ -53,17 +56,26 @@ package struct Arrivals: Sendable {
 extension TerritoryAnswer {
     /// Way of a node's cards to the centre. A later case needs an operator sooner.
     package enum Flow: Comparable, Sendable {
-        case closed, arriving, away, stalled, fenced
+        case closed, arriving, away, stalled, refused, fenced
     }
 
     package var flow: Flow {
         if state == "closed" { return .closed }
+        if refusal != nil { return state == "fenced" ? .fenced : .refused }
         if stalledSeconds != nil { return .stalled }
         return state == "connected" ? .arriving : state == "fenced" ? .fenced : .away
     }
 
-    /// State for people. Programs read `state`, which has no value for a stalled line.
-    package var shownState: String { flow == .stalled ? "stalled" : state }
+    package var refusalWarning: String? {
+        guard let refusal else { return nil }
+        let warning: Sentence = """
+            The centre refuses the log of \(node) (\(territory)): \(refusal). See “A refused log” in the manual.
+            """
+        return warning.text
+    }
+
+    /// State for people. Programs read `state`, which has no value for a stalled connection or a refused log.
+    package var shownState: String { flow == .stalled ? "stalled" : flow == .refused ? "refused" : state }
 }
 
 extension [TerritoryAnswer] {
@@ -80,9 +92,10 @@ extension [TerritoryAnswer] {
         Dictionary(grouping: self, by: \.territory).sorted { $0.key < $1.key }.map { territory, nodes in
             // Keep-alives of a stalled line bring no data.
             let ages = nodes.compactMap { $0.stalledSeconds ?? $0.lastContactSeconds }
+            let isRefused = nodes.contains { $0.refusal != nil }
             return FreshnessAnswer(
                 territory: territory, frontier: nodes.reduce(0) { $0 + $1.frontier },
-                ageSeconds: ages.count == nodes.count ? ages.max() : nil)
+                ageSeconds: ages.count == nodes.count && !isRefused ? ages.max() : nil, refused: isRefused)
         }
     }
 }

@@ -164,6 +164,9 @@ package enum StatusMetrics {
             family("esep_territory_fenced", "1 if the centre has fenced a copy of the territory's node.") {
                 $0.state == "fenced" || $0.seating?.state == "cloned" ? 1 : 0
             },
+            family("esep_territory_refused", "1 if the centre refuses the log of the territory's node.") {
+                $0.refusal == nil ? 0 : 1
+            },
             family("esep_territory_frontier", "Last entry of the territory that the centre has applied.") {
                 $0.frontier
             },

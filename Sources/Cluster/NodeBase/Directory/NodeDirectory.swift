@@ -53,6 +53,7 @@ package struct NodeDirectory: Sendable {
     package var proceedings: String { path("proceedings") }
     /// Last reports of the territories' nodes, at a node of the centre (see `KnownReports`).
     package var nodeReports: String { path("reports.json") }
+    package var refusedLogs: String { path("refused-logs.json") }
     /// Public key with which a territory's node countersigns.
     package var cosigner: String { path("cosigner.pub") }
     package var certificate: String { path("tls/cert.pem") }

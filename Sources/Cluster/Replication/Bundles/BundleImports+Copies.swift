@@ -15,9 +15,9 @@ extension BundleImports {
     /// Proposes the entries of a copy that continue the centre's log.
     func take(_ piece: BundledBatch, carriedBy carrier: CentreSeat) async throws(NodeError) {
         guard let seat = try absent(piece.author, beside: carrier), piece.first <= seat.frontier + 1, piece.isWhole,
-            case .continues(let batch, let previous) = piece.rest(after: seat.log(.absent).frontier),
-            store.levelInForce.fault(in: batch) == nil
+            case .continues(let batch, let previous) = piece.rest(after: seat.log(.absent).frontier)
         else { return }
+        if let fault = store.levelInForce.fault(in: batch) { return noteRefused(seat, from: batch.first, fault) }
         _ = await propose(batch, previous: previous, downlinkTaken: 0)
     }
 

@@ -77,6 +77,28 @@ package struct BundleImports {
 
     func take(_ bytes: [UInt8], isCheck: Bool, caller: Caller) async throws(NodeError) -> BundleImportAnswer {
         let frame = try BundleSealing.frame(bytes)
+        do throws(NodeError) {
+            return try await take(frame, bytes, isCheck: isCheck, caller)
+        } catch {
+            // A changed or foreign file says nothing about the log.
+            if !isCheck, error.code == .refused, frame.what != .messages, let seat = try? seated(frame.author),
+                frame.last > seat.frontier, (try? signer(of: frame, seat)) != nil
+            {
+                noteRefused(seat, from: frame.first, error.sentence.text)
+            }
+            throw error
+        }
+    }
+
+    func noteRefused(_ seat: CentreSeat, from first: EntryIndex, _ reason: String) {
+        let clause = reason.hasSuffix(".") ? String(reason.dropLast()) : reason
+        node.refusedLogs.note(
+            seat.author, first: max(first, seat.frontier + 1), reason: clause, at: SystemClock.wallMilliseconds)
+    }
+
+    private func take(
+        _ frame: BundleFrame, _ bytes: [UInt8], isCheck: Bool, _ caller: Caller
+    ) async throws(NodeError) -> BundleImportAnswer {
         let (body, seat, signer) = try await open(frame)
         let said = frame.what == .messages ? try BundleSealing.messages(body) : nil
         let entries = said == nil ? try entries(of: frame, body) : nil
@@ -274,7 +296,7 @@ package struct BundleImports {
         if let fault = store.levelInForce.fault(in: batch) {
             throw NodeError(
                 .refused, "The bundle cannot be imported: \(fault).",
-                remedy: "Compare the versions of this program at both ends.", field: "bundle")
+                remedy: "See “A refused log” in the manual, then import the bundle again.", field: "bundle")
         }
         guard !entries.isFenced else {
             throw NodeError(

@@ -136,9 +136,10 @@ package struct FollowerReads: Sendable {
         try acts.requireLostActs()
         try acts.requireCurrentOfficers()
         // The contacts come first, so that the index covers each entry that they report as delivered.
-        let contacts = node.published.contacts
+        let (contacts, refused) = (node.published.contacts, try acts.refusedTerritories())
         // Readers see a transaction before the event loop publishes its index.
         let index = try node.store.applied().number
-        return index < minimum ? nil : ReadIndex(index: index, today: SystemClock.today.text, contacts: contacts)
+        guard index >= minimum else { return nil }
+        return ReadIndex(index: index, today: SystemClock.today.text, contacts: contacts, refused: refused)
     }
 }

@@ -44,6 +44,8 @@ struct ReadIndex: PlainAnswer {
     /// The leader's date, which decides whether a period has ended.
     var today: String
     var seats: [Contact]
+    /// Territories with a refused log.
+    @OptionalMember var refused: [String] = []
 
     var contacts: [AuthorNumber: CentreContact] {
         let pairs = seats.map { seat in
@@ -57,12 +59,12 @@ struct ReadIndex: PlainAnswer {
 }
 
 extension ReadIndex {
-    init(index: UInt64, today: String, contacts: [AuthorNumber: CentreContact]) {
+    init(index: UInt64, today: String, contacts: [AuthorNumber: CentreContact], refused: [String] = []) {
         let seats = contacts.map { author, contact in
             Contact(
                 author: UInt64(author.number), connected: contact.isConnected, restoring: contact.isRestoring,
                 last: contact.last, complete: contact.completeMilliseconds)
         }
-        self.init(index: index, today: today, seats: seats)
+        self.init(index: index, today: today, seats: seats, refused: refused)
     }
 }

@@ -133,6 +133,8 @@ package struct CentreLink: Sendable {
     private func note(_ message: UplinkMessage, from address: String) {
         switch message {
         case .welcome: faults.clearAll()
+        case .refused(let refusal) where refusal.code == .badBatch:
+            faults.note(address, LineFault(cause: .rejected, reason: "the centre refuses this log: \(refusal.reason)"))
         case .refused(let refusal) where refusal.code.isLasting || refusal.reason == Rollback.reason:
             faults.note(
                 address, LineFault(cause: .rejected, reason: "the centre refuses this node: \(refusal.reason)"))

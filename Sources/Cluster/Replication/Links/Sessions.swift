@@ -144,6 +144,8 @@ package struct Sessions {
                 }
                 if let fault = uplink.batch.flatMap(levelInForce.fault) {
                     peers.refuse(from: peer.name, fault)
+                    node.give(.unreadable(session, copyOf: uplink.copiedAuthor, reason: fault))
+                    if uplink.copiedAuthor != nil { continue }
                     connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
                     connection.close(fault)
                     break
@@ -161,7 +163,10 @@ package struct Sessions {
                 node.give(.received(session, uplink, digests: digests))
             }
         } catch {
-            if error.isBadInput { peers.refuse(from: peer.name, "\(error)") }
+            if error.isBadInput {
+                peers.refuse(from: peer.name, "\(error)")
+                node.give(.unreadable(session, copyOf: nil, reason: "\(error)"))
+            }
             logger.info("the connection to a territory has ended: \(error)", metadata: ["node": "\(peer.name)"])
         }
         node.lines.remove(session)
@@ -170,6 +175,10 @@ package struct Sessions {
 }
 
 extension UplinkMessage {
+    fileprivate var copiedAuthor: AuthorNumber? {
+        if case .carried(let piece) = self { AuthorNumber(piece.author) } else { nil }
+    }
+
     /// Entries that a node sends in this message, of its own log or of another.
     fileprivate var batch: Batch? {
         switch self {

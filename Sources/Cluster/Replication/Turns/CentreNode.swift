@@ -32,6 +32,7 @@ package actor CentreNode: TurnTaking {
     nonisolated let trials: ActTrials
     package nonisolated let lines = OpenConnections()
     package nonisolated let watch = TurnWatch()
+    package nonisolated let refusedLogs: RefusedLogs
     nonisolated let acts = Replies<[OwnOutcome]>()
     /// Replies to `look`: nil once the access entries are committed, otherwise the reason why they are not.
     nonisolated let looks = Replies<OwnOutcome?>(first: CentreNode.firstLook)
@@ -99,6 +100,7 @@ package actor CentreNode: TurnTaking {
         self.store = store
         self.log = log
         trials = ActTrials(store: store)
+        refusedLogs = RefusedLogs(path: NodeDirectory(directory).refusedLogs, logger: logger)
         let lane = PreparationLane(preparer)
         self.lane = lane
         applier = Applier(store: store, log: log, lane: lane, logger: logger, plant: duties.plant)
@@ -360,6 +362,8 @@ package actor CentreNode: TurnTaking {
             }
         case .snapshotNeeded(let replica): duties.copyNeeded(replica)
         case .refusedPeer(let replica, let reason): duties.refused(replica, reason)
+        case .logRefused(let author, let first, let reason):
+            refusedLogs.note(author, first: first, reason: reason, at: SystemClock.wallMilliseconds)
         case .readDownlink(let session, let territory, let first, let maximumBytes):
             let known = lines.level(of: session)
             readBeside { [self] store throws(StorageError) in

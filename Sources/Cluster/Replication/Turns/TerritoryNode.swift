@@ -119,7 +119,8 @@ package actor TerritoryNode: TurnTaking {
             state: role.state, lacksCopiedEntries: role.lacksCopiedEntries, copyRequests: role.copyRequests,
             isPaired: role.pairing?.phase == .paired, unavailability: role.unavailability,
             registrationStop: role.registrationStop,
-            clockOffset: role.clockOffset, trust: role.trust, cap: role.cap, stalledSeconds: role.stalledSeconds)
+            clockOffset: role.clockOffset, trust: role.trust, cap: role.cap, stalledSeconds: role.stalledSeconds,
+            logRefusal: role.logRefusal)
     }
 
     package struct Standing: Sendable {
@@ -137,6 +138,8 @@ package actor TerritoryNode: TurnTaking {
         /// Limit for data on the line, from the centre's last welcome.
         package var cap: LineCap
         package var stalledSeconds: UInt64?
+        /// Reason why the centre refuses the next entries of this log.
+        package var logRefusal: String?
     }
 
     /// Passes the bytes of all connections so far to the role, which charges them to the line's cap.

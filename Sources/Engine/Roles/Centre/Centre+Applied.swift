@@ -49,6 +49,11 @@ extension Centre {
 
     private mutating func answer(_ one: CentreApplied.One, _ turn: inout CentreTurn, _ moment: Moment) {
         let proposed = underWay.apply(one.mark)
+        if case .rejected(let frontier, let reason) = one.result,
+            seats[AuthorNumber(frontier.author)]?.frontier == frontier.index
+        {
+            noteRefusedLog(of: AuthorNumber(frontier.author), reason, &turn)
+        }
         switch (one.result, proposed?.origin) {
         case (.own(let outcomes), .own(let shares)):
             var rest = outcomes[...]
@@ -83,7 +88,7 @@ extension Centre {
             }
         case (.rejected(_, let reason), let origin):
             guard case .batch(let session)? = origin else { return }
-            with(session, &turn, moment) { $0.dropped(reason) }
+            with(session, &turn, moment) { $0.rejected(reason) }
         case (.nothing, .carried(let ticket)):
             turn.effectsAfterCommit.append(.carried(ticket, .reported))
         case (.own, _), (.nothing, _):

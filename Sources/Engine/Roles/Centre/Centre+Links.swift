@@ -2,6 +2,7 @@ import Consensus
 import Records
 import Uplink
 import Vault
+import Wire
 
 extension Centre {
     /// Changes a session's receiver and performs the resulting actions.
@@ -61,7 +62,8 @@ extension Centre {
         case .waits(let claim): judge(claim, session, &turn, moment)
         case .readFormer(let ask): readFormer(ask, session, &turn, moment)
         case .refused(let refusal):
-            links.updateContact(session, seats, moment) { $0.refusal = refusal }
+            let author = links.updateContact(session, seats, moment) { $0.refusal = refusal }
+            if let author, refusal.code.isAboutLog { noteRefusedLog(of: author, refusal.reason, &turn) }
         case .close(let reason):
             close(session, reason, &turn)
         }
@@ -143,6 +145,7 @@ extension Centre {
             hello.author == author.number, hello.last == compared.index
         else { return }
         var knowledge = seats.knowledge(of: compared, shown: hello.pass)
+        if level >= .seventh { knowledge?.logRefusal = appliers.reasonToHold(author) }
         knowledge?.isConnected = !links.sessions(of: author).isEmpty
         knowledge?.windowBytes = CentreTurnLimits.window(ofEach: links.sessions.count)
         with(session, &turn, moment) {
@@ -162,6 +165,28 @@ extension Centre {
         guard open.receiver.refutes(claim) else { return }
         links.noteCopy(of: AuthorNumber(claim.author), moment)
         turnAway(session, .copyOfConnected, &turn)
+    }
+
+    // MARK: Refused logs
+
+    /// Notes unreadable entries of a welcomed session. The node keeps its session if they are from its partner's log.
+    mutating func refuseUnreadable(
+        _ session: Session, copyOf copy: AuthorNumber?, _ reason: String, _ turn: inout CentreTurn
+    ) {
+        guard let own = links[session]?.author else { return }
+        if let copy {
+            guard seats.others(beside: own).contains(where: { $0.author == copy }) else { return }
+            decline(copy, reason, session, &turn)
+        }
+        noteRefusedLog(of: copy ?? own, reason, after: lastQueued(of: copy ?? own), &turn)
+    }
+
+    /// - Parameter last: last entry that is not refused, if it is beyond the frontier.
+    func noteRefusedLog(
+        of author: AuthorNumber, _ reason: String, after last: EntryIndex? = nil, _ turn: inout CentreTurn
+    ) {
+        guard let seat = seats[author], seat.isInUse else { return }
+        turn.immediateEffects.append(.logRefused(author, first: max(seat.frontier, last ?? 0) + 1, reason: reason))
     }
 
     // MARK: End of a session

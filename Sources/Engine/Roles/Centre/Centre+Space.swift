@@ -8,7 +8,7 @@ extension Centre {
     package mutating func takeWithoutSpace(_ input: CentreInput, at moment: Moment) -> Bool {
         switch input {
         case .tick, .received, .partialMessage, .traffic, .peer, .reachable, .submit, .read, .linkUp, .change,
-            .transfer, .carried, .carriedReport, .progress, .applierReported:
+            .transfer, .carried, .carriedReport, .progress, .applierReported, .unreadable:
             return false
         case .greeted(let peer, let level): levels.note(level, of: peer, own: replica.id)
         case .unreachable(let peer):

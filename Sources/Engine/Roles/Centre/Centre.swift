@@ -156,6 +156,7 @@ package struct Centre: Sendable {
             with(session, &turn, moment) { receiver in
                 receiver.received(message, digests: digests, now: moment.steadyMilliseconds)
             }
+        case .unreadable(let session, let copy, let reason): refuseUnreadable(session, copyOf: copy, reason, &turn)
         case .traffic(let session, let sent): with(session, &turn, moment) { $0.count(sent: sent) }
         case .partialMessage(let session):
             with(session, &turn, moment) { receiver in

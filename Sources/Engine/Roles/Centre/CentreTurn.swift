@@ -71,6 +71,8 @@ package enum CentreInput: Sendable {
     case linkDown(Session)
     /// `digests` are the digests of a batch's entries, if they are computed already.
     case received(Session, UplinkMessage, digests: ChainDigests? = nil)
+    /// Entries have arrived that the voters cannot read. `copyOf` is their author, or nil for the session's own log.
+    case unreadable(Session, copyOf: AuthorNumber?, reason: String)
     /// Part of a message has arrived.
     case partialMessage(Session)
     /// Bytes that the socket of a session has sent so far, with the handshake. They count against the line's cap.
@@ -418,6 +420,8 @@ extension CentreTurn {
         case close(Session, reason: String)
         /// A message from another node of the centre was refused. It changed nothing.
         case refusedPeer(ReplicaID, reason: String)
+        /// The centre refuses this log from the entry `first` on.
+        case logRefused(AuthorNumber, first: EntryIndex, reason: String)
         case became(Replica.RoleStatus)
         case membership(Membership)
         /// The node must stop, because its own data are damaged.

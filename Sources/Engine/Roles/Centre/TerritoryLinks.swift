@@ -79,12 +79,14 @@ struct TerritoryLinks: Sendable {
         contacts[author]?.copyMilliseconds = moment.wallMilliseconds
     }
 
+    /// - Returns: the author whose contact was changed.
+    @discardableResult
     mutating func updateContact(
         _ session: Session, _ seats: CentreSeats, _ moment: Moment, _ change: (inout CentreContact) -> Void
-    ) {
+    ) -> AuthorNumber? {
         // The refusal of a copy says nothing about the node that is connected.
         guard let author = links[session]?.author(in: seats), sessions(of: author).allSatisfy({ $0 == session })
-        else { return }
+        else { return nil }
         var contact = contacts[author] ?? CentreContact(isConnected: true, heardMilliseconds: 0, refusal: nil)
         contact.heardMilliseconds = moment.wallMilliseconds
         change(&contact)
@@ -92,5 +94,6 @@ struct TerritoryLinks: Sendable {
         let since = contact.connectedMilliseconds ?? moment.wallMilliseconds
         contact.connectedMilliseconds = contact.isConnected ? since : nil
         contacts[author] = contact
+        return author
     }
 }

@@ -38,6 +38,7 @@ package struct Territory: Sendable {
     package var cap: LineCap { uplink.cap }
 
     package var stalledSeconds: UInt64? { uplink.stalledSeconds }
+    package var logRefusal: String? { uplink.logRefusal }
     var session: Session?
     /// Last session in which the centre has asked for the report after its recovery.
     var askedForReport: Session?

@@ -123,7 +123,7 @@ private struct FiledForm {
             acts.isEmpty ? "" : visit(Self.filed) + ": " + acts.joined(separator: "; "),
             isPreliminary ? visit(Self.preliminary) : "",
             missing.isEmpty ? "" : visit(Self.incomplete) + ": " + missing,
-            figures.report.unreadRecords == nil ? "" : visit(ReportRunAnswer.unreadMark),
+            figures.report.gapMarks.map { visit($0) }.joined(separator: ". "),
         ].filter { !$0.isEmpty }.joined(separator: ". ")
     }
 

@@ -79,6 +79,9 @@ enum GeoJSON {
             .init("unfinished", .texts(report.unfinished)),
         ]
         if let count = report.unreadRecords { members.append(.init("unread_records", .integer(Int64(count)))) }
+        if !report.refusedTerritories.isEmpty {
+            members.append(.init("refused_territories", .texts(report.refusedTerritories)))
+        }
         if let table {
             // The licence of the places requires their source.
             members += [

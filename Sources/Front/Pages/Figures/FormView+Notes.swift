@@ -142,8 +142,7 @@ extension FormView {
         }
         let bodies = figures.report.missing.filter { !$0.isTerritory }.map(\.name)
         if !bodies.isEmpty { gaps.append(visit(Self.bodiesOwe) + " " + short(bodies, most: most) + ".") }
-        if figures.report.unreadRecords != nil { gaps.append(visit(ReportRunAnswer.unreadMark) + ".") }
-        return gaps
+        return gaps + figures.report.gapMarks.map { visit($0) + "." }
     }
 
     /// Returns the reason why data of a territory are missing, in parentheses; nothing if the reason is not known.

@@ -96,7 +96,7 @@ struct RecountView {
         if !report.missing.isEmpty || !report.unfinished.isEmpty {
             notes.append("<p class=\"warn\">\(visit(Self.incomplete))</p>")
         }
-        if report.unreadRecords != nil { notes.append("<p class=\"warn\">\(visit(ReportRunAnswer.unreadMark)).</p>") }
+        for mark in report.gapMarks { notes.append("<p class=\"warn\">\(visit(mark)).</p>") }
         return notes
     }
 

@@ -131,7 +131,7 @@ struct LookWords {
         guard !late.isEmpty else { return "<div class=\"known\">\(fresh)</div>" }
         let names = late.map { one in
             let since = one.ageSeconds.map { visit.moment(visit.now - min(visit.now, $0 * 1000)) } ?? visit(Self.never)
-            return "\(territory(one.territory)) (\(since))"
+            return "\(territory(one.territory)) (\(one.refused ? visit(ClusterWords.refused) : since))"
         }
         let list = names.joined(separator: "; ")
         return "<div class=\"known\">\(fresh)<p class=\"warn\">\(visit(Self.late)) \(list)</p></div>"

@@ -45,8 +45,10 @@ struct ClusterTerritory: Page {
                 let next = visit.language.sentence(Sentence(seating.next))
                 return "<div class=\"known\"><p class=\"warn\">\(sentence) \(next)</p></div>"
             } ?? .empty
+        let refusal: HTML =
+            one.refusalWarning.map { "<div class=\"known\">\(ClusterWords.warning($0, visit))</div>" } ?? .empty
         return """
-            <section class="panel">\(seating)<dl class="given">\
+            <section class="panel">\(refusal)\(seating)<dl class="given">\
             <dt>\(visit(CommonWords.state))</dt><dd>\(ClusterWords.state(one, visit))</dd>\(shown)</dl></section>
             """
     }

@@ -62,7 +62,8 @@ enum ClusterWords {
     }
 
     static func stateName(_ node: TerritoryAnswer, _ visit: Visit) -> String {
-        node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
+        if node.flow == .refused { return visit(refused) }
+        return node.flow == .stalled ? visit(stalled) : visit.name(of: .node, node.state)
     }
 
     /// Returns the time since the last contact, such as `3 days ago`.
@@ -90,6 +91,7 @@ enum ClusterWords {
             ? visit.number(mega) + " " + visit(megabytes) : visit.number(mega / 1000) + " " + visit(gigabytes)
     }
 
+    static let refused = Labels(en: "log refused", kk: "журнал қабылданбайды", ru: "журнал не принимается")
     private static let stalled = Labels(
         en: "replication stalled", kk: "карточкалар жетпей тұр", ru: "карточки не доходят")
     private static let megabytes = Labels(en: "MB", kk: "МБ", ru: "МБ")

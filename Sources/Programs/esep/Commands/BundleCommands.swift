@@ -187,8 +187,10 @@ struct BundleImportCommand: Command {
     private func send(_ frame: [UInt8], _ client: Client, isCheck: Bool) async throws -> [UInt8] {
         do {
             return try await client.bytes(.importBundle, query: isCheck ? [("check", "only")] : [], body: frame)
-        } catch let problem as ProblemAnswer where problem.field == "checkpoint" && !dryRun {
-            // The frame proves a reset of the centre. Only an import records the proof, and is then refused.
+        } catch let problem as ProblemAnswer
+            where isCheck && !dryRun && (problem.field == "checkpoint" || problem.code == "refused")
+        {
+            // The frame proves a reset of the centre or a refused log. Only an import records that, and is then refused.
             return try await client.bytes(.importBundle, query: [], body: frame)
         }
     }

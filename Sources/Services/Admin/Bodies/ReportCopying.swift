@@ -1,10 +1,12 @@
+import CentreState
 import Consensus
 package import Logging
 package import NodeBase
 package import Replication
 import Storage
+import Wire
 
-/// Background task that keeps the last reports of the territories at each node of the centre.
+/// Background task that keeps the last reports and the refused logs of the territories at each node of the centre.
 package struct ReportCopying {
     let files: OpenedFiles
     let overview: TerritoryOverview
@@ -34,10 +36,16 @@ package struct ReportCopying {
                 let answer = await peers.ask(leader, KnownReports.question)
             {
                 overview.reports.learn(answer)
+                if peers.programLevel(of: leader) ?? .first >= .seventh,
+                    let refused = await peers.ask(leader, RefusedLogs.question)
+                {
+                    overview.node.refusedLogs.replace(with: refused)
+                }
             }
             do {
                 let now = SystemClock.wallMilliseconds
                 overview.reports.keep(try overview.lines(now: now), isLeader: leader == replica, now: now)
+                overview.node.refusedLogs.prune(try overview.store.seats(), overview.node.published.contacts)
                 // The last reports of a node that stops are saved, too.
                 if round.isMultiple(of: Self.pausesPerSave) || Task.isCancelled {
                     try overview.reports.save()

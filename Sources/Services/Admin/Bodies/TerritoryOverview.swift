@@ -63,13 +63,14 @@ package struct TerritoryOverview {
             frontier: seat.frontier, backlog: nil, lastContactSeconds: heard > 0 ? (now - min(now, heard)) / 1_000 : nil
         )
         view.seat = UInt64(seat.seat)
+        view.refusal = node.refusedLogs.reason(for: seat, contact)
         if !seat.closed.isEmpty {
             view.state = "closed"
         } else if let leader = published.standing, leader.role != .leader, leader.leader != nil {
             guard let saved, saved.heard + Self.copyMilliseconds > now else { return view }
             (view.state, view.backlog, view.stalledSeconds) = (saved.state, saved.backlog, saved.stalledSeconds)
         } else if let contact {
-            let isFenced = contact.refusal.map { $0.code != .notLeader && $0.code != .overloaded } ?? false
+            let isFenced = contact.refusal.map { $0.code.isAboutLog && $0.code != .badBatch } ?? false
             view.state = isFenced ? "fenced" : contact.isConnected ? "connected" : "away"
             view.backlog = contact.backlog(at: seat.frontier)
             if now < contact.heardMilliseconds + BacklogWatch.patienceMilliseconds {

@@ -317,6 +317,7 @@ package struct MemberOperations {
         check.level = UInt64(store.levelInForce.current.number)
         let arrivals = Arrivals(try overview.lines(now: SystemClock.wallMilliseconds))
         check.arrivals = arrivals.heading
+        check.refusedLogs = arrivals.refusals
         check.warnings = arrivals.concerns + warnings() + decisions.loads.warnings
         check.lenientSettings = Setting.lenient(isOn: decisions.law.current.isOn)
         let awaited = try overview.seats().filter(\.isAwaited).map(\.name).joined(separator: ", ")

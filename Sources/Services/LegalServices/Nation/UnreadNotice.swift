@@ -5,13 +5,17 @@ import NodeBase
 import Records
 import StoreBase
 
-/// Notices on printouts while some records are unreadable or not yet loaded. Any such record can be about the person.
+/// Notices on printouts while some records are unreadable, refused or not yet loaded. Any of them can be about the
+/// person.
 enum UnreadNotice {
     /// Returns the notices, or nothing if the centre can read all records. Call this after the reads for the paper.
-    static func lines(_ store: CentreStore, in language: Language) throws(NodeError) -> [String] {
+    ///
+    /// - Parameter refused: territories that had a refused log before those reads.
+    static func lines(_ store: CentreStore, refused: [String], in language: Language) throws(NodeError) -> [String] {
+        let logs = GapWords.refusedLogs(of: refused).map { [$0[language] + "."] } ?? []
         let unread = try NodeError.translated(store.unread.count()) == 0 ? [] : [words[language]]
         let loads = store.lawInForce.current.senders.openLoads
-        return unread + (loads.isEmpty ? [] : ["\(loading[language]): \(loads.abridged)."])
+        return unread + logs + (loads.isEmpty ? [] : ["\(loading[language]): \(loads.abridged)."])
     }
 
     private static let loading = Labels(

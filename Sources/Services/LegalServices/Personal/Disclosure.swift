@@ -42,11 +42,12 @@ package struct Disclosure {
         _ = try SubjectQuery(PersonFindRequest(iin: request.iin, basis: request.basis, purpose: request.purpose))
         let iin = try SubjectQuery.number(request.iin, isOfEntity: false, field: "iin")
         let (position, term) = try await acts.leaderPosition()
+        let refused = try acts.refusedTerritories()
         let subject = try subject(iin, chosen: request.subject)
         var sheet = try sheet(for: subject, iin: iin, in: language)
         sheet.number = String(position)
         if sheet.notices.isEmpty { sheet.notices = try conflicts(naming: iin).notice(in: language) }
-        sheet.notices += try UnreadNotice.lines(persons.store, in: language)
+        sheet.notices += try UnreadNotice.lines(persons.store, refused: refused, in: language)
         if let official = law.current.officers.officer(named: caller.officer) {
             (sheet.office, sheet.official) = (official.body, official.nameWithPost)
         }

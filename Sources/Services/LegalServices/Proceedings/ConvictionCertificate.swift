@@ -37,6 +37,7 @@ package struct ConvictionCertificate {
                 purpose: request.purpose))
         let (persons, acts, law) = (disclosure.persons, disclosure.acts, disclosure.law)
         let (position, term) = try await acts.leaderPosition()
+        let refused = try acts.refusedTerritories()
         let subject = try disclosure.subject(iin, chosen: request.subject)
         guard Self.isNamed(names, in: subject?.identities ?? []) else {
             throw NodeError(
@@ -63,9 +64,10 @@ package struct ConvictionCertificate {
             (AnswerSheet.Words.day, AnswerSheet.moment(SystemClock.wallMilliseconds)),
             (AnswerSheet.Words.office, official?.body ?? ""),
         ].filter { !$0.1.isEmpty }.map { "\($0.0[language]): \($0.1)" }
+        let notices = try UnreadNotice.lines(persons.store, refused: refused, in: language)
         let text = OfficialPaper(
             title: Self.title[language], lines: head,
-            sections: [try UnreadNotice.lines(persons.store, in: language) + convictions + [Self.scope[language]]],
+            sections: [notices + convictions + [Self.scope[language]]],
             official: official?.nameWithPost ?? ""
         ).text(in: language)
         let digest = Digest.of(Array(text.utf8)).hex

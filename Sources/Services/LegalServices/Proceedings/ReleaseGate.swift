@@ -146,8 +146,9 @@ package struct ReleaseGate {
             let content = ReleasedFigures(report: report, asked: asked).content
             return ReleaseAnswer(text: released.text, position: report.position, content: content.json)
         case .accounts(let query, let person, let types):
+            let refused = try persons.acts.refusedTerritories()
             var answer = try await accounts(query, of: person, types: types, language, caller)
-            let unread = try UnreadNotice.lines(persons.store, in: language)
+            let unread = try UnreadNotice.lines(persons.store, refused: refused, in: language)
             answer.text = (person.heading(in: language) + unread + [answer.text]).joined(separator: "\n")
             if !unread.isEmpty, case .object(let members) = answer.content {
                 answer.content = .object(members + [.init("incomplete", .bool(true))])

@@ -34,7 +34,7 @@ struct ReleasedFigures {
             ru: "По этим территориям данных нет или они неполные: \(territories).")
         return (report.unfinished.isEmpty ? [] : [Self.preliminary[language]])
             + (territories.isEmpty ? [] : [incomplete[language]])
-            + (report.unreadRecords == nil ? [] : [ReportRunAnswer.unreadMark[language] + "."])
+            + report.gapMarks.map { $0[language] + "." }
     }
 
     /// Sentences that say how the figures differ from the true ones.

@@ -14,6 +14,8 @@ struct QueryCoverage {
     let stated: StatedCoverage
     /// Day from which a territory has data: its first covered day, or the month of an earlier card.
     var starts: [String: Day]
+    /// Territories of the query that have a refused log.
+    let refused: [String]
 
     /// Returns the territories that cannot have any card of these days at the centre.
     func absent(in days: ClosedRange<Day>?) -> Set<String> {

@@ -166,6 +166,7 @@ package struct QueryOperations {
     private func snapshot(
         _ plan: QueryPlan, counting counted: [CountPlan], listing listed: [CountPlan]
     ) async throws(NodeError) -> Reading {
+        let refused = try records.acts.refusedTerritories().filter(plan.includes)
         let (position, rows, anchors) = try NodeError.translated(store.query(counting: counted, listing: listed))
         let stated = StatedCoverage(at: position)
         let starts = stated.firstDays
@@ -173,7 +174,7 @@ package struct QueryOperations {
         var coverage = QueryCoverage(
             territories: Set(edition.regions.map(\.code) + starts.keys).filter(plan.includes).sorted(),
             frontiers: position.frontiers, contacts: records.acts.contacts, edition: edition,
-            today: SystemClock.today, stated: stated, starts: starts)
+            today: SystemClock.today, stated: stated, starts: starts, refused: refused)
         let isByTime = plan.groups.contains { $0.column == plan.date.column }
         let ends = plan.periods.map { isByTime ? $0?.lowerBound ?? Day(.min) : $0?.upperBound ?? .last }
         let later = starts.filter { plan.includes(territory: $0.key) && $0.value > ends.min() ?? .last }.keys

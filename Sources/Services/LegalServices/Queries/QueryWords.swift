@@ -59,6 +59,7 @@ struct QueryWords {
                     "Байланысты карточкалар тек \(reach) ішінен ізделді.",
                     "Связанные карточки искались только в \(reach)."))
         }
+        if let gap = GapWords.refusedLogs(of: coverage.refused) { gaps.append(gap[language] + ".") }
         return gaps + (hasUnread ? [ReportRunAnswer.unreadMark[language]] : [])
     }
 

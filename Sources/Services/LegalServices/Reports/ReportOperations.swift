@@ -160,6 +160,7 @@ package struct ReportOperations {
         let sections = try Self.sections(for: question, of: newest, isSeries: isSeries)
         let open = try PublicAnswer(question, countings.prefix(series.periods.count))
         _ = try await acts.vouched(.cards)
+        let refused = try acts.refusedTerritories().filter { $0 == question.territory ?? $0 }
         let (position, reports, tables, others, recount) = try await counted(
             countings, sections, open.plans + (isSeries ? [] : SilentSender.plans(for: last)), recounting,
             limit: isSeries ? (Limits.seriesParts, question.territory) : nil)
@@ -207,6 +208,7 @@ package struct ReportOperations {
         }.map(\.text)
         let unread = try NodeError.translated(store.unread.count())
         if unread > 0 { answer.unreadRecords = UInt64(unread) }
+        answer.refusedTerritories = refused
         answer.sections = newest.form.sections.map(\.code)
         answer.section = tables.first { $0.section.code == question.section }.map {
             ReportSection($0, territory: question.territory, language: language)

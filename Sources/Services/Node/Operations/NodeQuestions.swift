@@ -23,6 +23,7 @@ struct NodeQuestions {
             return (try? await heads.answer(asked, from: territory)) ?? []
         }
         if question == KnownReports.question, case .centre = asker { return nodeReports.bytes }
+        if question == RefusedLogs.question, case .centre = asker { return node.refusedLogs.bytes }
         if question == LeaderCommit.question, case .centre = asker { return LeaderCommit.answer(at: node) }
         if case .centre = asker, let response = await followerReads.respond(to: question) { return response }
         guard let answer = answerer() else { return nil }

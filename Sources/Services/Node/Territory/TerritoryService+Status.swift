@@ -42,6 +42,13 @@ extension TerritoryService {
         status.seating = try await seating()
         status.warnings += [HeadWitness.refusal(files.directory)].compactMap(\.self) + signIns.warnings
         status.add(inShard: try unread(last: standing.state.last), aside: node.moving.unread)
+        if let reason = standing.logRefusal {
+            let warning: Sentence = """
+                The centre refuses the log of this node: \(reason). Cards are still registered, but do not reach the \
+                centre. See “A refused log” in the manual.
+                """
+            status.warnings.insert(warning.text, at: 0)
+        }
         status.health = health(standing)
         status.cap = LineCapAnswer(standing.cap, wallMilliseconds: now())
         status.lineFaults = lineFaults

@@ -33,6 +33,7 @@ extension FormFigures {
         open.report.openQuestions = nil
         // The figures equal the filed ones, and the note of the act says if records were unread then.
         open.report.unreadRecords = nil
+        open.report.refusedTerritories = []
         // Breakdowns without a list of codes have texts that clerks have typed.
         let listed = Set(
             heads.flatMap { head in head.cuts.filter { $0.codeList != nil }.map { [head.code, $0.name] } })

@@ -1,0 +1,22 @@
+package import Law
+
+/// Notices about data that a result lacks. Commands, pages, files and printouts share them.
+package enum GapWords {
+    /// Returns nil if there are no such territories.
+    package static func refusedLogs(of territories: [String]) -> Labels? {
+        guard !territories.isEmpty else { return nil }
+        let codes = territories.joined(separator: ", ")
+        return Labels(
+            en: "INCOMPLETE: the centre refuses the log of \(codes), so newer cards from there are missing",
+            kk: "ТОЛЫҚ ЕМЕС: орталық \(codes) журналын қабылдамайды, сондықтан ол жақтың жаңа карточкалары жоқ",
+            ru: "НЕПОЛНО: центр не принимает журнал \(codes), поэтому новые карточки оттуда отсутствуют")
+    }
+
+    /// - Parameter names: value of the header `Operation.unreadableField`.
+    package static func unreadableRecords(_ names: String) -> Labels {
+        Labels(
+            en: "INCOMPLETE: the list omits these records, which cannot be read: \(names). Tell the operator.",
+            kk: "ТОЛЫҚ ЕМЕС: мына жазбалар оқылмайды және тізімге кірмеді: \(names). Операторға хабарлаңыз.",
+            ru: "НЕПОЛНО: эти записи не читаются и не вошли в список: \(names). Сообщите оператору.")
+    }
+}
