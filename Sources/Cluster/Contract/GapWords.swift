@@ -19,4 +19,6 @@ package enum GapWords {
             kk: "ТОЛЫҚ ЕМЕС: мына жазбалар оқылмайды және тізімге кірмеді: \(names). Операторға хабарлаңыз.",
             ru: "НЕПОЛНО: эти записи не читаются и не вошли в список: \(names). Сообщите оператору.")
     }
+
+    package static func unreadableWarning(_ names: String) -> String { unreadableRecords(names).en }
 }

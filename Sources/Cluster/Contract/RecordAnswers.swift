@@ -130,6 +130,8 @@ package struct RecordListAnswer: PlainAnswer, DescribedValue {
     package var records: [Line]
     /// True if a search could not compare all candidates.
     @OptionalMember package var isPartial: Bool = false
+    /// Damaged records that the list omits.
+    @OptionalMember package var unreadable: [String] = []
     /// Value of `after` for the next page; null after the last.
     package var next: String?
 

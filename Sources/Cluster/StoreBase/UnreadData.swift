@@ -8,12 +8,15 @@ package enum UnreadCause: Hashable, Sendable, CustomStringConvertible {
     case unknownEdition(Day)
     /// AES-GCM cannot tell a wrong key from a changed byte.
     case notAuthentic
+    /// The entry itself does not decode, for the given reason.
+    case undecodable(String)
 
     package var description: String {
         switch self {
         case .missingKey: "its key is missing"
         case .unknownEdition(let day): "the edition of \(day.text) is missing"
         case .notAuthentic: "its key is wrong, or a byte has changed"
+        case .undecodable(let reason): "it cannot be decoded: \(reason)"
         }
     }
 }

@@ -24,7 +24,7 @@ extension TerritoryStore {
         return digests
     }
 
-    /// Notes copied documents that could not be read. The table is created with its first row, as `other_log` is.
+    /// Notes entries that could not be read. The table is created with its first row, as `other_log` is.
     func noteUnread(_ addresses: [LogAddress]) throws(StorageError) {
         guard !addresses.isEmpty else { return }
         try file.turn { connection in

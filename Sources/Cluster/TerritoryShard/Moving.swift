@@ -29,6 +29,11 @@ package final class Moving: Sendable {
         var records: [RecordID: UnreadCause] = [:]
         /// Number of calls until the entries are tried again; nil while other entries wait.
         var pause: Int?
+
+        mutating func add(_ row: AsideEntry, _ cause: UnreadCause) {
+            unread.add("entry \(row.at.index) of author \(row.at.author.number)", cause)
+            if let record = EntryCodec.record(of: row.bytes) { records[record] = cause }
+        }
     }
 
     private let store: TerritoryStore
@@ -96,7 +101,9 @@ package final class Moving: Sendable {
             do throws(WireError) {
                 entry = try EntryCodec.decode(row.bytes)
             } catch {
-                throw .damaged(file: "store.sqlite", what: "entry \(row.at.index) that was set aside: \(error)")
+                guard moved.isEmpty else { break }
+                state.add(row, .undecodable("\(error)"))
+                continue
             }
             let root = RootEntry(entry, at: row.at, digest: row.digest, bytes: row.bytes)
             if let current = try place(of: root, group) {
@@ -105,8 +112,7 @@ package final class Moving: Sendable {
             }
             if let cause = try hindrance(to: entry, row, state) {
                 guard moved.isEmpty else { break }
-                state.unread.add("entry \(row.at.index) of author \(row.at.author.number)", cause)
-                if case .document(let document) = entry.body { state.records[document.record] = cause }
+                state.add(row, cause)
                 continue
             }
             guard let renamed = try numbers(namedIn: entry, row, group) else {

@@ -110,7 +110,7 @@ package struct ShardBlocks {
         do throws(WireError) {
             entry = try EntryCodec.decode(bytes)
         } catch {
-            return census.unread.add(name, .notAuthentic)
+            return census.unread.add(name, .undecodable("\(error)"))
         }
         var document: DocumentEntry?
         var unopened: [SealedBlock] = []

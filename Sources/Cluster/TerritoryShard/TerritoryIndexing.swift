@@ -209,8 +209,9 @@ package struct TerritoryIndexing: Sendable {
     package func retryUnread(isStart: Bool) throws(StorageError) {
         var last: LogAddress?
         while true {
-            let read = try read(store.unread(after: last, limit: Self.group))
-            guard let end = read.last else { return }
+            let rows = try store.unread(after: last, limit: Self.group)
+            guard let end = rows.last else { return }
+            let read = try read(rows)
             last = end.at
             var known = try index.knownSoFar(read.compactMap(\.identity))
             let before = known
@@ -225,8 +226,20 @@ package struct TerritoryIndexing: Sendable {
         }
     }
 
+    /// Omits entries that do not decode. They are noted, so that searches name them and each start tries them again.
     private func read(_ rows: [(at: LogAddress, bytes: [UInt8])]) throws(StorageError) -> [ReadEntry] {
-        try rows.map { at, bytes throws(StorageError) in try read(bytes, at: at) }
+        var entries: [ReadEntry] = []
+        var damaged: [LogAddress] = []
+        for (at, bytes) in rows {
+            guard let entry = try? EntryCodec.decode(bytes) else {
+                damaged.append(at)
+                continue
+            }
+            let identity: RecordID? = if case .document(let document) = entry.body { document.identity } else { nil }
+            entries.append(ReadEntry(at: at, bytes: bytes, entry: entry, identity: identity))
+        }
+        try store.noteUnindexed(damaged)
+        return entries
     }
 
     /// Stored entry after decoding.
@@ -236,18 +249,6 @@ package struct TerritoryIndexing: Sendable {
         let entry: Entry
         /// Identity of the document. Nil for other entries.
         let identity: RecordID?
-    }
-
-    private func read(_ bytes: [UInt8], at: LogAddress) throws(StorageError) -> ReadEntry {
-        do throws(WireError) {
-            let entry = try EntryCodec.decode(bytes)
-            guard case .document(let document) = entry.body else {
-                return ReadEntry(at: at, bytes: bytes, entry: entry, identity: nil)
-            }
-            return ReadEntry(at: at, bytes: bytes, entry: entry, identity: document.identity)
-        } catch {
-            throw .damaged(file: "store.sqlite", what: "entry \(at.index) of author \(at.author.number): \(error)")
-        }
     }
 
     /// - Parameter known: documents that the index contains already. The new ones are added, so that a document that

@@ -19,6 +19,7 @@ package final class TerritoryStore: Sendable {
 
     let file: DatabaseFile
     let disputable = Mutex(DiscrepancyCandidates())
+    let undecodable = Mutex<Set<LogAddress>>([])
     /// Last index of the own log that this node has acknowledged (`ReportedMark`). If the stored log is shorter, the
     /// store was replaced by an older copy or has lost entries, and the role refuses to continue it.
     package let toldIndex: EntryIndex

@@ -298,7 +298,13 @@ package struct Client: Sendable {
         return try await reaching {
             let response = try await http.execute(prepared, timeout: .seconds(answerSeconds))
             let answer = Array(buffer: try await response.body.collect(upTo: Self.answerBytes))
-            if let cause = response.headers.first(name: Contract.Operation.incompleteField) { Self.warn(of: cause) }
+            let unreadable = response.headers.first(name: Contract.Operation.unreadableField)
+            if let unreadable { Console.complain(GapWords.unreadableWarning(unreadable)) }
+            if let cause = response.headers.first(name: Contract.Operation.incompleteField),
+                unreadable == nil || cause == Contract.Operation.rebuildingMark
+            {
+                Self.warn(of: cause)
+            }
             if [.badGateway, .gatewayTimeout].contains(response.status), (try? ProblemAnswer(bytes: answer)) == nil {
                 throw broken
             }

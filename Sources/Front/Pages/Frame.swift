@@ -16,6 +16,8 @@ package struct Frame: Sendable {
     package var cut: LineCut?
     /// True if the content rests on records, and the centre cannot read some of them.
     package var isIncomplete = false
+    /// Damaged records that the lists on the page omit.
+    package var unreadable: [String] = []
     /// True while this node lacks records of its territory.
     package var isRebuilding = false
 
@@ -64,7 +66,7 @@ package struct Frame: Sendable {
             <a class="skip" href="#content">\(text(Self.skip))</a>
             \(topBar)\(navigation)\(strip)
             <main id="content" tabindex="-1">
-            \(incompleteNotice, if: isIncomplete)\(rebuildingNotice, if: isRebuilding)\(content)
+            \(incompleteNotice, if: isIncomplete)\(rebuildingNotice, if: isRebuilding)\(unreadableNotices)\(content)
             </main>\(idleNotice)</body></html>
 
             """
@@ -145,6 +147,10 @@ package struct Frame: Sendable {
     }
 
     private var incompleteNotice: HTML { "<p class=\"remark warn\">\(text(Self.incomplete))</p>" }
+
+    private var unreadableNotices: [HTML] {
+        unreadable.map { "<p class=\"remark warn\">\(text(GapWords.unreadableRecords($0)))</p>" }
+    }
 
     private var rebuildingNotice: HTML { "<p class=\"remark warn\">\(text(LocalWords.rebuilding))</p>" }
 

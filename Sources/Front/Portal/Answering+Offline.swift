@@ -17,12 +17,14 @@ extension Answering {
             guard query.basis.isReason, query.purpose.isReason else {
                 throw NodeError(.forbidden, "A query for personal data needs a basis and a purpose. Nothing was shown.")
             }
-            if case .value(let cards) = try await handlers.answer(call) { problem.local = cards as? RecordListAnswer }
+            let local = try await handlers.answerSkippingDamage(call).answer
+            if case .value(let cards) = local { problem.local = cards as? RecordListAnswer }
             problem.detail = NodeError.registersNotAsked.sentence
         } catch {
             problem.remedy = error.sentence
         }
         var failure = Reply.problem(problem)
+        if let names = problem.local?.unreadable, !names.isEmpty { failure.unreadable = names.joined(separator: ", ") }
         failure.isRebuilding = node.condition.lacksRecords
         return failure
     }

@@ -105,11 +105,12 @@ package struct Answering: Sendable {
     /// Answers an admitted request from this node. If a territory does not have the record, the centre is asked.
     func answerHere(_ question: Question) async throws(ProblemAnswer) -> Reply {
         do throws(NodeError) {
-            let answer = try await handlers.answer(question.call)
+            let (answer, unreadable) = try await handlers.answerSkippingDamage(question.call)
             var reply = Reply(
                 await completed(answer, question), status: question.row.status, copies: node.condition.copies)
             reply.isIncomplete = Operation.readingRecords.contains(question.call.operation) && node.hasUnreadRecords
             reply.isRebuilding = isRebuilding(for: question)
+            if !unreadable.isEmpty { reply.unreadable = unreadable.joined(separator: ", ") }
             return reply
         } catch {
             guard error.code == .notFound, question.row.traits.contains(.isAlsoAtCentre), isTerritory else {

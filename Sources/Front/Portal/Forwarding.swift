@@ -105,7 +105,9 @@ package enum Forwarding {
         var head: [JSONValue.Member] = [
             .init("status", .integer(Int64(reply.status))), .init("type", .string(reply.contentType)),
         ]
-        if reply.isIncomplete { head.append(.init("incomplete", .bool(true))) }
+        // An older node knows only the first of these marks.
+        if reply.isIncomplete || reply.unreadable != nil { head.append(.init("incomplete", .bool(true))) }
+        if let names = reply.unreadable { head.append(.init("unreadable", .string(names))) }
         if reply.blockCount > 0 { head.append(.init("blocks", .count(reply.blockCount))) }
         if let cursor = reply.cursor { head.append(.init("next", .string(cursor))) }
         if let total = reply.total { head.append(.init("total", .count(total))) }
@@ -119,6 +121,7 @@ package enum Forwarding {
         else { return nil }
         var reply = Reply(status: Int(status), contentType: type, body: body)
         reply.isIncomplete = fields.value("incomplete") == .bool(true)
+        reply.unreadable = try? fields.text("unreadable")
         reply.blockCount = (try? fields.count("blocks")) ?? 0
         (reply.cursor, reply.total) = (try? fields.text("next"), try? fields.count("total"))
         return reply

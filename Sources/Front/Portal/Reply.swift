@@ -13,6 +13,8 @@ package struct Reply: Hashable, Sendable {
     package var contentType: String
     /// True if the answer rests on records, and the centre cannot read some of them.
     package var isIncomplete = false
+    /// Damaged records that a list omits, separated by commas.
+    var unreadable: String?
     /// True if the response rests on the records of a territory's node that still lacks some.
     var isRebuilding = false
     /// Number of acts that block persons, if the answer is a list that leaves out their entries.

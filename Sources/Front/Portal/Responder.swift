@@ -214,7 +214,11 @@ extension Response {
         if !allowed.isEmpty {
             headers[.allow] = (allowed + (allowed.contains("GET") ? ["HEAD"] : [])).joined(separator: ", ")
         }
-        if reply.isIncomplete || reply.isRebuilding, let field = HTTPField.Name(Contract.Operation.incompleteField) {
+        if let names = reply.unreadable, let field = HTTPField.Name(Contract.Operation.unreadableField) {
+            headers[field] = names
+        }
+        let isPartial = reply.isIncomplete || reply.isRebuilding || reply.unreadable != nil
+        if isPartial, let field = HTTPField.Name(Contract.Operation.incompleteField) {
             headers[field] = reply.isRebuilding ? Contract.Operation.rebuildingMark : "unread-records"
         }
         if reply.blockCount > 0, let field = HTTPField.Name(Contract.Operation.blocksField) {

@@ -38,12 +38,18 @@ package struct UnreadRecords {
                 FROM author
                 """
             ) { $0.optionalInteger(0) }
-            for anchor in newest { _ = try reading.record(anchor) }
+            var unread = UnreadData()
+            for anchor in newest {
+                do {
+                    _ = try reading.record(anchor)
+                } catch StorageError.damaged(_, let what) {
+                    unread.add("record " + reading.name(ofDamaged: anchor), .undecodable(what))
+                }
+            }
             let total = try count(reading)
             let noted = try connection.rows("SELECT due.record \(Self.noted) LIMIT \(UnreadData.examplesMost)") {
                 $0.integer(0)
             }
-            var unread = UnreadData()
             for anchor in store.seenUnread.withLock({ $0 }).union(noted).sorted() {
                 guard let record = try reading.record(anchor), let cause = cause(of: record) else { continue }
                 unread.add(Self.name(of: record), cause)

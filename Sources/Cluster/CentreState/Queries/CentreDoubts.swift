@@ -34,9 +34,12 @@ package struct CentreDoubts {
                 next = last + 1
                 lines += try store.file.read { connection in
                     var lines: [FindingLine] = []
+                    let reading = CentreReading(store: store, connection: connection)
                     for anchor in page where try !isOfOther(than: filter.body, Int64(anchor), connection) {
-                        lines += try doubts(about: Int64(anchor), filter, connection)
-                            .filter { codes.contains($0.finding.code) }
+                        let found = try reading.skippingDamage(in: Int64(anchor)) {
+                            try doubts(about: Int64(anchor), filter, connection)
+                        }
+                        lines += (found ?? []).filter { codes.contains($0.finding.code) }
                     }
                     return lines
                 }

@@ -48,8 +48,8 @@ package struct ListedRecord: Hashable, Sendable {
         fileprivate var address: LogAddress
 
         /// Returns nil if the entry is not a document. `numbers` stays empty.
-        init?(_ bytes: [UInt8], at address: LogAddress) throws {
-            let entry = try EntryCodec.decode(bytes)
+        init?(_ bytes: [UInt8], at address: LogAddress, _ reading: CentreReading) throws {
+            let entry = try reading.decode(bytes, address)
             guard case .document(let document) = entry.body else { return nil }
             (self.entry, stamp) = (document, entry.stamp)
             (self.address, numbers) = (address, [])
@@ -85,6 +85,11 @@ package struct CentreRecords {
     /// Returns the record with this anchor.
     package func record(at anchor: Int64) throws(StorageError) -> StoredRecord? {
         try store.file.read { try stored(anchor, $0) }
+    }
+
+    /// Returns the confirmed number of a record without decoding its entries.
+    package func name(ofDamaged anchor: Int64) -> String {
+        (try? store.file.read { CentreReading(store: store, connection: $0).name(ofDamaged: anchor) }) ?? "?"
     }
 
     /// Returns records of a kind whose key field has this text, or had it before a correction.
@@ -179,23 +184,28 @@ package struct CentreRecords {
                 """)
             select.bind(territory, kind, anchor)
             select.bind(at: 5, holder)
-            var found: [(anchor: Int64, fields: [FieldNumber])] = []
+            defer { select.reset() }
+            let reading = CentreReading(store: store, connection: connection)
+            var found: [(record: StoredRecord, fields: [FieldNumber])] = []
             var skipped: Int64?
             while try select.next() {
                 let anchor = select.integer(0)
                 if anchor == skipped { continue }
-                if found.last?.anchor != anchor {
+                if found.last?.record.anchor != anchor {
                     if found.count == limit { break }
-                    if let holder, try !isHeld(anchor, by: holder, connection) {
+                    let record = try reading.skippingDamage(in: anchor) { () -> StoredRecord? in
+                        if let holder, try !isHeld(anchor, by: holder, connection) { return nil }
+                        return try stored(anchor, connection)
+                    }
+                    guard let record else {
                         skipped = anchor
                         continue
                     }
-                    found.append((anchor, []))
+                    found.append((record, []))
                 }
                 found[found.count - 1].fields.append(FieldNumber(select.integer(1)))
             }
-            select.reset()
-            return try found.compactMap { anchor, fields in try stored(anchor, connection).map { ($0, fields) } }
+            return found
         }
     }
 
@@ -251,7 +261,10 @@ package struct CentreRecords {
             let reading = CentreReading(store: store, connection: connection)
             var lines: [ListedRecord] = []
             while try select.next() {
-                guard var line = try Self.listed(select, amendments), mayMatch(line) else { continue }
+                let found = try reading.skippingDamage(in: select.integer(0)) {
+                    try Self.listed(select, amendments, reading)
+                }
+                guard var line = found, mayMatch(line) else { continue }
                 if let holder, try !isHeld(line.anchor, by: holder, connection) { continue }
                 line.documents = try line.documents.map { try $0.decrypted(reading) }
                 lines.append(line)
@@ -307,15 +320,18 @@ package struct CentreRecords {
         }
     }
 
-    private static func listed(_ select: Statement, _ amendments: Statement) throws -> ListedRecord? {
+    private static func listed(
+        _ select: Statement, _ amendments: Statement, _ reading: CentreReading
+    ) throws -> ListedRecord? {
         // No row holds the provisional number by record, so it is read from the entry.
         let opening = LogAddress(packed: select.integer(0))
-        guard let first = try ListedRecord.Document(select.bytes(7), at: opening) else { return nil }
+        guard let first = try ListedRecord.Document(select.bytes(7), at: opening, reading) else { return nil }
         var documents = [first]
         amendments.bind(select.integer(0))
+        defer { amendments.reset() }
         while try amendments.next() {
             let at = LogAddress(packed: amendments.integer(1))
-            if let document = try ListedRecord.Document(amendments.bytes(0), at: at) {
+            if let document = try ListedRecord.Document(amendments.bytes(0), at: at, reading) {
                 documents.append(document)
             }
         }

@@ -119,10 +119,21 @@ struct CentreReading {
         try connection.holds("SELECT 1 FROM suspect WHERE at = ?", at.packed)
     }
 
+    /// Returns the confirmed number of a record without decoding its entries.
+    func name(ofDamaged anchor: Int64) -> String {
+        let number = try? DocumentNumbers(connection: connection).confirmedNumber(of: anchor)
+        return number.map { ConfirmedNumber($0).text } ?? "entry \(LogAddress(packed: anchor).index) of author \(anchor >> 40)"
+    }
+
+    /// Reads a record for a list. Returns nil if it is damaged.
+    func skippingDamage<Value>(in anchor: Int64, _ read: () throws -> Value?) throws -> Value? {
+        try SkippedRecords.skipping(name(ofDamaged: anchor), read)
+    }
+
     func entry(_ at: LogAddress) throws -> Entry { try decode(bytes(at), at) }
 
     /// - Parameter bytes: nil if the archive lacks the entry.
-    private func decode(_ bytes: [UInt8]?, _ at: LogAddress) throws -> Entry {
+    func decode(_ bytes: [UInt8]?, _ at: LogAddress) throws -> Entry {
         guard let bytes else {
             throw StorageError.damaged(file: connection.file, what: "entry \(at.index) of author \(at.author.number)")
         }

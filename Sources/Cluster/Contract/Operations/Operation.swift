@@ -27,6 +27,8 @@ package struct Operation: Sendable {
     package static let incompleteField = "Esep-Incomplete"
     /// Value of that field at a territory's node that still lacks records of its territory.
     package static let rebuildingMark = "rebuilding"
+    /// Header field with the damaged records that a list omits.
+    package static let unreadableField = "Esep-Unreadable"
     /// Header field of a list of account entries, with the number of acts that keep entries off such lists.
     package static let blocksField = "Esep-Blocks"
 

@@ -19,6 +19,8 @@ struct PageNode: Asking {
     final class Answers: Sendable {
         let areIncomplete = Atomic(false)
         let hasWritten = Atomic(false)
+        /// Values of `Reply.unreadable`.
+        let unreadable = Mutex<Set<String>>([])
     }
 
     func ask(
@@ -53,6 +55,7 @@ struct PageNode: Asking {
         let client = answers.hasWritten.load(ordering: .relaxed) ? nil : ClientPresence.current
         let reply = await ClientPresence.$current.withValue(client) { await answering.answer(question) }
         if reply.isIncomplete { answers.areIncomplete.store(true, ordering: .relaxed) }
+        if let names = reply.unreadable { answers.unreadable.withLock { _ = $0.insert(names) } }
         let json: JSONValue
         let problem: ProblemAnswer?
         do throws(ContractError) {

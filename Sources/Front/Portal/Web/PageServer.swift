@@ -141,6 +141,7 @@ struct PageServer: Sendable {
         case .file(let name, let type, let bytes): return Response(download: name, type: type, bytes, to: request)
         case .page(let title, let content, let status):
             var frame = await frame(address, visit)
+            frame.unreadable = asked.answers.unreadable.withLock { $0.sorted() }
             frame.isIncomplete = asked.answers.areIncomplete.load(ordering: .relaxed)
             return Response(
                 frame.document(title: title, session.notice + content, status: status), status: status, to: request)

@@ -70,14 +70,17 @@ extension PersonOperations {
         let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
         try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
         let day = try NodeError.translated(store.day())
-        let entries = try found.rows.map { row throws(NodeError) in
-            var answer = try view(row.account, entry: try entry(of: row.account), on: day)
+        let entries = try found.rows.map { row throws(NodeError) -> AccountAnswer? in
+            let read = try SkippedRecords.skipping(row.account.number.text) { () throws(NodeError) in
+                try view(row.account, entry: try entry(of: row.account), on: day)
+            }
+            guard var answer = read else { return nil }
             answer.derivedPercent = percent
             answer.unreadRecords = try unreadRecords()
             if hasDetails { (answer.territory, answer.opened) = (row.territory, row.account.opened.text) }
             return answer
         }
-        return (entries, found.next)
+        return (entries.compactMap(\.self), found.next)
     }
 
     private func isRestricted(_ account: StoredAccount) throws(NodeError) -> Bool {

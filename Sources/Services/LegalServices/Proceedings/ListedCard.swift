@@ -2,6 +2,7 @@ package import Contract
 import Law
 package import NodeBase
 import Records
+import Storage
 
 /// Record with the fields by which lists show it (`Presentation`).
 struct ListedCard {
@@ -59,9 +60,13 @@ extension DocumentService {
             let steps = record.edition.proceeding(openedBy: record.kind.code)?.steps ?? []
             let decides = steps.contains { $0.roles.contains(caller.stepRole ?? "") }
             guard caller.seesPersons || decides else { return .null }
-            return try ListedCard(record, at: self, rendering).values { field, kind in
-                caller.seesPersons ? field.placement == .clear : field.isFact && !kind.isSealed(field.number)
+            // The values can come from other cards, such as the last step.
+            let card = try SkippedRecords.skipping("a card linked to \(number)") { () throws(NodeError) in
+                try ListedCard(record, at: self, rendering)
             }
+            return card?.values { field, kind in
+                caller.seesPersons ? field.placement == .clear : field.isFact && !kind.isSealed(field.number)
+            } ?? .null
         }
     }
 

@@ -58,6 +58,7 @@ package final class OpenProceedings: Sendable {
         var unread: [(code: String, next: UInt64)]?
         /// Rules by which the lines were read; empty before the first read.
         var rules = ""
+        var damaged: Set<LogAddress> = []
     }
 
     private struct Changes {
@@ -116,7 +117,7 @@ package final class OpenProceedings: Sendable {
     package func complete() -> (lines: [Line], rules: String, position: SavedProceedings.Position)? {
         read.withLock { read in
             let position = changes.withLock { $0.records.isEmpty && !$0.areTooMany ? $0.position : nil }
-            guard let position, read.unread?.isEmpty == true else { return nil }
+            guard let position, read.unread?.isEmpty == true, read.damaged.isEmpty else { return nil }
             return (Array(read.lines.values), read.rules, position)
         }
     }
@@ -159,10 +160,21 @@ package final class OpenProceedings: Sendable {
     }
 
     private func look(at record: LogAddress, _ cards: some Cards, _ read: inout Read) throws(NodeError) {
-        // A cancelled card opens no proceeding any more.
-        let standing = try cards.standing(of: record) ?? Standing(opening: record, line: nil)
-        for other in standing.resting { keep(try cards.standing(of: other) ?? Standing(opening: other), &read) }
-        keep(standing, &read)
+        let own = try standing(of: record, cards, &read)
+        for other in own.resting { keep(try standing(of: other, cards, &read), &read) }
+        keep(own, &read)
+    }
+
+    private func standing(of record: LogAddress, _ cards: some Cards, _ read: inout Read) throws(NodeError) -> Standing
+    {
+        do throws(NodeError) {
+            // A cancelled card opens no proceeding any more.
+            return try cards.standing(of: record) ?? Standing(opening: record)
+        } catch {
+            guard error.isDamage else { throw error }
+            read.damaged.insert(record)
+            return Standing(opening: record)
+        }
     }
 
     private func keep(_ standing: Standing, _ read: inout Read) {
@@ -172,6 +184,9 @@ package final class OpenProceedings: Sendable {
     }
 
     // MARK: List
+
+    /// Records whose proceedings the list lacks, because a card is damaged.
+    package var damaged: [LogAddress] { read.withLock { $0.damaged.sorted() } }
 
     /// Returns the next lines of the list.
     ///

@@ -36,11 +36,11 @@ package struct ProceedingQueries {
         let rendering = ProceedingRendering(language: filter.language, today: today)
         var found: [ProceedingListAnswer.Line] = []
         for line in lines {
-            let stored = try NodeError.translated(store.records.record(at: line.anchor))
-            guard let record = stored.flatMap(queries.read), let one = try cards.proceeding(openedBy: record) else {
-                continue
+            let one = try SkippedRecords.skipping(store.records.name(ofDamaged: line.anchor)) { () throws(NodeError) in
+                try NodeError.translated(store.records.record(at: line.anchor)).flatMap(queries.read)
+                    .flatMap(cards.proceeding(openedBy:))
             }
-            found.append(rendering.line(one))
+            if let one { found.append(rendering.line(one)) }
         }
         let last = lines.count < filter.limit ? nil : lines.last
         return ProceedingListAnswer(

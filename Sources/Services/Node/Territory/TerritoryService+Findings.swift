@@ -23,7 +23,8 @@ extension TerritoryService {
             let page = try NodeError.translated(
                 node.store.openFindings(code: call.query["code"], after: last, limit: skip + limit))
             for finding in page where lines.count < skip + limit {
-                if let line = try line(of: finding, call) { lines.append(line) }
+                let found = try skippingDamage(in: finding.at) { () throws(NodeError) in try line(of: finding, call) }
+                if let found { lines.append(found) }
             }
             last = try NodeError.translated(skipping(after: page.last, to: call.query["body"]))
         } while last != nil && lines.count < skip + limit
@@ -41,7 +42,7 @@ extension TerritoryService {
     /// Returns nil if the card has another kind or sender than the request. The test needs no decryption.
     private func line(of finding: TakenFinding, _ call: ServiceCall) throws(NodeError) -> FindingAnswer? {
         guard let stored = try NodeError.translated(node.store.entry(finding.at)) else { return nil }
-        let entry = try NodeError.translated(Entry(stored: stored.bytes, at: finding.at))
+        let entry = try decode(stored.bytes, at: finding.at)
         guard case .document(let card) = entry.body, call.kind ?? card.kind == card.kind,
             call.query["body"] ?? card.sender == card.sender, let record = try read(opening: finding.at),
             let document = record.documents.first(where: { $0.at == finding.at })

@@ -19,6 +19,7 @@ extension TerritoryService {
         // No address is negative.
         if let text = filter.after, text.contains("-") { throw .wrongCursor(text) }
         let candidates = try NodeError.translated(indexed(filter))
+        if candidates != nil { noteUnindexed() }
         if let territory = filter.territory, territory != node.seat.territory {
             return try held(filter, from: territory, among: candidates)
         }
@@ -53,8 +54,8 @@ extension TerritoryService {
         let rows = try NodeError.translated(unsent.documents(after: after, limit: limit + 1))
         var lines: [RecordPage.Line] = []
         for (at, bytes) in rows.prefix(limit) {
-            let entry = try NodeError.translated(Entry(stored: bytes, at: at))
-            guard case .document(let document) = entry.body else { continue }
+            let entry = try skippingDamage(in: at) { () throws(NodeError) in try decode(bytes, at: at) }
+            guard let entry, case .document(let document) = entry.body else { continue }
             var shown = RecordListAnswer.Line(
                 number: nil, provisional: provisional(kind: document.kind, number: document.number, by: at.author),
                 kind: document.kind, territory: node.seat.territory, state: .registered,
@@ -211,7 +212,8 @@ extension TerritoryService {
         }
         var lines: [RecordListAnswer.Line] = []
         for row in rows where row.territory == territory {
-            guard let record = try read(opening: row.opening), filter.kind == nil || filter.kind == record.kind.code,
+            let record = try skippingDamage(in: row.opening) { () throws(NodeError) in try read(opening: row.opening) }
+            guard let record, filter.kind == nil || filter.kind == record.kind.code,
                 try filter.admitsPlate(of: { record })
             else { continue }
             let documents = record.listed(catalogue)
@@ -237,7 +239,14 @@ extension TerritoryService {
     private func line(
         _ bytes: [UInt8], at: LogAddress, isAmended: Bool, _ filter: RecordFilter
     ) throws(NodeError) -> RecordPage.Line? {
-        let entry = try NodeError.translated(Entry(stored: bytes, at: at))
+        try skippingDamage(in: at) { () throws(NodeError) in
+            try line(of: decode(bytes, at: at), at: at, isAmended: isAmended, filter)
+        }
+    }
+
+    private func line(
+        of entry: Entry, at: LogAddress, isAmended: Bool, _ filter: RecordFilter
+    ) throws(NodeError) -> RecordPage.Line? {
         guard case .document(let document) = entry.body, document.act.opens,
             filter.kind == nil || filter.kind == document.kind
         else { return nil }
@@ -276,7 +285,7 @@ extension TerritoryService {
         let stored = try NodeError.translated(node.store.record(opening: node.store.opening(of: opening)))
         var documents: [FirstDocument] = []
         for one in stored.dropFirst() {
-            let entry = try NodeError.translated(Entry(stored: one.bytes, at: one.at))
+            let entry = try decode(one.bytes, at: one.at)
             guard case .document(let document) = entry.body else { continue }
             if document.act.opens {
                 // The linked entries can belong to several records, which only their content separates.

@@ -38,12 +38,14 @@ extension TerritoryService {
 
     func records(kind: String, path: String, text: String) throws(NodeError) -> [ReadRecord] {
         var records: [ReadRecord] = []
-        for opening in try openings(
-            found: SearchTerm(domain: kind + "." + path, text: text), after: 0, limit: Self.stepLimit)
-        {
+        for opening in try openings(kind: kind, path: path, text: text) {
             records += try self.records(linkedTo: opening).filter { $0.kind.code == kind }
         }
         return records
+    }
+
+    func openings(kind: String, path: String, text: String) throws(NodeError) -> [LogAddress] {
+        try openings(found: SearchTerm(domain: kind + "." + path, text: text), after: 0, limit: Self.stepLimit)
     }
 
     /// Greatest number of steps of one proceeding that the node reads.
@@ -69,12 +71,15 @@ extension TerritoryService {
             codes: filter.codes, lateOn: filter.isLate ? today : nil, limit: filter.limit, self)
         let rendering = ProceedingRendering(language: filter.language, today: today)
         var found: [(entries: [LogAddress], line: ProceedingListAnswer.Line)] = []
-        for line in lines {
-            let record = try read(opening: LogAddress(packed: line.place.opening))
+        noteUnindexed(and: openProceedings.damaged)
+        for opening in lines.map({ LogAddress(packed: $0.place.opening) }) {
+            let one = try skippingDamage(in: opening) { () throws(NodeError) in
+                try read(opening: opening).flatMap(proceeding(openedBy:))
+            }
             // An officer can have closed it since the list was read.
-            guard let record, let one = try proceeding(openedBy: record), !one.state.isClosed else { continue }
-            found.append(
-                (record.documents.map(\.at) + one.record(of: one.state.last).documents.map(\.at), rendering.line(one)))
+            guard let one, !one.state.isClosed else { continue }
+            let documents = one.opening.documents + one.record(of: one.state.last).documents
+            found.append((documents.map(\.at), rendering.line(one)))
         }
         let isShowable = try await node.showable()
         let last = lines.count < filter.limit ? nil : lines.last
@@ -98,6 +103,7 @@ extension TerritoryService {
             let late = try await lines(after: nil, lateOn: today)
             let first = ProceedingCursor(until: today, opening: LogAddress(packed: 0))
             let due = try await lines(after: first, lateOn: WaitingWork.endOfDue(from: today, catalogue))
+            noteUnindexed(and: openProceedings.damaged)
             let since = late.first.map { Day(Int32(clamping: $0.place.until)).text }
             return DeskAnswer(lines: [
                 .init(.lateProceedings, count: late.count, since: since),
@@ -182,10 +188,7 @@ extension TerritoryService: OpenProceedings.Cards {
         let names = [first.entry.sender + "/" + first.entry.document] + card.numbers
         var found: [LogAddress] = []
         for (kind, path) in card.edition.fieldsResting(on: card.kind.code) {
-            for name in names {
-                found += try openings(
-                    found: SearchTerm(domain: kind + "." + path, text: name), after: 0, limit: Self.stepLimit)
-            }
+            for name in names { found += try openings(kind: kind, path: path, text: name) }
         }
         return found
     }

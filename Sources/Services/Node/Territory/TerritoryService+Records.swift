@@ -172,14 +172,14 @@ extension TerritoryService {
     private func judged(_ stored: StoredEntry) throws(NodeError) -> ReadDocument? {
         guard var read = document(stored) else {
             // Without this entry, the record would show values that it has replaced.
-            _ = try NodeError.translated(Entry(stored: stored.bytes, at: stored.at))
+            _ = try decode(stored.bytes, at: stored.at)
             return nil
         }
         let unopened = read.entry.unopened(besides: read.opened)
         guard !unopened.isEmpty else { return read }
         read.isUnread =
             try NodeError.translated(node.blocks.damage(among: unopened, of: read.entry, at: read.at)) != nil
-        if read.isUnread { seenUnread.withLock { if $0.count < 100 { _ = $0.insert(stored.at) } } }
+        if read.isUnread { noteUnread(stored.at) }
         return read
     }
 
@@ -225,7 +225,8 @@ extension TerritoryService {
             left -= page.openings.count
             for opening in page.openings {
                 after = opening
-                let linked = try records(linkedTo: opening)
+                let linked = try skippingDamage(in: opening) { () throws(NodeError) in try records(linkedTo: opening) }
+                guard let linked else { continue }
                 if linked.count == 1, linked[0].isUndisputed {
                     node.store.dismiss(opening, of: page)
                     continue

@@ -25,10 +25,12 @@ extension TerritoryService {
         }
         var list = RecordListAnswer(records: [], next: nil)
         list.isPartial = node.lacksRecords || node.index.lacks > 0 || found.contains { $0.count >= IndexLimits.values }
+        noteUnindexed()
         var last = after
         for opening in Set(openings).sorted(by: >) where after == 0 || opening.packed < after {
             await Task.yield()
-            let linked = try records(linkedTo: opening)
+            let linked =
+                try skippingDamage(in: opening) { () throws(NodeError) in try self.records(linkedTo: opening) } ?? []
             let records = linked.filter { isShowable($0.documents[0].at) }
             if records.count < max(1, linked.count) { list.isPartial = true }
             var lines: [RecordListAnswer.Line] = []
@@ -79,7 +81,10 @@ extension TerritoryService {
             for field in kind.fields where field.isKey {
                 guard case .reference(let kinds) = field.type, kinds.contains(record.kind.code) else { continue }
                 for name in names {
-                    for card in try records(kind: kind.code, path: field.path, text: name)
+                    let cards = try openings(kind: kind.code, path: field.path, text: name).map { at throws(NodeError) in
+                        try skippingDamage(in: at) { () throws(NodeError) in try records(linkedTo: at) } ?? []
+                    }
+                    for card in cards.joined().filter({ $0.kind.code == kind.code })
                     where card.values.text(field.number) == name && card.unrestricted.possibleParties.isEmpty {
                         if name == id, otherAuthors.contains(card.documents[0].at.author) { continue }
                         found[card.documents[0].at] = card

@@ -69,7 +69,7 @@ extension TerritoryService {
     /// or a lost edition concerns the last entries first.
     private func unread(last: EntryIndex) throws(NodeError) -> UnreadData {
         let newest = (0..<min(last, 16)).map { LogAddress(author: node.seat.author, index: last - $0) }
-        let addresses = seenUnread.withLock { $0 }.union(newest).sorted()
+        let addresses = seenUnread.withLock { $0 }.union(newest + node.store.unindexed).sorted()
         return try NodeError.translated(node.blocks.census(of: addresses)).unread
     }
 
