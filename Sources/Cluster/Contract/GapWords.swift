@@ -15,9 +15,9 @@ package enum GapWords {
     /// - Parameter names: value of the header `Operation.unreadableField`.
     package static func unreadableRecords(_ names: String) -> Labels {
         Labels(
-            en: "INCOMPLETE: the list omits these records, which cannot be read: \(names). Tell the operator.",
-            kk: "ТОЛЫҚ ЕМЕС: мына жазбалар оқылмайды және тізімге кірмеді: \(names). Операторға хабарлаңыз.",
-            ru: "НЕПОЛНО: эти записи не читаются и не вошли в список: \(names). Сообщите оператору.")
+            en: "INCOMPLETE: these records cannot be read, so the list lacks their data: \(names). Tell the operator.",
+            kk: "ТОЛЫҚ ЕМЕС: мына жазбалар оқылмайды, тізімде олардың деректері жоқ: \(names). Операторға хабарлаңыз.",
+            ru: "НЕПОЛНО: эти записи не читаются, и их данных нет в списке: \(names). Сообщите оператору.")
     }
 
     package static func unreadableWarning(_ names: String) -> String { unreadableRecords(names).en }

@@ -42,7 +42,8 @@ struct RecordTermIndex: CentreDuty {
                 UNION ALL SELECT bytes, at FROM amendment CROSS JOIN archive USING(at) WHERE record = ?1
                 """, anchor
             ) { row in
-                let document = try? ListedRecord.Document(row.bytes(0), at: LogAddress(packed: row.integer(1)))
+                let at = LogAddress(packed: row.integer(1))
+                let document = try? ListedRecord.Document(row.bytes(0), at: at, apply.reading)
                 return document.map { RecordTerm.all(of: $0.entry, at: $0.stamp) } ?? [.corrupt]
             }
             try add([kind] + terms.joined(), anchor: anchor, number: number)

@@ -138,7 +138,9 @@ struct PageServer: Sendable {
         }
         switch await reply(of: match?.page, to: visit, isForm: form != nil) {
         case .redirect(let path): return Response(redirectTo: path)
-        case .file(let name, let type, let bytes): return Response(download: name, type: type, bytes, to: request)
+        case .file(let name, let type, let bytes):
+            let mark = asked.answers.unreadable.withLock { $0.isEmpty } ? "" : "INCOMPLETE-"
+            return Response(download: mark + name, type: type, bytes, to: request)
         case .page(let title, let content, let status):
             var frame = await frame(address, visit)
             frame.unreadable = asked.answers.unreadable.withLock { $0.sorted() }

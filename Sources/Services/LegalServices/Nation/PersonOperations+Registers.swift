@@ -70,17 +70,23 @@ extension PersonOperations {
         let terms = "type \(filter.type ?? "any"), state \(filter.state ?? "any")"
         try await acts.journal("account.list", subjects, at: position, terms: terms, caller)
         let day = try NodeError.translated(store.day())
-        let entries = try found.rows.map { row throws(NodeError) -> AccountAnswer? in
+        let entries = try found.rows.map { row throws(NodeError) in
             let read = try SkippedRecords.skipping(row.account.number.text) { () throws(NodeError) in
                 try view(row.account, entry: try entry(of: row.account), on: day)
             }
-            guard var answer = read else { return nil }
+            // Number and state need no card, so the register keeps the entry of a damaged one.
+            var answer =
+                read
+                ?? AccountAnswer(
+                    type: row.account.scope.type, number: row.account.number.text,
+                    state: store.accounts.state(of: row.account, on: day), subject: "", basis: [], history: [],
+                    isConflict: row.account.isConflict)
             answer.derivedPercent = percent
-            answer.unreadRecords = try unreadRecords()
+            answer.unreadRecords = try unreadRecords() ?? (read == nil ? 1 : nil)
             if hasDetails { (answer.territory, answer.opened) = (row.territory, row.account.opened.text) }
             return answer
         }
-        return (entries.compactMap(\.self), found.next)
+        return (entries, found.next)
     }
 
     private func isRestricted(_ account: StoredAccount) throws(NodeError) -> Bool {
