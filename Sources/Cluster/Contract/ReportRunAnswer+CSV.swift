@@ -70,7 +70,9 @@ extension ReportRunAnswer {
         }
         for code in refusedTerritories {
             let label = GapWords.refusedLogs(of: [code])?.en ?? ""
-            add(Figure(indicator: "", label: label, unit: "", territory: code, value: .null), cut: "refused", code: code)
+            add(
+                Figure(indicator: "", label: label, unit: "", territory: code, value: .null), cut: "refused", code: code
+            )
         }
         let text = lines.map { $0 + "\r\n" }.joined()
         return style == .excel ? "\u{FEFF}" + text : text

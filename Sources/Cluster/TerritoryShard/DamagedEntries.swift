@@ -13,8 +13,8 @@ extension TerritoryStore {
         undecodable.withLock { $0.formUnion(addresses.prefix(100 - $0.count)) }
     }
 
-    /// Returns the number of an entry's record without decoding it, or else the entry's address. This scans the table of
-    /// numbers.
+    /// Returns the number of an entry's record without decoding it, or else the entry's address. This scans the table
+    /// of numbers.
     package func name(ofDamaged entry: LogAddress) -> String {
         (try? number(ofRecordWith: entry)) ?? "entry \(entry.index) of author \(entry.author.number)"
     }

@@ -11,8 +11,8 @@ struct EntryLimits {
 
     static var strict: EntryLimits { EntryLimits() }
 
-    /// Limits for stored entries. Releases up to 6 acknowledged entries beyond the strict limits, and logs are immutable.
-    /// A document has at most 65,536 places, and its JSON at most 32 levels.
+    /// Limits for stored entries. Releases up to 6 acknowledged entries beyond the strict limits, and logs are
+    /// immutable. A document has at most 65,536 places, and its JSON at most 32 levels.
     static var lenient: EntryLimits {
         EntryLimits(
             entryBytes: Limits.storedEntryBytes, blockBytes: Limits.storedBlockBytes, blocks: 1 << 16, writes: 1 << 16,

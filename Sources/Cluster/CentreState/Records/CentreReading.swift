@@ -122,7 +122,8 @@ struct CentreReading {
     /// Returns the confirmed number of a record without decoding its entries.
     func name(ofDamaged anchor: Int64) -> String {
         let number = try? DocumentNumbers(connection: connection).confirmedNumber(of: anchor)
-        return number.map { ConfirmedNumber($0).text } ?? "entry \(LogAddress(packed: anchor).index) of author \(anchor >> 40)"
+        return number.map { ConfirmedNumber($0).text }
+            ?? "entry \(LogAddress(packed: anchor).index) of author \(anchor >> 40)"
     }
 
     /// Reads a record for a list. Returns nil if it is damaged.

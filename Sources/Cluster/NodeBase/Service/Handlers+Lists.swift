@@ -1,5 +1,5 @@
 import Contract
-package import Storage
+import Storage
 
 extension Handlers {
     /// Operations that go on after a damaged record.

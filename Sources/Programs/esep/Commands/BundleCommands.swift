@@ -190,7 +190,7 @@ struct BundleImportCommand: Command {
         } catch let problem as ProblemAnswer
             where isCheck && !dryRun && (problem.field == "checkpoint" || problem.code == "refused")
         {
-            // The frame proves a reset of the centre or a refused log. Only an import records that, and is then refused.
+            // The frame proves a reset of the centre or a refused log. Only an import records that.
             return try await client.bytes(.importBundle, query: [], body: frame)
         }
     }

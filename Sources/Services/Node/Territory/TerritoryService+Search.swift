@@ -81,7 +81,8 @@ extension TerritoryService {
             for field in kind.fields where field.isKey {
                 guard case .reference(let kinds) = field.type, kinds.contains(record.kind.code) else { continue }
                 for name in names {
-                    let cards = try openings(kind: kind.code, path: field.path, text: name).map { at throws(NodeError) in
+                    let cards = try openings(kind: kind.code, path: field.path, text: name).map {
+                        at throws(NodeError) in
                         try skippingDamage(in: at) { () throws(NodeError) in try records(linkedTo: at) } ?? []
                     }
                     for card in cards.joined().filter({ $0.kind.code == kind.code })
