@@ -35,6 +35,7 @@ struct ReferencePageTests {
         The header `Esep-Incomplete: unread-records` marks a response that may lack entries, because the centre
         [cannot read some records](../operating/recovery.md#data-that-cannot-be-read).
         The value `rebuilding` marks a response of a territory's node that has not yet received all its records.
+        The header `Esep-Unreadable` names the damaged records that a list omits. After 20 names it ends with `...`.
 
         The header `Warning: 299 - "Ignored: …"` names query parameters that had no effect: unknown names, unknown
         values of a switch, and repeated parameters. The response can then contain more than the caller intended.
