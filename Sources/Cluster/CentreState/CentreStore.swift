@@ -30,6 +30,8 @@ package final class CentreStore: Sendable {
     let recent = Mutex(RecentRecords())
     /// Anchors of some records that this process could not open in full (`UnreadRecords`).
     let seenUnread = Mutex<Set<Int64>>([])
+    /// The first records of which a read could not decode an entry.
+    let seenDamaged = Mutex<Set<Int64>>([])
     let names = Mutex(RecordNames())
     /// Table of likely pairs of records. After a failed transaction, the next one reads the table again.
     let likeness = LikenessMemory()

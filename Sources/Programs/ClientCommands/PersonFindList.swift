@@ -47,7 +47,7 @@ extension PersonFind {
                 }
                 do {
                     add(try await client.ask(.findPersons, request(for: line.text)) as PersonFindAnswer)
-                } catch let problem as ProblemAnswer where problem.code == "invalid" {
+                } catch let problem as ProblemAnswer where ["invalid", "damaged"].contains(problem.code) {
                     add(nil, fault: ProblemText.text(problem, in: words.language))
                 } catch let problem as ProblemAnswer where problem.local != nil || problem.code == "no-line" {
                     add(nil, fault: ProblemText.text(problem, in: words.language), local: problem.local)
@@ -63,7 +63,7 @@ extension PersonFind {
         guard failed == 0 else {
             throw Failure(
                 "INCOMPLETE: \(failed) of \(list.count) lines could not be checked. The others have their results.",
-                remedy: "Correct these lines, and check them again.")
+                remedy: "Remove the cause that each of them names, and check them again.")
         }
     }
 

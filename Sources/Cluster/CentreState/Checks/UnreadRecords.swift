@@ -22,6 +22,16 @@ package struct UnreadRecords {
         store.seenUnread.withLock { if $0.count < Self.seenMost { _ = $0.insert(anchor) } }
     }
 
+    /// Remembers a record for the status if reading it finds damage. Results that do not need it stay complete.
+    func notingDamage<Value>(in anchor: Int64, _ read: () throws -> Value) throws -> Value {
+        do {
+            return try read()
+        } catch let error as StorageError where error.isDamage {
+            store.seenDamaged.withLock { if $0.count < Self.seenMost { _ = $0.insert(anchor) } }
+            throw error
+        }
+    }
+
     /// Returns the least number of such records. Call this after the reads of an answer.
     package func count() throws(StorageError) -> Int {
         try store.file.read { try count(CentreReading(store: store, connection: $0)) }
@@ -39,7 +49,7 @@ package struct UnreadRecords {
                 """
             ) { $0.optionalInteger(0) }
             var unread = UnreadData()
-            for anchor in newest {
+            for anchor in store.seenDamaged.withLock({ $0 }).union(newest).sorted() {
                 do {
                     _ = try reading.record(anchor)
                 } catch StorageError.damaged(_, let what) {

@@ -52,7 +52,8 @@ struct CentreReading {
         var entries: [(at: Int64, confirmed: Serial)] = [(anchor, first ?? record.number)]
         if isAmended { entries += try amendments(of: anchor) }
         for (at, confirmed) in entries {
-            if let document = try document(at, confirmed: confirmed) { record.documents.append(document) }
+            let read = try store.unread.notingDamage(in: anchor) { try document(at, confirmed: confirmed) }
+            if let read { record.documents.append(read) }
         }
         record.closure = try closure(of: anchor)
         if let closure = record.closure {
@@ -128,7 +129,7 @@ struct CentreReading {
 
     /// Reads a record for a list. Returns nil if it is damaged.
     func skippingDamage<Value>(in anchor: Int64, _ read: () throws -> Value?) throws -> Value? {
-        try SkippedRecords.skipping(name(ofDamaged: anchor), read)
+        try SkippedRecords.skipping(name(ofDamaged: anchor)) { try store.unread.notingDamage(in: anchor, read) }
     }
 
     func entry(_ at: LogAddress) throws -> Entry { try decode(bytes(at), at) }

@@ -28,10 +28,13 @@ struct PersonListPage: LookPage {
         for line in lines {
             var found: PersonFindAnswer?
             var local: RecordListAnswer?
+            var damage: String?
             do throws(ProblemAnswer) {
                 let request = PersonFindRequest(
                     iin: line.text, basis: visit.field("basis"), purpose: visit.field("purpose"))
                 if line.isReadable, failure == nil { found = try await visit.node.ask(look, body: request) }
+            } catch  where error.code == "damaged" {
+                damage = LookProblem(error, visit).text
             } catch {
                 // A failure in the middle must not hide the wanted persons before it.
                 guard first != nil || error.local != nil || !results.isEmpty else { throw error }
@@ -44,7 +47,7 @@ struct PersonListPage: LookPage {
                     "place": .string(line.place), "query": .string(line.text),
                     "wanted": found.map { WantedAnswer($0).json } ?? .null,
                     "names": .texts(found?.subjects.map { $0.names.first ?? "–" } ?? []),
-                    "failure": .text(line.isReadable ? failure : nil), "local": local?.json ?? .null,
+                    "failure": .text(line.isReadable ? damage ?? failure : nil), "local": local?.json ?? .null,
                 ]))
         }
         return .members(["results": .array(results), "freshness": .values(first?.freshness ?? [])])

@@ -10,7 +10,7 @@ extension UnreadData {
             + "(\(list)). " + Self.remedy
     }
 
-    fileprivate static let remedy = "Bring back the edition or the keys: see “Data that cannot be read” in the manual."
+    fileprivate static let remedy = "See “Data that cannot be read” in the manual."
 }
 
 extension NodeStatusAnswer {
