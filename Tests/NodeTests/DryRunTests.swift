@@ -46,6 +46,44 @@ struct DryRunTests {
         """
     }
 
+    @Test func repeatedEmptyAndOversizedCorrectionsGetOneVerdictAndLeaveTheLogReadable() async throws {
+        let nodes = try await JoinedNodes()
+        let card = try #require(nodes.node.catalogue.newest.kind("CR-1")).example
+        func correction(_ id: String, _ members: String) -> String {
+            amendment(id, "COR", of: "cr1-000017", members).replacing("WN-1", with: "CR-1")
+        }
+        func adding(_ element: String, to list: String) -> String {
+            #""\#(list)":{"add":[\#(Array(repeating: element, count: 256).joined(separator: ","))]},"#
+        }
+        let damage = #""damage":{"amount":null,"currency":null,"rate_date":null},"#
+        let marks = adding(#""ALCO""#, to: "marks")
+        let encrypted = adding(#"{"kind":"PHOTO","ref":"1"}"#, to: "attachments")
+        let cases: [(card: String, outcome: String)] = [
+            (card, "ok"), (correction("c1", #""victims_count":2,"address_text":null,"#), "ok"),
+            (correction("c2", damage), "ok"), (correction("c2", damage), "repeat"), (correction("c3", damage), "ok"),
+            (correction("c4", #""means":null,"#), "ok"), (correction("c5", #""means":null,"#), "ok"),
+            (correction("c6", ""), "ok"), (correction("c7", #""marks":[],"#), "ok"),
+            (correction("c8", marks), "ok"), (correction("c8", marks), "repeat"), (correction("c9", marks), "V008"),
+            (correction("c10", encrypted), "ok"), (correction("c11", encrypted), "V008"),
+            (card.replacing("cr1-000017", with: "later"), "ok"),
+        ]
+        for counting in [IntakeCounting.only, .none] {
+            #expect(try await upload(cases.map(\.card), counting, nodes.node) == cases.map(\.outcome), "\(counting)")
+        }
+        try await nodes.centre.until("the later card reaches the centre") {
+            try await nodes.service.records(RecordFilter(limit: 9)).records.count == 2
+        }
+        let number = try #require(try await nodes.node.records(RecordFilter(limit: 9)).records.map(\.provisional).min())
+        let record = try #require(try nodes.node.record(numbered: number))
+        let values = try ["victims_count", "means", "damage.amount"].map {
+            record.merged.value(of: try #require(record.kind.field(path: $0)).number)
+        }
+        #expect(values == [.integer(2), nil, nil])
+        let effective = record.documents.map(\.entry).filter(\.changesValues).map(\.document)
+        #expect(effective == ["c1", "c2", "c4", "c8", "c10"], "only these would reopen a step of a proceeding")
+        try await nodes.close()
+    }
+
     @Test func theCheckGivesTheOutcomesOfTheLoad() async throws {
         let nodes = try await JoinedNodes()
         let (node, today) = (nodes.node, SystemClock.today)

@@ -8,21 +8,35 @@ import Wire
 
 extension ProcessTests {
     @Suite(.serialized) struct DamagedEntries {
-        @Test func aListOfATerritoryNamesAnEntryThatItCannotDecode() throws {
+        @Test func aListNamesARecordThatItCannotDecodeAndGoesOn() throws {
             let cluster = try TestCluster()
             let seat = try cluster.join("KZ-75")
             _ = try seat.register(try cluster.generate("KZ-75", count: 4, seed: 1, kind: "CR-1"))
             // A start checks the entries of the last turn, so the damaged one must be in an earlier turn.
             _ = try seat.register(try cluster.generate("KZ-75", count: 1, seed: 2, kind: "CR-1"))
             try seat.waitForEmptyBacklog()
-            #expect(try seat.records().count == 5)
-            seat.stop()
-            let store = try Connection(path: NodeDirectory(seat.directory).store)
-            try store.execute("UPDATE entries SET bytes = x'ff' WHERE at = (SELECT MIN(at) FROM numbers)")
-            try store.close()
-            try seat.start()
-            let listed = try seat.run(["record", "list"])
-            #expect(listed.status == 1 && listed.errors.contains(/entry \d+ of author 2/), "\(listed)")
+            let first = try #require(
+                try cluster.centre.records().min { $0["number"].text ?? "" < $1["number"].text ?? "" })
+            let damages = [
+                (seat, "provisional", "UPDATE entries SET bytes = x'ff' WHERE at = (SELECT MIN(at) FROM numbers)"),
+                (cluster.centre, "number", "UPDATE archive SET bytes = x'ff' WHERE at = (SELECT MIN(at) FROM record)"),
+            ]
+            for (node, member, statement) in damages {
+                let number = try #require(first[member].text)
+                node.stop()
+                let store = try Connection(path: NodeDirectory(node.directory).store)
+                try store.execute(statement)
+                try store.close()
+                // The territory must rebuild its index from the damaged log.
+                if member == "provisional" {
+                    try FileManager.default.removeItem(atPath: NodeDirectory(node.directory).index)
+                }
+                try node.start()
+                try untilTrue("the node lists the other records") { (try? node.records().count) == 4 }
+                #expect(try node.done(["record", "list"]).errors.contains(number))
+                #expect(try node.run(["record", "show", number]).status == 1)
+                #expect(try node.nodeStatus()["unread_records"].integer == 1)
+            }
         }
 
         @Test func figuresThatLackADamagedBlockAreMarkedInFilesAndInTheirFiling() throws {

@@ -39,6 +39,13 @@ struct RecordViewTests {
         #expect(resolved.value(of: 1) == .text("B"))
     }
 
+    @Test func removingAnAbsentValueWritesNothing() throws {
+        let shown = RecordState.folding([opening]).view(isSet: isSet)
+        #expect(try shown.correction([.set(3, nil), .set(1, nil)]) == shown.correction([.set(1, nil)]))
+        let removal = arrival(.correct, almaty, 2, 200, try shown.correction([.set(1, nil)]))
+        #expect(try RecordState.folding([opening, removal]).view(isSet: isSet).correction([.set(1, nil)]) == [])
+    }
+
     @Test func twoConcurrentResolutionsAreADiscrepancyAgain() throws {
         let shown = RecordState.folding([opening]).view(isSet: isSet)
         let one = arrival(.correct, almaty, 2, 200, try shown.correction([.set(1, .text("B"))]))

@@ -14,6 +14,7 @@ private struct Voters {
     var hanging: Set<Int> = []
     var absent: Set<Int> = []
     var closed: [Session] = []
+    var refusedLogs: Set<String> = []
 
     init(count: UInt64 = 3, buggy: Set<Int> = [], level: Level = .newest) throws {
         self.buggy = buggy
@@ -84,6 +85,7 @@ private struct Voters {
         for _ in 0..<20 {
             for place in present {
                 let effects = benches[place].immediateEffects
+                refusedLogs.formUnion(benches[place].refusedLogs)
                 benches[place].immediateEffects = []
                 for case .close(let session, _) in effects { closed.append(session) }
                 for case .sendPeer(let message) in effects where !absent.contains(Int(message.to.number) - 1) {
@@ -105,6 +107,11 @@ private struct Voters {
         voters.run(ticks: 15)
         #expect(voters.benches.map(\.centre.applied) == [last, last, last])
         #expect(voters.benches[0].centre.contacts[CentreBench.territory]?.isConnected == true)
+        #expect(voters.refusedLogs == ["2/1"])
+        let reasons = voters.benches[0].sent(Session(2)).compactMap { message -> String? in
+            if case .welcome(let welcome) = message { welcome.logRefusal } else { nil }
+        }
+        #expect(reasons.count == 1, "the territory learns why its batches are discarded")
         voters.buggy = []
         voters.benches[0].give(.transfer(Ticket(1), to: 2))
         voters.run(ticks: 10)

@@ -209,7 +209,7 @@ extension SubmitOutcome {
     var shownEntry: LogAddress? {
         switch self {
         case .registered(let at, _), .repeated(let at, _): at
-        case .otherContent, .refused, .unavailable: nil
+        case .otherContent, .refused, .unreadable, .unavailable: nil
         }
     }
 

@@ -155,7 +155,7 @@ import Wire
     private func serial(_ outcome: SubmitOutcome) -> UInt32? {
         switch outcome {
         case .registered(_, let number), .repeated(_, let number): number.serial
-        case .otherContent, .refused, .unavailable: nil
+        case .otherContent, .refused, .unreadable, .unavailable: nil
         }
     }
 

@@ -50,6 +50,25 @@ import Vault
         #expect(pauses[2...].allSatisfy { $0 == UplinkLimits.refusedPause }, "\(pauses)")
     }
 
+    @Test func aNodeWhoseBatchesAreRefusedBacksOffAndKeepsTheReasonUntilAnEntryIsAccepted() {
+        var link = Link(entries: 3)
+        link.holdsProposals = true
+        var pauses: [UInt64] = []
+        for _ in 0..<9 {
+            link.connect()
+            link.settle()
+            #expect(link.sender.logRefusal == (pauses.isEmpty ? nil : "bad entry"))
+            _ = link.sender.received(.refused(Refusal(code: .badBatch, reason: "bad entry")), now: link.now)
+            pauses.append(link.sender.disconnected().upperBound)
+            link.staged = []
+        }
+        #expect(pauses == [400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000])
+        link.holdsProposals = false
+        link.connect()
+        link.settle()
+        #expect(link.isWhole && link.sender.logRefusal == nil)
+    }
+
     @Test func aClosedNodeLearnsThatItIsClosedAlsoWhenAnotherNodeHasItsBody() {
         for isInUse in [false, true] {
             var link = Link(entries: 3)

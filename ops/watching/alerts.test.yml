@@ -19,6 +19,20 @@ tests:
           - exp_labels: {severity: critical, job: esep, instance: kz-75}
             exp_annotations: {summary: kz-75 does not answer., manual: Startup errors}
 
+  - name: a refused log is critical
+    interval: 1m
+    input_series:
+      - {series: 'esep_territory_refused{territory="KZ-39"}', values: 0x3 1x10}
+    alert_rule_test:
+      - {alertname: EsepTerritoryRefused, eval_time: 3m, exp_alerts: []}
+      - alertname: EsepTerritoryRefused
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, territory: KZ-39}
+            exp_annotations:
+              summary: The centre refuses the log of KZ-39, so wanted checks are incomplete.
+              manual: A refused log
+
   - name: only the leader reports an unreachable voter
     interval: 1m
     input_series:

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Functions of `make` and `run`, which set `esep`. Time limits only end a run that fails.
+# Functions of `make` and `run`, here and in ../broken, which set `esep`. Time limits only end a run that fails.
 # shellcheck source=/dev/null
 source "$(dirname "${BASH_SOURCE[0]}")/../../../ops/lib.sh"
 # shellcheck source=/dev/null
@@ -91,6 +91,35 @@ save_draft() { # REGISTRATION_NO
 
 # Prints a value that `make` has recorded.
 fact() { cat "$work/facts/$1"; } # NAME
+
+join() { # CENTRE TERRITORY NODE [OPTION…]
+    at "$3" node join --token "$(at "$1" cluster token --territory "$2")" --name "$3" "${@:4}"
+}
+
+configure() { # NODE MEMBER ADDRESS
+    local changed
+    changed=$(jq --arg address "$3" ".$2 = \$address" "$work/$1/node.json")
+    printf '%s' "$changed" >"$work/$1/node.json"
+}
+
+confirm_move() { at "$1" node moved "${@:2}" --sentence "$(at "$1" node moved "${@:2}" | sentence)"; } # NODE [OPTION]
+
+# Gives a centre a free port, and sets `peer` to its address.
+move_centre() { # NODE
+    peer=127.0.0.1:$(free_port)
+    configure "$1" listen "$peer"
+    confirm_move "$1" --complete
+}
+
+record_shows() { shows "$1" "$2" record show "$(fact "$3")" "${why[@]}"; } # CONDITION NODE FACT
+
+await_record() { until_true 180 "the record: $*" record_shows "$@"; } # CONDITION NODE FACT
+
+stop_and_verify() { # NODE…
+    local node
+    stop "$@"
+    for node in "$@"; do must at "$node" node verify; done
+}
 
 # Checks the rows that no command shows. Call it only for stores that the released program wrote last.
 has_rare_rows() {

@@ -137,6 +137,7 @@ struct ClientOracle {
                 try note(draft, at, number, by: host)
             case .repeated(let at, let number): try repeated(draft, at, number, by: host)
             // A document cannot be compared with one whose text was destroyed.
+            case .unreadable(let cause): throw Violation("intake", "\(draft.document) does not decode: \(cause)")
             case .otherContent where host.isDestroyed(draft.record, centres): break
             case .otherContent where isReused(draft.identity): break
             case .otherContent: throw Violation("intake", "\(host.label) holds other content of \(draft.document)")

@@ -65,7 +65,7 @@ struct PairedNumbers {
             case .registered(let at, let number), .repeated(let at, let number):
                 guard at.author == host.seat.author else { continue }
                 try shows(number, at: at, by: host, archive)
-            case .otherContent, .refused, .unavailable: continue
+            case .otherContent, .refused, .unreadable, .unavailable: continue
             }
         }
     }
