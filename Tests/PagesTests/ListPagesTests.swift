@@ -38,8 +38,13 @@ struct ListPagesTests {
         for (name, value) in form { #expect(next.contains("name=\"\(name)\" value=\"\(value)\"")) }
     }
 
-    @Test func anUploadListsUncheckedRowsBeforeClearedPersons() async throws {
-        let node = PreparedNode([.findPersons: PersonFindAnswer(freshness: [], subjects: []).json])
+    @Test(arguments: [false, true]) func anUploadListsUncheckedRowsFirstAndGoesOnAfterDamage(isDamaged: Bool)
+        async throws
+    {
+        let damage = ProblemAnswer(code: "damaged", status: 500, title: "", detail: "", problems: [])
+        let node = PreparedNode(
+            [.findPersons: PersonFindAnswer(freshness: [], subjects: []).json],
+            refusing: isDamaged ? [.findPersons: damage] : [:])
         let file = FormField.File(name: "a.csv", bytes: Array("IIN\n850707100017\n<b>\n900101300017\n".utf8))
         var visit = Visit(
             language: .en, path: "persons/list",
@@ -51,7 +56,8 @@ struct ListPagesTests {
         }
         visit.query["answer"] = address.split(separator: "=").last.map(String.init)
         let html = try CardDesk.content(try await PersonListPage().show(visit)).text
-        #expect(html.contains("NOT CHECKED: 1 · Not wanted: 2") && html.contains("&lt;b&gt;"))
+        let summary = isDamaged ? "NOT CHECKED: 3" : "NOT CHECKED: 1 · Not wanted: 2"
+        #expect(html.contains(summary) && html.contains("&lt;b&gt;"))
         #expect(node.questions.count == 2)
     }
 }

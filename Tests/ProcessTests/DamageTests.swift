@@ -39,6 +39,28 @@ extension ProcessTests {
             }
         }
 
+        @Test func bothEndsReportALogWhoseBatchIsNoValidMessage() throws {
+            let cluster = try TestCluster()
+            let seat = try cluster.join("KZ-75")
+            try seat.waitForEmptyBacklog()
+            let cards = [
+                try cluster.generate("KZ-75", count: 1, seed: 1, kind: "CR-1"),
+                try cluster.generate("KZ-75", count: 1, seed: 2, kind: "CR-1"),
+            ]
+            cluster.centre.stop()
+            for card in cards { _ = try seat.register(card) }
+            seat.stop()
+            let store = try Connection(path: NodeDirectory(seat.directory).store)
+            try store.execute("UPDATE entries SET bytes = zeroblob(4000000) WHERE at = (SELECT MIN(at) FROM numbers)")
+            try store.close()
+            try cluster.centre.start()
+            try seat.start()
+            try untilTrue("both ends report the refusal") {
+                try seat.nodeStatus()["warnings"].list.first?.text?.contains("refuses the log") == true
+                    && cluster.centre.run(["cluster", "check", "--nagios"]).status == 2
+            }
+        }
+
         @Test func figuresThatLackADamagedBlockAreMarkedInFilesAndInTheirFiling() throws {
             let cluster = try TestCluster()
             let (centre, seat) = (cluster.centre, try cluster.join("KZ-75"))

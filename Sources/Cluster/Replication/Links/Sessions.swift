@@ -121,8 +121,10 @@ package struct Sessions {
         // Digest at the end of the last batch. The digests of the next batch are computed here from it, so that the
         // node's turn does not have to.
         var end: Digest?
+        // Releasing the iterator closes the connection, which a refusal still needs.
+        var messages = connection.messages.makeAsyncIterator()
+        defer { withExtendedLifetime(messages) {} }
         do throws(TransportError) {
-            var messages = connection.messages.makeAsyncIterator()
             while let message = try await messages.next() {
                 // Until this node follows the new authority, TLS still accepts the certificate of a stolen node.
                 if law.current.authority.isRefused(key) {
@@ -143,11 +145,8 @@ package struct Sessions {
                     break
                 }
                 if let fault = uplink.batch.flatMap(levelInForce.fault) {
-                    peers.refuse(from: peer.name, fault)
-                    node.give(.unreadable(session, copyOf: uplink.copiedAuthor, reason: fault))
+                    refuseUnreadable(fault, copyOf: uplink.copiedAuthor, from: peer, session, connection)
                     if uplink.copiedAuthor != nil { continue }
-                    connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
-                    connection.close(fault)
                     break
                 }
                 if let refusal = await rollbacks.refusal(of: uplink, from: peer.name) {
@@ -163,14 +162,23 @@ package struct Sessions {
                 node.give(.received(session, uplink, digests: digests))
             }
         } catch {
-            if error.isBadInput {
-                peers.refuse(from: peer.name, "\(error)")
-                node.give(.unreadable(session, copyOf: nil, reason: "\(error)"))
-            }
+            if error.isBadInput { refuseUnreadable("\(error)", copyOf: nil, from: peer, session, connection) }
             logger.info("the connection to a territory has ended: \(error)", metadata: ["node": "\(peer.name)"])
         }
         node.lines.remove(session)
         node.give(.linkDown(session))
+    }
+
+    /// Reports a refused log. If it is the node's own, tells the node why and closes the connection.
+    private func refuseUnreadable(
+        _ fault: String, copyOf author: AuthorNumber?, from peer: CentrePeer, _ session: Session,
+        _ connection: Transport.Connection
+    ) {
+        peers.refuse(from: peer.name, fault)
+        node.give(.unreadable(session, copyOf: author, reason: fault))
+        guard author == nil else { return }
+        connection.post(.uplink(.refused(Refusal(code: .badBatch, reason: fault))), .control)
+        connection.close(fault)
     }
 }
 
