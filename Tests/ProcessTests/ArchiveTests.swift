@@ -87,7 +87,7 @@ extension ProcessTests {
             }
             try partnersPairOffline(cluster.partners)
             if let deriving = cluster.deriving { try derivationContinues(at: deriving, of: cluster) }
-            if let reset = cluster.reset { try rollbackIsStillKnown(at: reset) }
+            if let reset = cluster.reset, let level = cluster.level { try rollbackIsStillKnown(at: reset, level) }
             // The first release did not detect that files of the centre were copied. A centre that knows it was moved
             // first asks its territories for entries that it may lack. Bundles wait until all have answered.
             let wasMoved = try centre.run(["node", "moved"]).status == 0
@@ -193,7 +193,9 @@ extension ProcessTests {
         }
 
         /// No territory connects, so only the stored proof can cause the warning.
-        private static func rollbackIsStillKnown(at centre: Seat) throws {
+        private static func rollbackIsStillKnown(at centre: Seat, _ level: Int) throws {
+            // A higher level would start a derivation, during which the accounts cannot be verified.
+            centre.extra = ["--highest-level", "\(level)"]
             _ = try centre.done(["cert", "renew"])
             try centre.start()
             try untilTrue("the centre warns of its rollback") {
