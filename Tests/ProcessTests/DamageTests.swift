@@ -35,8 +35,15 @@ extension ProcessTests {
                 try untilTrue("the node lists the other records") { (try? node.records().count) == 4 }
                 #expect(try node.done(["record", "list"]).errors.contains(number))
                 #expect(try node.run(["record", "show", number]).status == 1)
+                let sound = try #require(try node.records().first?[member].text)
+                let described = try RawHTTP.exchange(
+                    socket: node.socket, "GET", "/v1/descriptions?numbers=\(number),\(sound)&basis=b&purpose=p")
+                #expect(try described.json.list.map { $0["number"].text } == [sound], "\(described.head)")
+                #expect(described.head.contains(number))
                 #expect(try node.nodeStatus()["unread_records"].integer == 1)
             }
+            let page = try cluster.centre.ask("/v1/export?basis=b&purpose=p")
+            #expect(page["totals"]["cards"].integer == 4 && page["totals"]["unreadable"].integer == 1)
         }
 
         @Test func bothEndsReportALogWhoseBatchIsNoValidMessage() throws {
@@ -51,7 +58,7 @@ extension ProcessTests {
             for card in cards { _ = try seat.register(card) }
             seat.stop()
             let store = try Connection(path: NodeDirectory(seat.directory).store)
-            try store.execute("UPDATE entries SET bytes = zeroblob(4000000) WHERE at = (SELECT MIN(at) FROM numbers)")
+            try store.execute("UPDATE entries SET bytes = zeroblob(4200000) WHERE at = (SELECT MIN(at) FROM numbers)")
             try store.close()
             try cluster.centre.start()
             try seat.start()

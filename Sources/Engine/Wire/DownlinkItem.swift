@@ -181,7 +181,7 @@ extension ForeignEntry: WireMessage {
 
     mutating func fields(_ coder: inout some FieldCoder) throws(WireError) {
         try coder.address(1, &at)
-        try coder.value(3, &bytes, "entry", limit: Limits.decisionBytes)
+        try coder.value(3, &bytes, "entry", limit: Limits.storedEntryBytes)
         try coder.list(4, &granted, "granted")
         try coder.fixed(5, &nonceSalt, "salt")
     }

@@ -15,7 +15,7 @@ package enum Limits {
     /// Bytes of an entry with a decision of the centre. It can hold a whole edition of the catalogue.
     package static let decisionBytes = 3 << 20
     /// Bytes of an entry under `EntryLimits.lenient`. Batches, bundles and the downlink have room for this size.
-    package static let storedEntryBytes = decisionBytes
+    package static let storedEntryBytes = batchBytes - textBytes
     /// Bytes of a block's plaintext under `EntryLimits.lenient`.
     package static let storedBlockBytes = 32 << 20
     /// Bytes of all entries of one batch. A batch may exceed this limit by one entry.

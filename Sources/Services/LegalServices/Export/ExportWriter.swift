@@ -72,11 +72,25 @@ struct ExportWriter {
     private mutating func writeRecords() throws(NodeError) {
         let anchors = try NodeError.translated(source.anchors(after: cursor.first, limit: limit))
         for anchor in anchors {
-            if let stored = try NodeError.translated(records.store.records.record(at: anchor)) { try write(stored) }
+            if let stored = try readOrName(anchor) { try write(stored) }
             cursor.first = anchor
             if bytes.count >= Self.pageBytes { return }
         }
         if anchors.count < limit { cursor.endSection() }
+    }
+
+    /// Returns nil after it has written the line of a record whose entry does not decode.
+    private mutating func readOrName(_ anchor: Int64) throws(NodeError) -> StoredRecord? {
+        do throws(NodeError) {
+            return try NodeError.translated(records.store.records.record(at: anchor))
+        } catch {
+            guard error.code == .damaged else { throw error }
+            cursor.totals.records += 1
+            cursor.totals.unreadable += 1
+            let number = records.store.records.name(ofDamaged: anchor)
+            bytes += ExportLine.record.bytes(.members(["number": .string(number), "unreadable": .bool(true)]))
+            return nil
+        }
     }
 
     private mutating func write(_ stored: StoredRecord) throws(NodeError) {

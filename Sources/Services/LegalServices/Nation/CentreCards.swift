@@ -128,9 +128,14 @@ package struct CentreCards: DocumentService {
         var records: [(number: String, record: ReadRecord)] = []
         var anchors: [LogAddress: Int64] = [:]
         for number in numbers {
-            let (record, stored) = try await queries.found(number, caller)
-            records.append((number, record))
-            anchors[record.documents[0].at] = stored.anchor
+            do throws(NodeError) {
+                let (record, stored) = try await queries.found(number, caller)
+                records.append((number, record))
+                anchors[record.documents[0].at] = stored.anchor
+            } catch {
+                guard error.code == .damaged, let skipped = SkippedRecords.current else { throw error }
+                skipped.add(number)
+            }
         }
         return try await described(records) { shown throws(NodeError) in
             try await queries.journal(list: shown.compactMap { anchors[$0.documents[0].at] }, caller)

@@ -55,7 +55,10 @@ extension TerritoryService {
     }
 
     func descriptions(of numbers: [String], caller: Caller) async throws(NodeError) -> [RecordDescriptionAnswer] {
-        let records = try numbers.map { number throws(NodeError) in (number: number, record: try found(number, caller))
+        var records: [(number: String, record: ReadRecord)] = []
+        for number in numbers {
+            let record = try SkippedRecords.skipping(number) { () throws(NodeError) in try found(number, caller) }
+            if let record { records.append((number, record)) }
         }
         try await node.requireShowable(records.flatMap(\.record.documents).map(\.at))
         return try await described(records) { shown throws(NodeError) in
