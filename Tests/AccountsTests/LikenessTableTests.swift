@@ -151,7 +151,7 @@ struct LikenessTableTests {
         }
     }
 
-    @Test(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+    @Test(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
     func howLongOneCardAgainstFiftyThousandTakes() throws {
         var dice = Dice(seed: 1)
         var table = LikenessTable(rules: edition.likeness)

@@ -6,7 +6,7 @@ import Testing
 
 /// Results of the rules for an invented register with mistakes (`Tests/Persons/register`). Runs only if `ESEP_FIGURES`
 /// is set. `ESEP_PERSONS` is the number of persons.
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
 struct PersonFigures {
     private static let persons = ProcessInfo.processInfo.environment["ESEP_PERSONS"].flatMap { Int($0) } ?? 100_000
     /// Persons of one register. Larger ones would not fit into the memory.

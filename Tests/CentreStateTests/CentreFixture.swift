@@ -7,6 +7,7 @@ import Roles
 import Storage
 import StoreBase
 import StoreFixtures
+import Synchronization
 import TerritoryShard
 import Uplink
 import Vault
@@ -50,12 +51,27 @@ final class CentreFixture {
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("esep-centre-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         catalogue = try Catalogue.embedded()
+        let key = "\(blind) \(level?.number ?? 0)"
+        // A mirror must see every transaction.
+        let empty = FeedMirror.followsFixtures ? nil : Self.emptyStores.withLock { $0[key] }
+        try empty?.write(to: folder)
         (store, log, index) = try Self.open(folder, catalogue, blind, opening)
         preparer = try store.preparer()
-        guard let level else { return }
-        try own(.control(.started(nonceSalt: 1, software: "test")))
-        try raise(to: level)
+        if let empty {
+            (history, next, ownStamp) = (empty.history, UInt64(empty.history.count) + 1, empty.stamp)
+            return
+        }
+        if let level {
+            try own(.control(.started(nonceSalt: 1, software: "test")))
+            try raise(to: level)
+        }
+        try reopen(meanwhile: {
+            let made = try EmptyStore(in: folder, history: history, stamp: ownStamp)
+            Self.emptyStores.withLock { $0[key] = made }
+        })
     }
+
+    private static let emptyStores = Mutex<[String: EmptyStore]>([:])
 
     deinit {
         try? log.close()

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Golden scripts. Each block has commands, a line `----`, and their output. Empty lines separate blocks, and lines
@@ -6,15 +7,14 @@ import Testing
 /// Commit the difference only if you understand it.
 struct ScriptTests {
     static let scripts: [String] = {
-        let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("Scripts")
+        let folder = Repository.root.appendingPathComponent("Tests/ConsensusTests/Scripts")
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
         return names.filter { $0.hasSuffix(".txt") }.sorted()
     }()
 
     @Test(arguments: scripts)
     func aScriptPrintsWhatItPrintedBefore(name: String) throws {
-        let source = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("Scripts/\(name)")
+        let source = Repository.root.appendingPathComponent("Tests/ConsensusTests/Scripts/\(name)")
         let text = try String(contentsOf: source, encoding: .utf8)
         let printed = Self.run(text)
         if ProcessInfo.processInfo.environment["CONSENSUS_REWRITE"] == "1" {

@@ -10,6 +10,7 @@ struct SimulationTests {
     @Test func noSeedBreaksAnInvariant() async {
         let count = Self.number("SIMULATION_SEEDS", or: 40)
         let drawn = Self.number("SIMULATION_BASE", or: UInt64.random(in: 1_000_000...1_000_000_000))
+        #expect(count > 0)
         let parts: [(UInt64, UInt64)] = [(1, count - count / 2), (drawn, count / 2)]
         for (base, seeds) in parts where seeds > 0 {
             let total = await Campaign(base: base, seeds: seeds, jobs: 2).run {

@@ -57,7 +57,7 @@ struct ReleasedTests {
         }
     }
 
-    @Test(.enabled(if: newRelease != nil, "ESEP_RELEASED names no new release"))
+    @Test(.enabled(if: newRelease != nil, "only with ESEP_RELEASED"))
     func theListOfANewReleaseIsWritten() async throws {
         var present = try Self.present()
         let written = try Repository.files(under: Self.folder, suffix: ".txt")

@@ -174,7 +174,10 @@ struct ArticleTests {
             ("kind", .text("COR")), ("supersedes", .text("a")), ("correction_reason", .text("ERR")),
             ("articles", change),
         ])
-        guard case .object(let members) = try desk.example("CR-1") else { return }
+        guard case .object(let members) = try desk.example("CR-1") else {
+            Issue.record("the example is no object")
+            return
+        }
         for (name, value) in members where name != "kind" && stored.kind.field(path: name)?.isOfAct == true {
             correction = correction.setting(name, value)
         }
@@ -265,7 +268,10 @@ struct ArticleTests {
         read.valuesByField = kind.datingArticles(stored.valuesByField, in: edition, isAboutPerson: true)
         #expect(words("articles.code", of: read) == [shown])
 
-        guard case .object(let members) = try desk.example("CT-1") else { return }
+        guard case .object(let members) = try desk.example("CT-1") else {
+            Issue.record("the example is no object")
+            return
+        }
         let correction = JSONValue.object(members.filter { kind.field(path: $0.name)?.isOfAct == true })
             .setting("kind", .text("COR")).setting("supersedes", .text("a")).setting("correction_reason", .text("ERR"))
             .setting("articles", articles([corrected]))

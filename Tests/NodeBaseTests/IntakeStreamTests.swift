@@ -282,7 +282,10 @@ struct IntakeStreamTests {
         let store = Store(contradiction: [Refutation(problem, isByNumber: true)], registered: [])
         let outcomes = try await upload([referringCard("new"), card("a")], to: store)
         #expect(outcomes.map(Self.number) == ["1", "2"])
-        guard case .registered(_, let warnings)? = outcomes.first else { return }
+        guard case .registered(_, let warnings)? = outcomes.first else {
+            Issue.record("the first card is not registered")
+            return
+        }
         problem.severity = .warning
         #expect(warnings.last == problem)
     }

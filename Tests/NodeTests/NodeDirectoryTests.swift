@@ -68,7 +68,9 @@ import Testing
     }
 
     /// A service runs under an account of its own, and its operator runs commands as root.
-    @Test(.enabled(if: geteuid() == 0)) func theNodesAccountCanReadItsConfigurationAfterACommandOfRoot() async throws {
+    @Test(.enabled(if: geteuid() == 0, "needs root")) func theNodesAccountCanReadItsConfigurationAfterACommandOfRoot()
+        async throws
+    {
         func owner(_ path: String) throws -> Int? {
             try FileManager.default.attributesOfItem(atPath: path)[.ownerAccountID] as? Int
         }

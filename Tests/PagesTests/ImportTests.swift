@@ -146,7 +146,10 @@ struct ImportTests {
         let reply = try await ImportPart().act(desk.visit(path, ["part": run.key], form: repaired))
         #expect(reply == .redirect("/kk/\(path)#repair"))
         let sent = try #require(desk.node.checking.questions.last?.body)
-        guard case .object(let members) = row else { return }
+        guard case .object(let members) = row else {
+            Issue.record("the row is no object")
+            return
+        }
         for member in members where !["severity", "victims_count"].contains(member.name) {
             #expect(sent[member.name] == member.value, "\(member.name)")
         }

@@ -36,7 +36,7 @@ final class BackupHouse {
 
     /// Makes a backup while the territory registers documents.
     func backsUpUnderLoad(_ node: Seat, seed: Int) throws -> Reading {
-        let file = try cluster.generate("KZ-75", count: 3_000, seed: seed)
+        let file = try cluster.generate("KZ-75", count: Sweep.of(1_000, long: 3_000), seed: seed)
         let load = try Program.start(Clerk.arguments(seat, file, attempt: 0))
         let answer = try backUp(node)
         #expect(answer["state"].text == "done", "\(answer)")

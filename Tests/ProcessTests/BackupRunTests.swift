@@ -58,7 +58,7 @@ extension ProcessTests {
         enum Age: CaseIterable { case beforeTheBlock, beforeTheDestruction, afterTheDestruction }
 
         /// After the loss only the territory knows what is later than the backup.
-        @Test(arguments: Age.allCases)
+        @Test(arguments: Sweep.of([Age.beforeTheBlock], long: Age.allCases))
         func aRestoredCentreLearnsLaterDestructionsFromItsTerritory(backup age: Age) throws {
             let house = try BackupHouse()
             let centre = house.cluster.centre
@@ -211,7 +211,8 @@ extension ProcessTests {
 
         /// The centre still has the first seat of the territory. It has lost the second one, and the last card of the
         /// first. Regression: the corrections under the second seat replaced nothing.
-        @Test func correctionsUnderALostSeatCountAtTheRestoredCentre() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func correctionsUnderALostSeatCountAtTheRestoredCentre() throws {
             let house = try BackupHouse()
             let centre = house.cluster.centre
             try untilTrue("the centre works at its newest level") {

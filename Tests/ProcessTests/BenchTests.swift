@@ -12,7 +12,9 @@ extension ProcessTests {
             #expect(refused.errors.contains("apt-get install etcd-server"), "\(refused)")
         }
 
-        @Test(.enabled(if: hasPeers, "etcd, h2load, wrk or PostgreSQL is not installed"))
+        @Test(
+            .enabled(if: LongRun.isWanted, LongRun.reason),
+            .enabled(if: hasPeers, "needs etcd, h2load, wrk and PostgreSQL"))
         func aTerritoryIsComparedWithOtherStoresInFiveRounds() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")
@@ -25,7 +27,9 @@ extension ProcessTests {
             #expect(figures.allSatisfy { $0["ratios"].list.count == 5 && $0["values"].list.count == 5 }, "\(figures)")
         }
 
-        @Test(.enabled(if: hasPeers && LongRun.isWanted, LongRun.reason))
+        @Test(
+            .enabled(if: LongRun.isWanted, LongRun.reason),
+            .enabled(if: hasPeers, "needs etcd, h2load, wrk and PostgreSQL"))
         func postgreSQLCountsTheSameFiguresOnAllForms() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")
@@ -76,7 +80,7 @@ extension ProcessTests {
             #expect([0, 2].contains(run.status), "\(run)")
         }
 
-        @Test func aLaterRunContinuesAfterTheLastWholeYear() throws {
+        @Test func aYearIsPlayedAndInTheLongFormALaterRunContinuesAfterIt() throws {
             let folder = try TemporaryFolder()
             let file = folder.path("figures.json")
             func play(until year: Int, first count: Int = 100) throws -> Program.Result {
@@ -99,6 +103,8 @@ extension ProcessTests {
                     "1-M, one month", "start of the centre",
                 ])
             let firstOffences = try countedOffences(in: file)
+            // The second year has ten times the cards.
+            guard LongRun.isWanted else { return }
             let second = try play(until: 2)
             #expect([0, 2].contains(second.status), "\(second)")
             #expect(try cards() == ["1\u{A0}000"], "the first year was played again")

@@ -104,7 +104,8 @@ extension ProcessTests {
             #expect(try centre.status()["territories"].list.map { $0["seat"].integer } == [2, 1])
         }
 
-        @Test(.enabled(if: LongRun.isWanted)) func aBundleHasAnOwnOpeningBeforeThePartnersCancellationOfIt() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aBundleHasAnOwnOpeningBeforeThePartnersCancellationOfIt() throws {
             let office = try Office()
             let (first, second, centre) = (office.first, office.second, office.centre)
             try office.awaitPairing()
@@ -126,7 +127,9 @@ extension ProcessTests {
         }
 
         /// Follows "Both partners lost" in backup.md.
-        @Test(.enabled(if: LongRun.isWanted)) func newIDsCancelNoticesThatWereLostWithBothPartners() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func newIDsCancelNoticesThatWereLostWithBothPartners()
+            throws
+        {
             let office = try Office()
             let (first, second, centre) = (office.first, office.second, office.centre)
             let desk = try Desk(first)
@@ -179,7 +182,8 @@ extension ProcessTests {
             }
         }
 
-        @Test func newKeysAndADestructionReachACopyThatIsMadeAfterThem() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func newKeysAndADestructionReachACopyThatIsMadeAfterThem() throws {
             let office = try Office()
             let (first, second, centre) = (office.first, office.second, office.centre)
             try office.awaitPairing()
@@ -226,7 +230,7 @@ extension ProcessTests {
             #expect(closed.opened < closed.blocks && open.opened == open.blocks, "\(closed), \(open)")
         }
 
-        @Test(.enabled(if: LongRun.isWanted), arguments: [true, false])
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason), arguments: [true, false])
         func theSurvivorBringsARestoredCentreTheNumbersOfBothLogs(hasLine: Bool) throws {
             let office = try Office()
             let (house, first, second) = (office.house, office.first, office.second)
@@ -255,7 +259,8 @@ extension ProcessTests {
             #expect(try office.confirmed(at: first) == office.confirmed(at: centre))
         }
 
-        @Test(.enabled(if: LongRun.isWanted)) func aPartnerFromAnOlderBackupEndsItsLogAfterTheLongerCopy() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aPartnerFromAnOlderBackupEndsItsLogAfterTheLongerCopy() throws {
             let office = try Office()
             let (house, second, centre) = (office.house, office.second, office.centre)
             try office.awaitPairing()
@@ -273,7 +278,8 @@ extension ProcessTests {
             }
         }
 
-        @Test(.enabled(if: LongRun.isWanted)) func theCopyOfASeatThatWasClosedTooEarlyMovesAndKeepsItsNumbers() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func theCopyOfASeatThatWasClosedTooEarlyMovesAndKeepsItsNumbers() throws {
             let office = try Office()
             let (second, centre) = (office.second, office.centre)
             try office.awaitPairing()

@@ -93,7 +93,8 @@ extension ProcessTests {
             }
         }
 
-        @Test func votersThatEndAtDifferentEntriesHoldTheSameAfterTheirStart() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func votersThatEndAtDifferentEntriesHoldTheSameAfterTheirStart() throws {
             let group = try Group()
             let leader = try group.leader()
             try #require(group.nodes.last { $0.name != leader.name }).kill()
@@ -182,10 +183,12 @@ extension ProcessTests {
             try database.close()
             try #require(rows > 0)
             try changed.start()
-            var seed = 300
+            var cards = try TestFile.lines(group.cluster.generate("KZ-75", count: 3_000, seed: 300, kind: "CR-1"))[...]
             try untilTrue("the changed account is found") {
-                seed += 1
-                _ = try seat.register(try group.cluster.generate("KZ-75", count: 5, seed: seed))
+                for card in cards.prefix(5) {
+                    _ = try RawHTTP.exchange(socket: seat.socket, "POST", "/v1/documents", body: card)
+                }
+                cards = cards.dropFirst(5)
                 return changed.log.contains("which differs from most others")
             }
             #expect(leader.log.contains("data of \(changed.name) differ from those of most voters"))

@@ -36,7 +36,8 @@ extension ProcessTests {
             }
         }
 
-        @Test func aVoterWhoseFilesWerePutBackDoesNotVoteAndTheCommandsItPrintsReplaceIt() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aVoterWhoseFilesWerePutBackDoesNotVoteAndTheCommandsItPrintsReplaceIt() throws {
             let group = try CentreGroup.Group()
             let leader = try group.leader()
             let lost = try #require(group.nodes.last { $0 !== leader })

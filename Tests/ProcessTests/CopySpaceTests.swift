@@ -36,7 +36,8 @@ extension ProcessTests {
             try FileManager.default.contentsOfDirectory(atPath: seat.directory).filter { $0.hasPrefix("store.copy") }
         }
 
-        @Test(.enabled(if: SmallDisk.isPossible)) func aLeaderWithoutSpaceForACopySaysWhatItLacksAndGoesOn() throws {
+        @Test(.enabled(if: SmallDisk.isPossible, "needs the right to mount"))
+        func aLeaderWithoutSpaceForACopySaysWhatItLacksAndGoesOn() throws {
             let disk = try SmallDisk(megabytes: 160)
             let cluster = try cluster(on: disk.path + "/centre-1", documents: 6_000)
             let centre = cluster.centre

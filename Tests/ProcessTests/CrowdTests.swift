@@ -73,7 +73,7 @@ extension ProcessTests {
 
         /// Prints how long others wait beside 16 wrong sign-ins, two imports of 40,000 rows and 512 slow bodies. Give
         /// the optimised program in `ESEP_PROGRAM`.
-        @Test(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+        @Test(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
         func timesOfOthersBesideAllOfThem() throws {
             let table = try Self.table(40_000)
             let crowds = [

@@ -83,7 +83,7 @@ extension ProcessTests {
         }
 
         /// Regression: on btrfs the node ended with a bus error, and did not start again.
-        @Test(.enabled(if: SmallDisk.isPossible), arguments: SmallDisk.kinds)
+        @Test(.enabled(if: SmallDisk.isPossible, "needs the right to mount"), arguments: SmallDisk.kinds)
         func aFullDiskRefusesDocumentsServesReadsAndRecovers(kind: SmallDisk.Kind) throws {
             let disk = try SmallDisk(megabytes: kind == .memory ? 64 : 300, kind)
             let cluster = try TestCluster()
@@ -135,7 +135,7 @@ extension ProcessTests {
         }
 
         /// Regression: both the original and the snapshot assigned the next number.
-        @Test(.enabled(if: SmallDisk.isPossible && SmallDisk.kinds.contains(.btrfs)))
+        @Test(.enabled(if: SmallDisk.isPossible && SmallDisk.kinds.contains(.btrfs), "needs a mountable btrfs"))
         func aSnapshotOfAVolumeCountsAsACopy() throws {
             let disk = try SmallDisk(megabytes: 300, .btrfs)
             let (one, two) = (disk.path + "/one", disk.path + "/two")

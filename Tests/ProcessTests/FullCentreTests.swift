@@ -8,7 +8,8 @@ extension ProcessTests {
 
         /// Checks that the centre repeats a turn that found no space, together with the data prepared for the turn.
         /// Every document must arrive once, and its blocks must open, even after a restart during the full disk.
-        @Test(.enabled(if: SmallDisk.isPossible)) func aFullDiskAtTheCentreStopsNothingElseAndLosesNothing() throws {
+        @Test(.enabled(if: SmallDisk.isPossible, "needs the right to mount"))
+        func aFullDiskAtTheCentreStopsNothingElseAndLosesNothing() throws {
             let disk = try SmallDisk(megabytes: 128)
             let cluster = try TestCluster(centreDirectory: disk.path + "/centre-1")
             let seat = try cluster.join("KZ-75")

@@ -21,7 +21,8 @@ extension ProcessTests.CentreGroup {
         try untilTrue("the numbers return") { try seat.confirmed().count == 20 }
     }
 
-    @Test func aLeaderWhoseDiskHangsLosesItsTerritoriesAndIsNotCounted() throws {
+    @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+    func aLeaderWhoseDiskHangsLosesItsTerritoriesAndIsNotCounted() throws {
         let shim = try ShimLibrary("stall")
         let group = try Group()
         let (hung, stall) = (group.nodes[2], shim.folder.path("syncs"))

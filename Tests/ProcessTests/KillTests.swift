@@ -5,7 +5,7 @@ import Testing
 extension ProcessTests {
     @Suite(.serialized) struct Kills {
         /// Number of rounds. Each round has one kill.
-        static let rounds = LongRun.isWanted ? 36 : 10
+        static let rounds = LongRun.isWanted ? 36 : 4
         static let cardsARound = 150
 
         /// Kills the centre or a territory while both territories register documents and send them to the centre. The

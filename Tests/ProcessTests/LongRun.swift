@@ -1,8 +1,8 @@
 import TestSupport
 import Testing
 
-/// Condition for long tests. Only `ops/test --full processes` and `release` run them.
+/// Condition for long tests. The release gate and `ops/test --full processes` run them.
 enum LongRun {
     static let isWanted = Sweep.isLong
-    static let reason: Comment = "only in `ops/test --full processes` and `release`"
+    static let reason: Comment = "only with ESEP_LONG"
 }

@@ -35,7 +35,8 @@ extension ProcessTests {
             #expect(link.carried > 200_000)
         }
 
-        @Test func aLostDiskIsRebuiltAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aLostDiskIsRebuiltAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
             let cluster = try TestCluster()
             let lost = try cluster.join("KZ-75")
             _ = try lost.register(try cluster.generate("KZ-75", count: 700, seed: 7))
@@ -53,7 +54,8 @@ extension ProcessTests {
             #expect(seat.log.ranges(of: "connected to the centre").count > 1)
         }
 
-        @Test func aNewPartnerCatchesUpAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aNewPartnerCatchesUpAlthoughEachConnectionBreaksAfter200Kilobytes() throws {
             let cluster = try TestCluster()
             try untilTrue("level 5") { try cluster.centre.nodeStatus()["level"].integer ?? 0 >= 5 }
             let port = try Ports.free()

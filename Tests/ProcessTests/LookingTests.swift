@@ -16,7 +16,8 @@ extension ProcessTests {
             return found
         }
 
-        @Test(.enabled(if: SmallDisk.isPossible)) func verifyPlanAndAdoptReadACopyThatCannotBeWritten() throws {
+        @Test(.enabled(if: SmallDisk.isPossible, "needs the right to mount"))
+        func verifyPlanAndAdoptReadACopyThatCannotBeWritten() throws {
             let disk = try SmallDisk(megabytes: 128)
             let cluster = try TestCluster()
             let seat = try cluster.join("KZ-75")

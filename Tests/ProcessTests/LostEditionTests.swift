@@ -22,7 +22,8 @@ extension ProcessTests {
         }
 
         /// The backup knows neither the node nor the authority that has signed the edition.
-        @Test func personsOfALostEditionAreFoundAfterANewNodeHasAdoptedThem() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func personsOfALostEditionAreFoundAfterANewNodeHasAdoptedThem() throws {
             let house = try BackupHouse()
             let centre = house.cluster.centre
             _ = try house.backUp(centre)
@@ -43,7 +44,7 @@ extension ProcessTests {
         }
 
         /// The restored centre gives the new node the keys that the territory had before the new authority.
-        @Test(.enabled(if: LongRun.isWanted))
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
         func aNewNodeTakesTheKeysThatTheCentreHasLostFromTheAdoptedDirectory() throws {
             let house = try BackupHouse()
             let (centre, old) = (house.cluster.centre, house.seat)
@@ -61,7 +62,7 @@ extension ProcessTests {
             try Self.expectFound(iins, at: restored, from: new)
         }
 
-        @Test(.enabled(if: LongRun.isWanted))
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
         func aReturnedEditionThatLacksANewCodeIsNamedUntilItIsReplaced() throws {
             let house = try BackupHouse()
             let (coming, today) = (Today.text(daysAgo: -30), Today.text(daysAgo: 0))

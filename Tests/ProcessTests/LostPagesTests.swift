@@ -7,7 +7,7 @@ extension ProcessTests {
     @Suite(.serialized) struct LostPages {
         /// - Parameter areLostPagesUnreadable: true to refuse reads of the lost pages, as Linux 7.3 does.
         @Test(
-            .enabled(if: FailingDisk.isPossible, "only root can mount a file system from a file"),
+            .enabled(if: FailingDisk.isPossible, "needs the right to mount a file"),
             arguments: [false, true])
         func afterAFailedSyncTheNextStartCountsOnNothingThatTheDiskDoesNotHold(areLostPagesUnreadable: Bool) throws {
             let disk = try FailingDisk()

@@ -5,7 +5,8 @@ import Testing
 extension ProcessTests {
     /// Data from after a replacement of the authority, with keys from before it.
     @Suite(.serialized) struct OlderKeys {
-        @Test func keysFromBeforeANewAuthorityAreNamedEverywhere() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func keysFromBeforeANewAuthorityAreNamedEverywhere() throws {
             let house = try BackupHouse()
             let (centre, seat, folder) = (house.cluster.centre, house.seat, house.cluster.folder)
             try house.registers(5, seed: 1)

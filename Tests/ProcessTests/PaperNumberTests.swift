@@ -5,7 +5,8 @@ import Testing
 extension ProcessTests.Backups {
     /// The centre is restored from a backup. The territory's machine fails before it has sent again what the centre
     /// lacks, and its disk is found after another node has replaced it.
-    @Test func numbersOnPapersFindTheirCardsAfterARestoreARebuildAndAnAdoption() throws {
+    @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+    func numbersOnPapersFindTheirCardsAfterARestoreARebuildAndAnAdoption() throws {
         let house = try BackupHouse()
         let (centre, seat) = (house.cluster.centre, house.seat)
         try house.registers(10, seed: 21)

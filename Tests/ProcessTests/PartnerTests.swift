@@ -131,7 +131,9 @@ extension ProcessTests {
             }
         }
 
-        @Test(.enabled(if: LongRun.isWanted && SmallDisk.isPossible, LongRun.reason))
+        @Test(
+            .enabled(if: LongRun.isWanted, LongRun.reason),
+            .enabled(if: SmallDisk.isPossible, "needs the right to mount"))
         func aPartnerWithAWrongClockOrAFullDiskIsNamedAndNothingIsLost() throws {
             let (disk, clock) = (try SmallDisk(megabytes: 64, .memory), try ShimLibrary("clock"))
             let cluster = try TestCluster()

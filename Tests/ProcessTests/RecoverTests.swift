@@ -159,7 +159,8 @@ extension ProcessTests {
             try untilTrue("all is confirmed") { try centre.confirmed(territory: "KZ-75").count == 110 }
         }
 
-        @Test func anAbsentTerritoryDelaysNoOtherAndKeepsItsNumbers() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func anAbsentTerritoryDelaysNoOtherAndKeepsItsNumbers() throws {
             let ruin = try Ruin(withAnother: true)
             let other = try #require(ruin.other)
             let told = try Set([ruin.seat, other].flatMap { try $0.confirmed().map { "\($0)" } })

@@ -56,7 +56,8 @@ extension ProcessTests {
             ).status == 0
         }
 
-        @Test func threeVotersOnOldImagesAssignNoNumberUntilTheyAreRecovered() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func threeVotersOnOldImagesAssignNoNumberUntilTheyAreRecovered() throws {
             let group = try CentreGroup.Group()
             let codes = ["KZ-75", "KZ-10"]
             let offices = try codes.map { try group.cluster.join($0) }

@@ -74,7 +74,9 @@ extension ProcessTests {
         }
 
         /// The image of a whole machine shows no sign of a copy. Only a receipt reveals it.
-        @Test(.enabled(if: LongRun.isWanted)) func anImageThatRegisteredOtherCardsMovesThemToANewSeat() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason)) func anImageThatRegisteredOtherCardsMovesThemToANewSeat()
+            throws
+        {
             let house = try BackupHouse()
             let (centre, stick) = (house.cluster.centre, Stick(house))
             try stick.cutLine(of: house.seat)
@@ -101,7 +103,8 @@ extension ProcessTests {
             #expect(try restored.confirmed().count == 25)
         }
 
-        @Test func aRestoredCentreGetsNumbersAndAnEditionBackInTwoTrips() throws {
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func aRestoredCentreGetsNumbersAndAnEditionBackInTwoTrips() throws {
             let house = try BackupHouse()
             let (seat, stick) = (house.seat, Stick(house))
             _ = try house.backUp(house.cluster.centre)

@@ -197,14 +197,20 @@ import Testing
         _ = try DirectoryLock(directory: scratch.path)
     }
 
-    /// The root of an ext4 file system has such a folder: `lost+found`. Root may open every folder.
-    @Test(.enabled(if: geteuid() != 0)) func aDirectoryIsLockedAlthoughItContainsFilesOfAnotherUser() throws {
+    /// The root of an ext4 file system has such a folder: `lost+found`.
+    @Test func aDirectoryIsLockedAlthoughItContainsFilesOfAnotherUser() throws {
+        // Root may open every folder, so this thread accesses files as `nobody`. Other users stay themselves.
+        let symbol = try #require(dlsym(dlopen(nil, RTLD_NOW), "setfsuid"))
+        let setfsuid = unsafeBitCast(symbol, to: (@convention(c) (uid_t) -> uid_t).self)
+        let user = setfsuid(65534)
+        defer { _ = setfsuid(user) }
         let scratch = try Scratch()
         let (folder, file) = (scratch.file("lost+found"), scratch.file("foreign"))
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
         try Data([1]).write(to: URL(fileURLWithPath: file))
         for path in [folder, file] { #expect(chmod(path, 0) == 0) }
         defer { chmod(folder, 0o700) }
+        #expect(FileManager.default.contents(atPath: file) == nil)
         _ = try DirectoryLock(directory: scratch.path)
     }
 

@@ -100,7 +100,7 @@ struct ReadOnlyFileTests {
         return cachedPages(path) < 256
     }()
 
-    @Test(.enabled(if: hasDisk, "temporary files lie in memory"))
+    @Test(.enabled(if: hasDisk, "needs temporary files on a disk"))
     func theCacheIsDroppedAfterAnUncleanEnd() throws {
         let scratch = try Scratch()
         let path = scratch.file("data")

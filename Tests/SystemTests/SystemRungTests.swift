@@ -8,12 +8,11 @@ import Testing
 /// of the mixed range.
 /// `ops/simulate --rung system --seed S --seeds 1` prints the story of one seed.
 struct SystemRungTests {
-    private static let longOnly: Comment = "only in `ops/test --full sweeps` and `release`"
+    private static let longOnly: Comment = "only with ESEP_LONG"
 
     @Test func noSeedBreaksAPromiseOfTheSystem() async {
         let count = Self.number("SYSTEM_SEEDS", or: 6)
         let base = Self.number("SYSTEM_BASE", or: SystemWorld.freshSeed())
-        guard count > 0 else { return }
         let total = await Campaign(base: base, seeds: count, jobs: 2).run { SystemRung.report($0) }
         for failure in total.failures {
             Issue.record("seed \(failure.seed): \(failure.violation.map { "\($0)" } ?? "")")

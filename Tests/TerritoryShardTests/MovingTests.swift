@@ -201,7 +201,10 @@ import Wire
         try move(named, &second)
         let rest = try next(second)
         #expect(rest.map(\.origin.at.index) == [3, 4])
-        guard case .document(let moved)? = rest.first?.entry.body else { return }
+        guard case .document(let moved)? = rest.first?.entry.body else {
+            Issue.record("the moved entry is no document")
+            return
+        }
         #expect(try moved.writes.map(\.value) == [number(1, of: 9, seat: 2, in: second.store)])
     }
 

@@ -9,7 +9,7 @@ import Testing
 
 /// Measurements without limits. Run them in a release build with `ESEP_PACE=1`. `ESEP_PACE_DOCUMENTS` sets the number
 /// of documents (default: a million).
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_PACE"] != nil), .serialized)
+@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_PACE"] != nil, "only with ESEP_PACE"), .serialized)
 struct TerritoryPaceTests {
     private static let documents =
         ProcessInfo.processInfo.environment["ESEP_PACE_DOCUMENTS"].flatMap { Int($0) } ?? 1_000_000

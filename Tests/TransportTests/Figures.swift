@@ -6,7 +6,7 @@ import Uplink
 import Wire
 
 /// Speeds of LZ4 and of a loopback connection. Printed only if `ESEP_FIGURES` is set. No figure makes a test fail.
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
 struct Figures {
     static func seconds(_ spent: Duration) -> Double {
         Double(spent.components.attoseconds) / 1e18 + Double(spent.components.seconds)

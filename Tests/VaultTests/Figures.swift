@@ -4,7 +4,7 @@ import Testing
 import Vault
 
 /// Time per block and key. Printed only if `ESEP_FIGURES` is set. No figure makes a test fail.
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
 struct Figures {
     static func measure(_ what: String, _ count: Int, _ body: (Int) throws -> Void) rethrows {
         let clock = ContinuousClock()

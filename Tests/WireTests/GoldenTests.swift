@@ -66,7 +66,7 @@ struct GoldenTests {
 }
 
 /// Speed of the codec. Printed only if `ESEP_FIGURES` is set. No figure makes a test fail.
-@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil))
+@Suite(.enabled(if: ProcessInfo.processInfo.environment["ESEP_FIGURES"] != nil, "only with ESEP_FIGURES"))
 struct Figures {
     @Test func howFastEntriesAreWrittenAndRead() throws {
         var dice = Dice(seed: 1)

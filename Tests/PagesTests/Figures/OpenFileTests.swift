@@ -53,7 +53,7 @@ struct OpenFileTests {
     static let folder = ProcessInfo.processInfo.environment["ESEP_SITE"]
 
     /// `Tests/Interop/opendata` lets other programs read these files.
-    @Test(.enabled(if: folder != nil, "ESEP_SITE names no folder"))
+    @Test(.enabled(if: folder != nil, "only with ESEP_SITE"))
     func theSiteIsWrittenForOtherPrograms() async throws {
         let folder = URL(fileURLWithPath: try #require(Self.folder), isDirectory: true)
         var node = CountedNode(edition: try Self.edition.get(), counts: [3, 40, 60])

@@ -3,6 +3,8 @@ package import Foundation
 /// Checkout that these tests were built from. Some tests read the sources in it.
 package enum Repository {
     package static let root: URL = {
+        // The scripts can compile a copy (`ops/cache.sh`).
+        if let checkout = ProcessInfo.processInfo.environment["ESEP_CHECKOUT"] { return URL(fileURLWithPath: checkout) }
         var folder = URL(fileURLWithPath: #filePath)
         while !FileManager.default.fileExists(atPath: folder.appendingPathComponent("Package.swift").path) {
             precondition(folder.path != "/", "no Package.swift above \(#filePath)")
