@@ -2,6 +2,7 @@
 # Sourced, not run. The caller has set `set -euo pipefail`.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+source "$root/ops/cache.sh"
 cd "$root"
 # A crashing child must end, not stop to draw a backtrace.
 export SWIFT_BACKTRACE=enable=no
@@ -78,7 +79,7 @@ need_tools() { # COMMAND[=PACKAGE]…
 
 # Puts nginx on PATH. Debian's package is only unpacked, because its installation starts a server on port 80.
 need_nginx() {
-    local folder=$root/.build/nginx
+    local folder=$workspace/.build/nginx
     export PATH=$PATH:/usr/sbin:$folder/usr/sbin
     if command -v nginx >/dev/null; then return; fi
     # This also fetches the lists of packages.
@@ -114,16 +115,19 @@ fi
 
 # Installs packages of PyPI in a virtual environment of their own, whose folder is then $venv.
 need_python() { # NAME "MODULE, …" PACKAGE==VERSION…
-    venv=$root/.build/$1
-    if "$venv/bin/python" -c "import $2" 2>/dev/null; then return; fi
+    lock_workspace
+    venv=$workspace/.build/$1
+    if grep -sqxFe "${*:3}" "$venv/installed" && "$venv/bin/python" -c "import $2" 2>/dev/null; then return; fi
     say "installing ${*:3} from PyPI"
     rm -rf "$venv"
-    if ! { timeout 60 python3 -m venv "$venv" &&
-        timeout 300 "$venv/bin/pip" install --quiet --disable-pip-version-check "${@:3}"; } >&2; then
+    python3 -c 'import ensurepip' 2>/dev/null || need_packages python3-venv
+    # No time limit: a slow machine must not skip a check, and pip itself gives up on a silent server.
+    if ! { python3 -m venv "$venv" && "$venv/bin/pip" install --quiet --disable-pip-version-check "${@:3}"; } >&2; then
         rm -rf "$venv"
         say "could not install ${*:3}: this needs python3 with venv (apt-get install python3-venv) and PyPI."
         exit 69
     fi
+    printf '%s\n' "${*:3}" >"$venv/installed"
 }
 
 need_ansible() { need_python ansible 'ansible, ansiblelint' 'ansible-core==2.19.15' 'ansible-lint==26.11.0'; }
@@ -152,7 +156,8 @@ same_versions() { # FILE
 # Has SwiftPM use the versions of ops/libraries.json instead of the newest ones of the day. The file names no commits,
 # because those of mirrors can differ. SwiftPM adds them to its copy, Package.resolved.
 # Only a program for use must contain exactly these versions. Other builds go on after the message.
-need_versions() {
+need_versions() (
+    cd "$workspace" || return
     if ! same_versions Package.resolved 2>/dev/null; then
         cp ops/libraries.json Package.resolved
     elif [ Package.resolved -nt Package.swift ]; then
@@ -171,7 +176,7 @@ need_versions() {
         return 1
     fi
     touch Package.resolved
-}
+)
 
 clock() { printf '%d:%02d' $((SECONDS / 60)) $((SECONDS % 60)); }
 
@@ -202,8 +207,8 @@ logged_build() { # SCRATCH PRODUCT, ARGUMENTS of swift build
     local log=$1/build.log
     mkdir -p "$1"
     # Huge pages save the compiler 7 % of its time.
-    if ! GLIBC_TUNABLES=glibc.malloc.hugetlb=1 swift build --scratch-path "$1" "${@:3}" 2>&1 | tee "$log" |
-        report_until_end build_progress "$1" "$2"; then
+    if ! (cd "$workspace" && GLIBC_TUNABLES=glibc.malloc.hugetlb=1 swift build --scratch-path "$1" "${@:3}") 2>&1 |
+        with_checkout_paths | tee "$log" | report_until_end build_progress "$1" "$2"; then
         grep -vE '^\[[0-9]+/[0-9]+\] ' "$log" | tail -n 200 >&2 || true
         say "The build has failed. The compiler's whole output is in $log."
         return 1
@@ -216,12 +221,13 @@ optimised=(-c release --static-swift-stdlib --disable-index-store -debug-info-fo
     -Xswiftc 2 -Xlinker -s)
 
 build_program() {
+    update_workspace || return
     if ! need_versions; then say "No program was built."; return 1; fi
-    logged_build "$root/.build" esep "${optimised[@]}" --product esep "$@"
+    logged_build "$workspace/.build" esep "${optimised[@]}" --product esep "$@"
 }
 
 esep_program() {
-    printf '%s/esep' "$(swift build "${optimised[@]}" --show-bin-path)"
+    printf '%s/esep' "$(swift build --package-path "$workspace" "${optimised[@]}" --show-bin-path)"
 }
 
 # Prints the optimised program: ESEP_PROGRAM if it is set, else a new build.
@@ -237,7 +243,7 @@ optimised_program() {
 # For tests and the demo. The release configuration compiles each module in one job and leaves out the libraries' debug
 # checks; `-Onone` keeps assertions. C stays optimised. The tests' entry point is XCTMain.swift, so no index is
 # needed. Plain `swift build` has other flags, and would discard this build if they shared a folder.
-quick_scratch=$root/.build-quick
+quick_scratch=$workspace/.build-quick
 quick=(-c release --disable-index-store -debug-info-format none -Xswiftc -Onone -Xswiftc -enable-testing
     -Xswiftc -no-emit-module-separately-wmo -Xswiftc -Xfrontend -Xswiftc -disable-llvm-verify
     -Xswiftc -Xfrontend -Xswiftc -sil-verify-none)
@@ -263,6 +269,7 @@ precompile_header() { # SCRATCH
 }
 
 build_quick() { # SCRATCH PRODUCT, ARGUMENTS of swift build
+    update_workspace || return
     need_versions || true
     precompile_header "$1"
     logged_build "$1" "$2" "${quick[@]}" "${header_flags[@]}" "${@:3}"
@@ -270,6 +277,7 @@ build_quick() { # SCRATCH PRODUCT, ARGUMENTS of swift build
 
 # Builds for our own checks: warnings are errors, and the modules that tests keep busy are optimised (Package.swift).
 build_checked() { # PRODUCT, ARGUMENTS of swift build
+    lock_workspace
     mkdir -p "$quick_scratch"
     touch "$quick_scratch/checked"
     ESEP_CHECKS=1 build_quick "$quick_scratch" "$@"
@@ -277,8 +285,15 @@ build_checked() { # PRODUCT, ARGUMENTS of swift build
 
 build_tests() { build_checked esepPackageTests --build-tests --explicit-target-dependency-import-check error "$@"; }
 
+# Builds some test modules with their imports. `build_tests` then compiles only the others.
+build_test_modules() { # MODULE…
+    ESEP_TESTS="$*" build_checked esepPackageTests --product esepPackageTests \
+        --explicit-target-dependency-import-check error
+}
+
 # Uses the settings of the tests if they have been built, so that neither build discards the other.
 build_quick_program() {
+    lock_workspace
     if [ -e "$quick_scratch/checked" ]; then
         build_checked esep --product esep
     else
@@ -290,11 +305,13 @@ quick_folder() { printf '%s\n' "$quick_scratch/release"; }
 
 # For the loop of editing and testing. Without whole modules the first build is slower, but after a change the compiler
 # translates only the files that depend on it. Other flags need another folder, or each build would undo the other.
-loop_folder=$root/.build-loop
-loop=(--scratch-path "$loop_folder" --disable-index-store -debug-info-format none -Xcc -O2 -Xswiftc -use-ld=lld)
+loop_folder=$workspace/.build-loop
+loop=(--package-path "$workspace" --scratch-path "$loop_folder" --disable-index-store -debug-info-format none
+    -Xcc -O2 -Xswiftc -use-ld=lld)
 
 # Builds the named test modules with their imports, and the program if one of them starts it.
 build_loop() { # MODULE…
+    update_workspace || return
     need_versions || true
     local module products=(esepPackageTests)
     for module in "$@"; do
@@ -303,7 +320,7 @@ build_loop() { # MODULE…
     precompile_header "$loop_folder"
     for product in "${products[@]}"; do
         ESEP_CHECKS=1 ESEP_TESTS="$*" swift build "${loop[@]}" "${header_flags[@]}" \
-            --explicit-target-dependency-import-check error --product "$product" || return
+            --explicit-target-dependency-import-check error --product "$product" 2>&1 | with_checkout_paths || return
     done
 }
 
@@ -316,15 +333,17 @@ quick_simulate() {
 
 # The simulator for long runs. It shares the optimised modules and libraries of the released program.
 optimised_simulate() {
+    update_workspace || return
     need_versions || true
-    logged_build "$root/.build" simulate "${optimised[@]}" --product simulate || return
-    printf '%s/simulate' "$(swift build "${optimised[@]}" --show-bin-path)"
+    logged_build "$workspace/.build" simulate "${optimised[@]}" --product simulate || return
+    printf '%s/simulate' "$(swift build --package-path "$workspace" "${optimised[@]}" --show-bin-path)"
 }
 
 # Builds products from a copy of the sources with the planted bugs in it, and prints their folder. The copy has only
 # the test modules that the direct tests are in.
 build_planted() { # PRODUCT…
-    local copy=$root/.build-planted modules product
+    local copy=$workspace/.build-planted modules product
+    lock_workspace
     Tests/Planted/plant "$copy/package" >&2 || return
     if ! same_versions "$copy/package/Package.resolved" 2>/dev/null; then
         cp ops/libraries.json "$copy/package/Package.resolved"

@@ -6,12 +6,12 @@ A test must end with a failed expectation. A crash or a timeout can have another
 """
 
 import shutil
-import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
-from runner import Batch
+from batch import Batch
 
 TEST_SECONDS = 600
 
@@ -19,13 +19,15 @@ TEST_SECONDS = 600
 def run(command: list[str], test: str, bug: str, folder: Path) -> tuple[str, Path]:
     """Returns the outcome of a test, and its log."""
     batch = Batch(["env", f"PLANTED_BUG={bug}", *command], [test], folder)
+    batch.deadline = time.monotonic() + TEST_SECONDS
     try:
-        batch.process.wait(TEST_SECONDS)
-    except subprocess.TimeoutExpired:
-        return "timed out", batch.log
+        while not batch.poll():
+            time.sleep(0.1)
     finally:
         batch.kill()
-    return batch.ended_tests().get(test, ("crashed", 0.0))[0], batch.log
+        batch.process.wait()
+    result = batch.results.get(test)
+    return (result.reason or result.outcome) if result else "crashed or timed out", batch.log
 
 
 def fault(command: list[str], listed: list[str], bug: str, name: str, folder: Path) -> str | None:

@@ -1,7 +1,12 @@
-"""Runs Swift tests for ops/test in batches, each in its own process, and reports progress, failures and times.
+"""Runs Swift tests for ops/test in batches, each in its own process, and reports progress, failures and costs.
 
-usage: runner.py run FOLDER BUNDLE [--filter PATTERN] [--skip PATTERN]...    adds its results to those in FOLDER
-       runner.py report FOLDER STATUS    prints the slowest suites and the totals; STATUS is that of ops/test
+usage: runner.py run FOLDER BUNDLE [--filter PATTERN] [--skip PATTERN]... [OPTION OF SWIFT TESTING]...
+           adds its results to those in FOLDER
+           --show: also prints the output of tests that pass
+           --passed FILE: omits the tests that FILE names, and adds those that pass
+           --strict: fails if a test fails, or if it is skipped for something that the machine lacks
+       runner.py report FOLDER STATUS [CHECK THAT LACKED ITS TOOL]...
+           prints the most expensive tests and the totals; STATUS is that of ops/test
 
 A process runs one test at a time. Its times are therefore those of single tests, no test waits for a thread that
 another one occupies, and a crash ends only one batch.
@@ -15,76 +20,20 @@ import re
 import signal
 import subprocess
 import sys
-import tempfile
 import time
 from collections import Counter
 from pathlib import Path
 
+from batch import Batch, Result, failures
+
 REPORT_SECONDS = 30
-BATCH_SECONDS = 3600
 # A process costs about a second to start. These modules have long tests, which small batches spread evenly.
 BATCH_SIZES = {"ProcessTests": 4, "SystemTests": 1}
 
 
-class Batch:
-    def __init__(self, command: list[str], tests: list[str], folder: Path) -> None:
-        self.tests = tests
-        module = tests[0].partition(".")[0]
-        descriptor, name = tempfile.mkstemp(".log", module + "-", folder)
-        self.log, self.events = Path(name), Path(name).with_suffix(".events")
-        self.events.touch()
-        names = "|".join(re.escape(test.partition(".")[2]) for test in tests)
-        options = ["--no-parallel", "--filter", rf"^{module}\.(?:{names})"]
-        options += ["--event-stream-version", "0", "--event-stream-output-path", str(self.events)]
-        self.deadline = time.monotonic() + BATCH_SECONDS
-        self.process = subprocess.Popen(
-            command + options, stdin=subprocess.DEVNULL, stdout=descriptor, stderr=descriptor, start_new_session=True
-        )
-        os.close(descriptor)
-
-    def kill(self) -> None:
-        try:
-            os.killpg(self.process.pid, signal.SIGKILL)
-        except ProcessLookupError:
-            pass
-
-    def ended_tests(self) -> dict[str, tuple[str, float]]:
-        """Returns the outcome and the seconds of each test that has ended."""
-        started, failed, ended = {}, set(), {}
-        # The last line can be incomplete.
-        for line in self.events.read_bytes().split(b"\n")[:-1]:
-            event = json.loads(line)["payload"]
-            name, kind = re.sub(r"/[^/]*:\d+:\d+$", "", event.get("testID", "")), event["kind"]
-            if kind == "testSkipped":
-                ended |= {test: ("skipped", 0.0) for test in self.tests if (test + "/").startswith(name + "/")}
-            elif kind == "issueRecorded" and not event["issue"]["isKnown"]:
-                failed.add(name)
-            elif kind == "testStarted":
-                started[name] = event["instant"]["absolute"]
-            elif kind == "testEnded" and name in self.tests:
-                ended[name] = ("failed" if name in failed else "passed", event["instant"]["absolute"] - started[name])
-        return ended
-
-    def finish(self) -> dict[str, tuple[str, float]]:
-        """Returns all results, and prints failures. A test without a result has failed."""
-        self.kill()
-        results = {test: ("failed", 0.0) for test in self.tests} | self.ended_tests()
-        if self.process.returncode != 0 and not failures(results):
-            results[self.log.stem + "/process"] = ("failed", 0.0)
-        if failures(results):
-            lines = self.log.read_text(errors="replace").splitlines()
-            print(*[line for line in lines if not line.startswith(("◇", "✔", "↳ ///"))][-200:], sep="\n")
-            print(f"The batch ended with status {self.process.returncode}. Its whole output is in {self.log}.")
-        return results
-
-
-def failures(results: dict[str, tuple[str, float]]) -> list[str]:
-    return [test for test, (outcome, _) in results.items() if outcome == "failed"]
-
-
-def stored_results(folder: Path) -> dict[str, tuple[str, float]]:
-    file = folder / "results.json"
-    return json.loads(file.read_text()) if file.exists() else {}
+def stored_results(folder: Path) -> dict[str, Result]:
+    lines = [json.loads(line) for file in folder.glob("*.results") for line in file.read_text().splitlines()]
+    return {test: Result(*result) for test, *result in lines}
 
 
 def batches_of(tests: list[str]) -> list[list[str]]:
@@ -95,53 +44,74 @@ def batches_of(tests: list[str]) -> list[list[str]]:
     return batches
 
 
-def run(folder: Path, bundle: str, wanted: str, skipped: list[str]) -> None:
-    command = [bundle, "--testing-library", "swift-testing"]
-    listed = subprocess.check_output([*command, "--list-tests"], text=True).splitlines()
-    tests = [test for test in listed if re.search(wanted, test) and not any(re.search(one, test) for one in skipped)]
+def selected_tests(command: list[str], options: argparse.Namespace) -> list[str]:
+    tests = subprocess.check_output([*command, "--list-tests"], text=True).splitlines()
+    tests = [test for test in tests if any(re.search(one, test) for one in options.filter or [""])]
+    tests = [test for test in tests if not any(re.search(one, test) for one in options.skip)]
     if not tests:
-        sys.exit(f"No test matches {wanted}.")
+        sys.exit(f"No test matches {' or '.join(options.filter)}.")
+    passed = set(options.passed.read_text().splitlines()) if options.passed and options.passed.exists() else set()
+    return [test for test in tests if test not in passed]
+
+
+def record(batch: Batch, options: argparse.Namespace) -> dict[str, Result]:
+    """Stores the results of a batch at once, so that an interrupted run keeps them."""
+    results = batch.finish(options.show, options.strict)
+    lines = [json.dumps([test, *result]) + "\n" for test, result in results.items()]
+    batch.log.with_suffix(".results").write_text("".join(lines))
+    if options.passed and not failures(results):
+        with options.passed.open("a") as file:
+            file.write("".join(test + "\n" for test in results))
+    return results
+
+
+def run(folder: Path, bundle: str, options: argparse.Namespace, others: list[str]) -> int:
+    command = [bundle, "--testing-library", "swift-testing"]
+    tests = selected_tests(command, options)
     waiting, jobs = batches_of(tests), max(1, int(os.environ.get("TEST_JOBS", "2")))
     running: list[Batch] = []
-    results: dict[str, tuple[str, float]] = {}
+    results: dict[str, Result] = {}
     reported = time.monotonic()
     try:
         while waiting or running:
             while waiting and len(running) < jobs:
-                running.append(Batch(command, waiting.pop(0), folder))
-            time.sleep(0.1)
-            for batch in running[:]:
-                if batch.process.poll() is not None:
-                    running.remove(batch)
-                    results |= batch.finish()
-                elif time.monotonic() > batch.deadline:
-                    batch.kill()
+                running.append(Batch(command + others, waiting.pop(0), folder))
+            time.sleep(0.05)
+            for batch in [batch for batch in running if batch.poll()]:
+                running.remove(batch)
+                results |= record(batch, options)
             if time.monotonic() - reported >= REPORT_SECONDS:
                 reported = time.monotonic()
-                known = results | {test: result for batch in running for test, result in batch.ended_tests().items()}
+                known = results | {test: result for batch in running for test, result in batch.results.items()}
                 print(f"  {len(known)} of {len(tests)} tests have ended, {len(failures(known))} failed")
     finally:
         for batch in running:
             batch.kill()
-        (folder / "results.json").write_text(json.dumps(stored_results(folder) | results))
+    return int(options.strict and bool(failures(results)))
 
 
-def report(folder: Path, status: int) -> int:
+def report(folder: Path, status: int, missing: list[str]) -> int:
     results = stored_results(folder)
-    suites: dict[str, float] = {}
-    for test, (_, seconds) in results.items():
-        suite = test.rpartition("/")[0]
-        suites[suite] = suites.get(suite, 0) + seconds
-    if suites:
-        print("Slowest suites:")
-    for suite in sorted(suites, key=lambda name: -suites[name])[:20]:
-        print(f"{suites[suite]:8.1f} s  {suite}")
-    failed = failures(results) + ([f"the last step, with status {status}; later steps did not run"] if status else [])
+    costs = sorted(((result.processor, result.elapsed, test) for test, result in results.items()), reverse=True)
+    lines = [f"{processor:9.2f} {elapsed:8.2f}  {test}\n" for processor, elapsed, test in costs]
+    if lines:
+        heading = "processor  elapsed  (seconds)\n"
+        (folder / "costs.txt").write_text(heading + "".join(lines))
+        print(f"The most expensive tests in {folder}/costs.txt:\n{heading}{''.join(lines[:20])}", end="")
+    for test, result in sorted(results.items()):
+        if result.outcome == "unseen":
+            print(f"NOT SEEN: {test} {result.reason}")
+    counts = Counter(result.outcome for result in results.values())
+    failed = [f"{test} {results[test].reason}".strip() for test in sorted(failures(results))]
+    failed += [f"a tool could not be installed, so {what}" for what in missing]
+    if status:
+        failed.append(f"the last step, with status {status}; later steps did not run")
+    elif not failed and not counts["passed"]:
+        failed.append("no test has run")
     for name in failed:
         print(f"FAILED: {name}")
-    counts = Counter(outcome for outcome, _ in results.values())
-    if counts["skipped"]:
-        print(f"{counts['skipped']} skipped; the logs in {folder} give the reasons")
+    for reason, count in Counter(one.reason for one in results.values() if one.outcome == "skipped").items():
+        print(f"{count} skipped: {reason}")
     print(f"{counts['passed']} passed, {len(failed)} failed")
     return status or min(1, len(failed))
 
@@ -150,9 +120,11 @@ if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     signal.signal(signal.SIGINT, lambda *_: sys.exit(130))
     if sys.argv[1] == "report":
-        sys.exit(report(Path(sys.argv[2]), int(sys.argv[3])))
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--filter", default="")
+        sys.exit(report(Path(sys.argv[2]), int(sys.argv[3]), sys.argv[4:]))
+    parser = argparse.ArgumentParser(allow_abbrev=False)
+    parser.add_argument("--filter", action="append", default=[])
     parser.add_argument("--skip", action="append", default=[])
-    given = parser.parse_args(sys.argv[4:])
-    run(Path(sys.argv[2]), sys.argv[3], given.filter, given.skip)
+    parser.add_argument("--passed", type=Path)
+    parser.add_argument("--show", action="store_true")
+    parser.add_argument("--strict", action="store_true")
+    sys.exit(run(Path(sys.argv[2]), sys.argv[3], *parser.parse_known_args(sys.argv[4:])))

@@ -22,6 +22,7 @@ struct LibraryVersionTests {
     /// argument.
     private static let build = """
         set -euo pipefail
+        unset ESEP_CACHE
         source "$1/ops/lib.sh"
         resolved=$2
         swift() { if [ "$1" = package ]; then cp "$resolved" Package.resolved; else echo built; fi; }
@@ -37,7 +38,7 @@ struct LibraryVersionTests {
         func build(_ resolved: String) throws -> Tool {
             let folder = try TemporaryFolder()
             try FileManager.default.createDirectory(atPath: folder.path("ops"), withIntermediateDirectories: true)
-            for file in ["ops/lib.sh", Self.file] {
+            for file in ["ops/lib.sh", "ops/cache.sh", Self.file] {
                 try TestFile.write(Array(Repository.text(of: file).utf8), to: folder.path(file))
             }
             try TestFile.write([UInt8](), to: folder.path("Package.swift"))
