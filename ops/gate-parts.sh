@@ -87,6 +87,10 @@ define_interop_parts() {
     part interop/uploads "Tests/Interop/uploads* $shared ops/clients" 'with_release Tests/Interop/uploads'
     part interop/opendata "Tests/Interop/opendata* $shared Tests/PagesTests Tests/Support" Tests/Interop/opendata
     part interop/formats 'Tests/Interop/formats Tests/WireTests/Golden' Tests/Interop/formats
+    for name in 1 2 3 4; do
+        part "workload/$name" "Tests/Interop/documents* Tests/Interop/workload $shared" \
+            'with_release Tests/Interop/documents --seeds 5'
+    done
     part interop/alerts ops/watching ops/watching/check
     scenarios=$(Tests/Browser/pages --list | awk '$1 != "pictures" { print $1 }')
     shared+=" Tests/Samples ops/docs/reference/http-api.md"

@@ -1,0 +1,240 @@
+"""What must hold after each step, and at the end. `Network` also fails for a 5xx and for a log that does not arrive."""
+
+import collections
+import decimal
+import http.client
+import json
+import urllib.parse
+
+from nodes import TODAY, proof
+
+from workload.inputs import MARKUP, content
+from workload.network import OFFICES, WHY, Fatal, remaining
+
+CORRECTIONS = ("field", "whole", "officer")
+AMENDMENTS = (*CORRECTIONS, "cancel", "resolve", "restore")
+# Intake fills these in from the articles.
+FILLED = {"severity", "marks"}
+# These describe one document, and are no part of a whole card's content.
+OF_DOCUMENT = {"carrier", "keyed_by", "original_ref", "period"}
+
+
+def restrictions(record):
+    return sorted({one["state"] for one in record.get("restrictions", [])})
+
+
+def conflicts(record):
+    return sorted(one["field"] for one in record.get("discrepancies", []))
+
+
+# After each request
+
+
+def check_response(state, step, checked, response, before, after):
+    do, name, is_accepted = step["do"], step["record"], step["status"] < 300
+    # The centre blocks a restricted person's new cards at a moment of its own.
+    if before and restrictions(before) != restrictions(after):
+        return
+    if checked and (checked[0] < 300) != is_accepted:
+        state.fail("check=only gives the same verdict", step["got"], checked, name)
+    if do == "repeat" and response.get("number") != state.numbers.get(step["id"]):
+        state.fail("a repeat keeps its number", step["got"], response, name)
+    if not is_accepted:
+        if before.get("fields") != after.get("fields"):
+            state.fail("a refusal changes nothing", do, (before, after), name)
+    elif "blocked" in restrictions(before):
+        state.fail("restricted data stay unchanged", do, before["restrictions"], name)
+    elif do in CORRECTIONS:
+        check_values(state, step, after)
+        check_validity(state, name, before, after)
+    elif after and do not in AMENDMENTS and not restrictions(after):
+        check_values(state, step, after)
+
+
+def check_values(state, step, record, only_stated=False):
+    """An accepted value reads back. After a whole card, each other value needs a warning or a conflict."""
+    if "fields" not in record or "blocked" in restrictions(record):
+        return
+    sent = content(step["body"]["fields"] if step["do"] == "officer" else step["body"])
+    paths = {path for path, value in sent.items() if not isinstance(value, dict)}
+    oracle = "an accepted value reads back"
+    if step["do"] == "whole":
+        oracle = "the record equals the whole card"
+        paths |= set() if only_stated else set(content(state.inputs.fields[record["kind"]])) - FILLED
+    if step["do"] in ("field", "whole") and (paths - OF_DOCUMENT or None in sent.values() or paths != set(sent)):
+        paths -= OF_DOCUMENT
+    for path, pair in state.differences(sent, record["fields"], paths).items():
+        if f"V011 {path}" not in step["got"] and path not in conflicts(record):
+            state.fail(oracle, path, pair, step["record"])
+
+
+def as_new_card(state, record):
+    fields = state.inputs.fields[record["kind"]]
+    card = {path: value for path, value in record["fields"].items() if path in fields and path != "signature"}
+    return {path: value for path, value in card.items() if path not in FILLED} | {"doc_id": "copy", "kind": "NEW"}
+
+
+def content_errors(response):
+    """Omits errors that depend on the submission, such as its date and office, or on other records."""
+    found = {(one["code"], one.get("field")) for one in response.get("problems", [])}
+    return {one for one in found if one[0][0] != "P" and one not in (("V005", "event_date"), ("V007", "region"))}
+
+
+def check_validity(state, name, before, after):
+    def errors(record):
+        at = next((node for node, code in OFFICES.items() if code == record["fields"].get("region")), "other")
+        card = state.document(as_new_card(state, record))
+        return content_errors(state.network.nodes[at].call("documents", card, check="only")[1])
+
+    # Conflicts are resolved one by one, so the record can be incomplete in between.
+    if "fields" in before and not conflicts(after) and (found := errors(after)):
+        for error in sorted(found - errors(before)):
+            if error[0] in state.inputs.document_rules:
+                state.fail("a corrected record is valid as a new card", error, "", name)
+
+
+# After replication
+
+
+def check_agreement(state, name, offices=None):
+    network = state.network
+    holders = [node for node, territory in OFFICES.items() if territory in state.holders[name]]
+    online = offices or [node for node in holders if network.is_online(node)]
+
+    def view(record):
+        marks = {"(state)": record.get("state"), "(conflicts)": conflicts(record), "(hidden)": restrictions(record)}
+        return record.get("fields", {}) | marks
+
+    def disagreement():
+        record = state.show(network.centre, name)
+        if "fields" in record:
+            state.national[name], state.names[record["number"]] = record, name
+        views = [view(state.show(network.nodes[node], name)) for node in online]
+        return next(filter(None, (state.differences(one, view(record)) for one in views)), None)
+
+    if found := remaining(disagreement):
+        state.fail("nodes show the same record", list(found)[:2], found, name)
+        raise Fatal("later steps would only repeat this difference")
+    record = state.national.get(name, {})
+    if record.get("kind") in ("WN-1", "WN-2"):
+        state.notices[name] = state.notices.get(name, {}) | record["fields"] if restrictions(record) else record["fields"]
+    if all(map(network.is_online, holders)):
+        steps = state.unsettled.pop(name, [])
+        if len(steps) > 1 and len(state.holders[name]) == 1 and all(step["do"] == "whole" for step in steps):
+            check_values(state, steps[-1], record, only_stated=True)
+
+
+def check_wanted(state, names):
+    """A notice that nobody has ended, cancelled, reassigned or destroyed is found by the person that it names."""
+    live = {name: state.notices[name] for name in state.notices if state.national[name]["state"] == "accounted"}
+    ended = {state.plain(fields.get("start_ref")) for fields in live.values()} | state.reassigned
+    results = {}
+    for name in (one for one in names if one in live and one not in ended):
+        record, fields = state.national[name], live[name]
+        if record["kind"] != "WN-1" or fields["kind"] == "ZERO" or "destroyed" in restrictions(record):
+            continue
+        known = {key: fields.get("person." + key, "unknown") for key in ("iin", "surname", "name")}
+        known = {key: value for key, value in known.items() if value != "unknown"}
+        if not known and fields.get("person.identity_kind") == "EST" and not record["findings"]:
+            state.fail("a wanted person stays wanted", "the notice names nobody", fields, name)
+        query = {"iin": known["iin"]} if "iin" in known else known
+        if str(query) not in results:
+            results[str(query)] = state.network.centre.call("persons/find", WHY | query)
+        status, result = results[str(query)]
+        # A name such as "-" is no valid query.
+        if status == 200 and result["wanted"]["state"] == "no_open_search":
+            state.fail("a wanted person stays wanted", list(query), json.dumps(result, ensure_ascii=False), name)
+
+
+# At the end
+
+
+def check_all_records(state):
+    centre = state.network.centre
+    for name in state.cards:
+        check_agreement(state, name)
+        centre.get(f"records/{state.address(name)}/history", **WHY)
+        record = state.national[name]
+        if record["state"] == "accounted" and (iin := record["fields"].get("person.iin", "unknown")) != "unknown":
+            office = state.network.nodes["other" if "KZ-75" in state.holders[name] else "second"]
+            if record["provisional"] not in str(list(office.pages("record-search", {"iin": iin}, kind=record["kind"]))):
+                state.fail("an office finds its records", "", iin, name)
+    check_wanted(state, state.notices)
+    of_centre = {step["body"]["kind"] for step in state.steps if step["do"] == "step"}
+    for kind in sorted({record["kind"] for record in state.national.values()} - of_centre):
+        check_queries(state, kind)
+    check_pages(state)
+
+
+def check_queries(state, kind):
+    centre = state.network.centre
+    records = {one["provisional"]: one for one in state.national.values() if one["kind"] == kind}
+    hidden = {number for number, one in records.items() if restrictions(one)}
+    live = {n: one["fields"] for n, one in records.items() if one["state"] == "accounted" and one["fields"]["kind"] != "ZERO"}
+    listed = {one["provisional"] for page in centre.pages("query/cards", {"kind": kind}) for one in page["records"]}
+    for number in sorted((listed ^ set(live)) - hidden):
+        state.fail("a query lists the records", "", number, state.names.get(number, ""))
+    for path, field in state.inputs.fields[kind].items():
+        if hidden or not field["fact"] or path in state.inputs.common:
+            continue
+        stated = [card[path] for card in live.values() if card.get(path, "unknown") != "unknown"]
+        values = [value for one in stated for value in (one if field["set"] else [one])]
+        if values and field["type"].startswith(("integer", "decimal")):
+            status, result = centre.call("query", {"kind": kind, "sum": path}, **WHY)
+            total = float(sum(map(decimal.Decimal, values)))
+            if status == 200 and abs(float(result["total"]["value"] or 0) - total) > abs(total) * 1e-12:
+                state.fail("a query adds up the records", f"{kind} {path}", (result["total"], values))
+        elif values and "list" in field:
+            status, result = centre.call("query", {"kind": kind, "by": [path]}, **WHY)
+            rows = {row["codes"][0]: row["value"] for row in result.get("rows", [])}
+            if status == 200 and not collections.Counter(values).items() <= rows.items():
+                state.fail("a query counts the records", f"{kind} {path}", (rows, values))
+
+
+def check_pages(state):
+    url, pick = state.network.centre.url, state.inputs.dice.choice
+    form = urllib.parse.urlencode({"login": "reader"} | proof(state.network.add_officer("reader", "supervisor")))
+    connection = http.client.HTTPConnection(url.removeprefix("http://"), timeout=300)
+    connection.request("POST", "/en/sign-in", form, {"Origin": url, "Content-Type": "application/x-www-form-urlencoded"})
+    (response := connection.getresponse()).read()
+    cookie = {"Cookie": response.getheader("Set-Cookie", "").split(";")[0]}
+    for name in state.cards:
+        page = pick(["", "", "/paper", "/correct"])
+        path = f"/{pick(['en', 'kk', 'ru'])}/records/{state.address(name)}{page}?{urllib.parse.urlencode(WHY)}"
+        connection.request("GET", path, None, cookie)
+        text = (response := connection.getresponse()).read().decode()
+        if response.status >= (500 if page else 300) or MARKUP[-5:] in text:
+            state.fail("a page shows its record as text", f"{page} {response.status}", path, name)
+
+
+def check_all_reads(state):
+    centre = state.network.centre
+    state.network.settle()
+    for form in centre.get("reports"):
+        status, response = centre.call("reports/" + form["form"], period=TODAY.year, cuts="true")
+        if status != 200:
+            state.fail("every form runs", form["form"], response)
+    for register in centre.get("accounts/count"):
+        centre.get("accounts", type=register, details="true", **WHY)
+    for path in "findings", "reconciliation", "desk", "published", "persons/candidates", "personal/expired":
+        centre.get(path)
+    for target in "postgresql", "clickhouse":
+        list(centre.pages("feed", database="test", format=target))
+    list(centre.pages("export"))
+    for node in state.network.nodes.values():
+        list(node.pages("records", about="true"))
+        list(node.pages("discrepancies"))
+    centre.get("accounts/check", {})
+    remaining(lambda: (check := centre.get("accounts/check"))["state"] == "running" and [check["done"]], patience=300)
+    if (check := centre.get("accounts/check"))["state"] != "agree":
+        state.fail("the registers derive again", check["state"], check)
+
+
+def check_restarts(state):
+    for node in reversed(state.network.nodes.values()):
+        node.kill()
+        node.start()
+        node.stop()
+        if node.process.returncode:
+            raise Fatal(f"{node.name} does not stop cleanly:\n{node.last_lines()}")
+        state.network.cluster.run("node", "verify", "--data", node.directory)
