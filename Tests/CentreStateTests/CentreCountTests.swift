@@ -105,7 +105,7 @@ struct CentreCountTests {
         #expect(frontier.acceptedMilliseconds == CentreFixture.noon + 40_000)
     }
 
-    @Test func aSumAboveTheLimitIsAnErrorThatNamesTheField() throws {
+    @Test func aSumAboveTheLimitIsAnErrorThatNamesTheFieldAndTheCard() throws {
         let fixture = try CentreFixture()
         let territory = try fixture.seat("KZ-75")
         let kind = try #require(fixture.catalogue.newest.kind("AD-1"))
@@ -113,14 +113,14 @@ struct CentreCountTests {
         let path = try #require(kind.field(column.path.field)).path
         let sum = CountPlan(
             kind: kind.code, test: .always, accounted: nil, joins: [], measure: .sum(column), groups: [])
-        // This is the greatest value that a card can have. One fits into a figure, two do not.
+        // Releases up to 6 accepted this value. It fills a figure alone.
         let most = Value.decimal(unscaled: 99_999_999_999_999_999, scale: 2)
         territory.register(kind.code, "a", [(path, most)])
         try fixture.send(territory)
         #expect(try fixture.store.count(sum).first?.value == 99_999_999_999_999_999)
-        territory.register(kind.code, "b", [(path, most)])
+        territory.register(kind.code, "b", [(path, .decimal(unscaled: 500, scale: 2))])
         try fixture.send(territory)
-        #expect(throws: StorageError.sumTooLarge(kind: kind.code, field: column.name)) {
+        #expect(throws: StorageError.sumTooLarge(kind: kind.code, field: column.name, largest: "2026/00000001")) {
             try fixture.store.count(sum)
         }
     }

@@ -96,7 +96,7 @@ struct CountRun {
         }
         for (place, tally) in zip(places, tallies) where tally.isTooLarge {
             guard case .sum(let column) = plans[place].measure else { continue }
-            throw StorageError.sumTooLarge(kind: plans[place].kind, field: column.name)
+            throw StorageError.sumTooLarge(kind: plans[place].kind, field: column.name, largest: nil)
         }
         return zip(places, tallies).map { ($0, $1.rows(numbers)) }
     }

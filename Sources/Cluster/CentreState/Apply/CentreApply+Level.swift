@@ -22,6 +22,7 @@ extension CentreApply {
         if raised < .sixth, level >= .sixth { try AuditIndex(apply: self).begin() }
         if raised < .sixth, level >= .sixth { try RecordTermIndex(apply: self).begin() }
         if raised < .sixth, level >= .sixth { try AccountPlaces(apply: self).begin() }
+        if raised < .seventh, level >= .seventh { try judge.beginValidatingCorrected() }
         try FactTable.rename(law.tables, for: level, in: connection)
         self.raise(to: level)
         try decisions.makeTables()

@@ -1,4 +1,5 @@
 import Law
+import Records
 package import Reports
 package import Storage
 
@@ -77,13 +78,30 @@ struct FactCount {
                     )?.rows()
                 }
                 guard let rows else {
-                    let field = if case .sum(let column) = layout.measure { column.name } else { "" }
-                    throw StorageError.sumTooLarge(kind: kind, field: field)
+                    guard case .sum(let column) = layout.measure else {
+                        throw StorageError.sumTooLarge(kind: kind, field: "", largest: nil)
+                    }
+                    let largest = try record(withLargest: column, of: kind, in: selection, selector)
+                    throw StorageError.sumTooLarge(kind: kind, field: column.name, largest: largest)
                 }
                 for use in uses { answers[use.plan] = rows[use.lane] }
             }
         }
         return answers
+    }
+
+    /// Returns the number of the selected record whose value is farthest from zero.
+    private func record(
+        withLargest field: FactColumn, of kind: String, in selection: Selection, _ selector: RowSelector
+    ) throws -> String? {
+        let column = selector.column(field.cell, of: kind)
+        let (codes, amounts) = (column.codes, column.values.numbers)
+        let rows = (0..<selection.count).map { Int(selection.rows[$0]) }
+        guard let row = rows.max(by: { amounts[codes[$0]].magnitude < amounts[codes[$1]].magnitude }),
+            let number = try DocumentNumbers(connection: connection).confirmedNumber(
+                of: selector.records(of: kind)[row])
+        else { return nil }
+        return ConfirmedNumber(number).text
     }
 
     /// Returns the anchors of the records that each plan counts, ascending.

@@ -48,9 +48,11 @@ enum DeferredWork: String {
     case places
     /// Index the next records (`RecordTermIndex`).
     case recordTerms = "record terms"
+    /// Validate the corrected records from this address on.
+    case corrected
 
     /// Work whose `record` is a position in a walk over a table, and not the record that the work is about.
-    static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing]
+    static let walks: [DeferredWork] = [.persons, .answers, .divided, .acts, .records, .findings, .packing, .corrected]
 
     static let day = Day(0)
     /// Tasks done with one proposal.
@@ -122,6 +124,7 @@ struct DeferredTasks: CentreDuty {
             case .fingerprints: try apply.fingerprints.deleteIfDelivered(UInt32(clamping: key.anchor))
             case .audit: try AuditIndex(apply: apply).backfill()
             case .recordTerms: try RecordTermIndex(apply: apply).backfill()
+            case .corrected: try apply.judge.validateCorrected(from: key.anchor)
             case .places: try AccountPlaces(apply: apply).backfill(after: key.path)
             case nil: throw StorageError.damaged(file: connection.file, what: "a deferred task \(key.code)")
             }

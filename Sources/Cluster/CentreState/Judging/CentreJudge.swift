@@ -126,8 +126,8 @@ struct CentreJudge: CentreDuty {
     /// keep them. A rule that the record broke before is not reported again.
     private func brokenByMerging(_ record: DescribedRecord, _ previous: DescribedRecord) -> [Law.Finding] {
         guard previous.isOpened else { return [] }
-        let before = record.edition.problems(ofMerged: previous.written, kind: record.kind, received: today)
-        return record.edition.problems(ofMerged: record.written, kind: record.kind, received: today)
+        let before = problems(of: record, with: previous.written)
+        return problems(of: record, with: record.written)
             .filter { problem in !before.contains { $0.code == problem.code && $0.path == problem.path } }
             .map { Law.Finding(code: $0.code, severity: $0.severity, path: $0.path) }
     }
@@ -160,7 +160,7 @@ struct CentreJudge: CentreDuty {
         if finding.code == "V011" { return true }
         let rule = record.edition.rule(finding.code) ?? law.find(on: today) { $0.rule(finding.code) }
         guard rule?.scope == .document else { return false }
-        return !record.edition.problems(ofMerged: record.written, kind: record.kind, received: today)
+        return !problems(of: record, with: record.written)
             .contains { $0.code == finding.code && $0.path == finding.path }
     }
 

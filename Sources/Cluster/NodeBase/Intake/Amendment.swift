@@ -77,13 +77,7 @@ package struct Amendment {
         return bytes
     }
 
-    /// Members that `correction` writes itself.
-    private static let ownFields = [
-        "form_code", "kind", "doc_id", "sender_subject", "sender_unit", "official", "supersedes", "doc_date",
-        "correction_reason",
-    ]
-
-    /// Returns the first member of `changes` that is in `ownFields`, or nil if there is none.
+    /// Returns the first member of `changes` that describes a document, or nil if there is none.
     private func ownField(in changes: [UInt8]) -> String? {
         changes.withUnsafeBufferPointer { bytes -> String? in
             var tape = Tape()
@@ -92,7 +86,7 @@ package struct Amendment {
             var at = 1
             while at < tape.nodes.count {
                 let name = Tape.string(tape.nodes[at], in: bytes)
-                if Self.ownFields.contains(name) { return name }
+                if record.kind.field(path: name)?.isOfAct == true { return name }
                 at = Int(tape.nodes[at + 1].next)
             }
             return nil

@@ -15,7 +15,7 @@ extension CardKind {
         _ writes: [Write], in shown: Records.RecordView, earlier: [Dot: [Dot]] = [:]
     ) -> [Write] {
         var removed: [(person: SubjectIdentity, write: Write)] = []
-        for write in writes where write.value == nil && isListOfPersons(write.field) {
+        for write in writes where write.value == nil && !write.isStatementMark && isListOfPersons(write.field) {
             let former = shown[write.field]?.versions.first { write.replaces.contains($0.dot) }?.value
             if let former, let person = SubjectIdentity(former, of: write.field, self) {
                 removed.append((person, write))

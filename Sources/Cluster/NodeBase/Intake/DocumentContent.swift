@@ -33,7 +33,9 @@ package struct DocumentContent: Hashable {
     ///   - wholeLists: sets that count with all their elements, although the entry has only those that changed.
     ///   - values: values of the record after the entry.
     package init(of stored: ReadDocument, kind: CardKind, wholeLists: [FieldNumber], in values: [FieldValue]) {
-        let changed = (stored.entry.writes + stored.openedWrites).filter { !wholeLists.contains($0.field) }
+        let changed = (stored.entry.writes + stored.openedWrites).filter {
+            !wholeLists.contains($0.field) && !$0.isStatementMark
+        }
         let listed = values.filter { wholeLists.contains($0.field) }
         present = Set(values.map(\.field))
         count(

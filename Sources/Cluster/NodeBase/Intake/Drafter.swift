@@ -195,28 +195,24 @@ package struct Drafter {
         let dated = document.datingArticles(correcting: values)
         let misdated = dated.problems.filter { $0.severity == .error }
         if !misdated.isEmpty { return .refused(misdated) }
-        let card = opening == nil ? WholeCard(dated.document, after: record.documents) : nil
-        let stated = card?.difference ?? dated.document
-        var document = stated.resolvingLists(in: shown).completed(correcting: values, confirmed: stated.wholeLists)
-        document.warnings += dated.problems
-        if let card {
-            // A stated value does not follow a changed article.
-            document.changes.removeAll { card.repeated.contains($0.field) }
-            document.warnings += card.warnings(against: shown)
-        }
+        let plan = CorrectionPlan(
+            dated.document, of: record, isOfSender: opening == nil, canOverwriteLists: level.current >= .seventh)
+        var document = plan.document
+        document.warnings += dated.problems + record.warnings(about: dated.document, plan)
         if let field = document.fixedField(changedFrom: values) { return .refused([.stepMoved(field.path)]) }
         if let problem = senders.loadProblem(of: document, correcting: record) { return .refused([problem]) }
         if let problem = record.problemOfUnreadRemoval(in: document) { return .refused([problem]) }
-        let broken = document.problems(correcting: values)
-        if !broken.isEmpty { return .refused(broken) }
-        let changes =
-            document.changes.map(Change.init) + notes(of: document).map { Change.add($0.field, $0.value) }
+        // No rule may prevent a redaction.
+        if !onlyNames, !restores {
+            if let problem = record.problemOfIneffective(plan) { return .refused([problem]) }
+            let errors = record.errors(addedBy: document, isLegacy: senders.isLegacy(record, of: document.kind))
+            if !errors.isEmpty { return .refused(errors) }
+        }
         do {
-            var writes = try shown.correction(
-                changes + (restores ? [.restore] : []), previous: card?.previous ?? [:], wholeLists: stated.wholeLists,
-                renewed: record.documents.isEmpty ? [] : Set(document.changes.map(\.field)))
+            var writes = try plan.writes(
+                adding: notes(of: document).map { Change.add($0.field, $0.value) } + (restores ? [.restore] : []))
             writes = document.kind.namingOrigins(writes, in: shown, earlier: earlier)
-            if !restores, record.isUnchanged(by: document.changes, wholeLists: stated.wholeLists) {
+            if !restores, record.isUnchanged(by: document.changes, wholeLists: plan.wholeLists) {
                 writes = record.markingNoEffect(writes)
             }
             writes = record.listingSeen(after: writes, withCorrections: false)

@@ -100,7 +100,8 @@ struct DryRun {
         else { return nil }
         return ShownRecord(
             record: record, view: documents.merged(as: kind), isAmbiguous: stored?.isAmbiguous ?? false,
-            names: names, documents: documents, hasUnreadBlocks: stored?.hasUnreadBlocks ?? false)
+            names: names, documents: documents, hasUnreadBlocks: stored?.hasUnreadBlocks ?? false,
+            destroyedSlots: stored?.destroyedSlots ?? [], mayLackCorrections: stored?.mayLackCorrections ?? false)
     }
 
     private mutating func conclude(

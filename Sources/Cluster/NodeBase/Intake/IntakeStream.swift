@@ -13,7 +13,7 @@ package protocol DraftStore: Sendable {
     func submit(_ drafts: [Draft]) -> Reply<[SubmitOutcome]>
     /// Returns the record that this document opened or amended, or nil if this node does not have it.
     func shown(_ document: RecordID) async throws(NodeError) -> ShownRecord?
-    /// Returns the refusal of any amendment while an act blocks a person in the record of this document, or nil.
+    /// Returns the refusal of any amendment while an act blocks data in the record of this document, or nil.
     func problemOfBlock(on document: RecordID) throws(NodeError) -> Problem?
     /// Returns the identity of the sender's first document in the record with this number; nil if there is none.
     func document(of sender: String, inRecord number: String) throws(NodeError) -> RecordID?

@@ -16,6 +16,16 @@ extension SenderChecking {
         return .registeredAfterLoad(until.text, path: field.path)
     }
 
+    /// Returns true if a card of a legacy register has opened the record.
+    func isLegacy(_ record: ShownRecord, of kind: CardKind) -> Bool {
+        guard senders.earlierRegisters > 0, let opening = record.documents.first(where: \.entry.act.opens) else {
+            return false
+        }
+        let day = kind.documentDay(in: Values(record.view.shownValues))
+        let accepted = Day(milliseconds: opening.stamp.milliseconds)
+        return senders.earlierDay(day, of: opening.entry.sender, accepted: accepted) != nil
+    }
+
     /// Returns the error for a correction that moves the registration of a legacy card past the cutover day.
     func loadProblem(of correction: CheckedDocument, correcting record: ShownRecord) -> Problem? {
         // The author of the correction can be an officer, so the opening document identifies the register.
@@ -24,9 +34,7 @@ extension SenderChecking {
             let field = correction.kind.field(path: "registered_at")
         else { return nil }
         let before = Values(record.view.shownValues)
-        let day = correction.kind.documentDay(in: before)
-        let accepted = Day(milliseconds: opening.stamp.milliseconds)
-        guard senders.earlierDay(day, of: opening.entry.sender, accepted: accepted) != nil,
+        guard isLegacy(record, of: correction.kind),
             let registered = Values(correction.applied(to: before.all)).dayOrTime(field.number),
             registered >= until, registered != before.dayOrTime(field.number)
         else { return nil }

@@ -13,6 +13,9 @@ package struct ShownRecord: Sendable {
     /// Documents of the record; empty unless `NationLaw.detectsAllConflicts`.
     var documents: [ReadDocument] = []
     var hasUnreadBlocks = false
+    var destroyedSlots: Set<UInt16> = []
+    /// True while another node of the territory can have corrections that this node lacks.
+    package var mayLackCorrections = false
 }
 
 extension ShownRecord {
@@ -20,7 +23,7 @@ extension ShownRecord {
         self.init(
             record: record, view: read.unrestricted.merged, names: LastingNames(read.documents),
             documents: read.detectsAllConflicts ? read.unrestricted.documents : [],
-            hasUnreadBlocks: read.documents.contains(where: \.isUnread))
+            hasUnreadBlocks: read.documents.contains(where: \.isUnread), destroyedSlots: read.destroyedSlots)
     }
 
     /// Returns the refusal of an amendment that may mean another record, or nil.
@@ -37,6 +40,14 @@ extension ShownRecord {
                 en: "write the record's number into supersedes, and submit the document at the node that issued it",
                 kk: "supersedes өрісіне жазба нөмірін жазып, құжатты сол нөмірді берген торапқа тапсырыңыз",
                 ru: "укажите в supersedes номер записи и передайте документ на узел, который выдал этот номер"))
+    }
+
+    /// Returns the errors that a correction would add. Conflicts are resolved one by one, so a value may be missing
+    /// until the last resolution. The centre reports it meanwhile.
+    func errors(addedBy correction: CheckedDocument, isLegacy: Bool) -> [Problem] {
+        let errors = correction.problems(correcting: view.shownValues, isLegacy: isLegacy)
+        let isPartial = Set(correction.changes.map(\.field)).isStrictSubset(of: view.discrepancies.map(\.field))
+        return errors.filter { !isPartial || $0.code != "V009" }
     }
 
     /// Returns the writes with one more, which lists the entries that the author saw (`seenEntries`). The openings

@@ -2,64 +2,56 @@ package import Law
 import Records
 import StoreBase
 
-/// A sender's correction that repeats the whole card, reduced to its differences from that sender's previous version.
-/// A repeated value therefore undoes no correction by an officer.
-struct WholeCard {
-    /// The correction without the repeated values.
-    private(set) var difference: CheckedDocument
-    /// Fields that the correction only repeats.
-    private(set) var repeated: Set<FieldNumber> = []
-    /// The sender's previous version.
-    let previous: [FieldNumber: [FieldVersion]]
+/// The record as one sender has stated it, without the corrections of anybody else.
+struct SenderVersion {
+    let fields: [FieldNumber: [FieldVersion]]
+    /// The sender's latest document.
+    let latest: LogAddress
+    private let kind: CardKind
+    private let isReadable: Bool
 
-    /// Returns nil if the correction omits a required field. Each of its values is then an intended change.
-    init?(_ correction: CheckedDocument, after documents: [ReadDocument]) {
-        let kind = correction.kind
+    /// Returns nil unless the sender of the correction has opened the record.
+    init?(before correction: CheckedDocument, in documents: [ReadDocument]) {
         let own = documents.filter { $0.entry.sender == correction.sender }
-        let addresses = Set(own.map(\.at))
-        let previous = documents.merge(as: kind).version(statedBy: addresses.contains)
-        let stated = Set(correction.changes.map(\.field))
-        let required = kind.fields.filter {
-            $0.requirement == .required && !$0.isOfAct && $0.filling == nil && previous[$0.number]?.isEmpty == false
-        }
-        guard own.contains(where: \.entry.act.opens), required.allSatisfy({ stated.contains($0.number) }) else {
+        guard own.contains(where: \.entry.act.opens), let last = own.max(by: { $0.stamp < $1.stamp }) else {
             return nil
         }
-        self.previous = previous
-        difference = correction
-        let isReadable = own.allSatisfy { $0.opened.count == $0.entry.blocks.count }
-        let lists = correction.wholeLists
-        for field in stated.sorted() where isReadable || kind.placement(of: field) == .clear {
-            let before = FieldState(field: field, isSet: true, versions: previous[field] ?? []).distinctValues
-            if lists.contains(field) {
-                difference.replaceList(field, withDifferenceFrom: before)
-            } else {
-                let unchanged: FieldChange = before.first.map { .set(field, $0) } ?? .clear(field)
-                difference.changes.removeAll { $0 == unchanged }
-            }
-        }
-        repeated = stated.subtracting(difference.changes.map(\.field))
+        (kind, latest) = (correction.kind, last.at)
+        fields = documents.merge(as: correction.kind).version(statedBy: Set(own.map(\.at)).contains)
+        isReadable = own.allSatisfy { $0.opened.count == $0.entry.blocks.count }
     }
 
-    /// Returns a warning for each repeated value that the record no longer has.
-    func warnings(against shown: Records.RecordView) -> [Problem] {
-        repeated.sorted().compactMap { number in
-            guard let field = difference.kind.field(number), field.requirement != .computed,
-                Set((previous[number] ?? []).map(\.value)) != Set(shown.elements(of: number))
-            else { return nil }
-            var warning = Problem(
-                code: "V011", path: field.path,
-                message: Labels(
-                    en: "the card repeats a value that another correction has changed; the record keeps that change",
-                    kk: "карточка басқа түзету өзгерткен мәнді қайталайды; жазбада сол өзгеріс сақталады",
-                    ru: "карточка повторяет значение, изменённое другим исправлением; в записи остаётся это изменение"),
-                remedy: Labels(
-                    en: "if your value is right, send a correction with only this field",
-                    kk: "сіздің мәніңіз дұрыс болса, тек осы өрісі бар түзету жіберіңіз",
-                    ru: "если верно ваше значение, передайте исправление только с этим полем"))
-            warning.severity = .warning
-            return warning
+    /// Returns nil if the field can be in a destroyed block.
+    func values(of field: FieldNumber) -> Set<Value>? {
+        isReadable || kind.placement(of: field) == .clear ? Set((fields[field] ?? []).map(\.value)) : nil
+    }
+
+    /// Returns the fields that a whole card only repeats. They must undo no correction by an officer.
+    ///
+    /// Returns nil if the correction omits a required field. Each of its values is then an intended change.
+    func fields(repeatedBy correction: CheckedDocument) -> Set<FieldNumber>? {
+        let stated = Set(correction.changes.map(\.field))
+        let required = kind.fields.filter {
+            $0.requirement == .required && !$0.isOfAct && $0.filling == nil && fields[$0.number]?.isEmpty == false
         }
+        guard required.allSatisfy({ stated.contains($0.number) }) else { return nil }
+        return Set(correction.statedContents.filter { $0.value == values(of: $0.key) }.keys)
+    }
+}
+
+extension CheckedDocument {
+    /// The content of each field that this correction states completely.
+    var statedContents: [FieldNumber: Set<Value>] {
+        var contents: [FieldNumber: Set<Value>] = [:]
+        for change in changes {
+            switch change {
+            case .set(let field, let value): contents[field] = [value]
+            case .clear(let field): contents[field] = []
+            case .add(let field, let value): contents[field]?.insert(value)
+            case .remove: break
+            }
+        }
+        return contents
     }
 }
 
@@ -67,8 +59,20 @@ extension ReadRecord {
     /// Returns true if a stored correction is the reduced form of this whole card.
     package func isWholeCard(_ card: CheckedDocument, storedAs stored: ReadDocument) -> Bool {
         let earlier = documents.filter { $0.entry.act.opens || $0.stamp < stored.stamp }
-        guard detectsAllConflicts, let difference = WholeCard(card, after: earlier)?.difference else { return false }
-        return DocumentContent(of: stored, kind: kind, wholeLists: difference.wholeLists, in: values(after: stored))
-            .isRepeated(by: difference)
+        guard detectsAllConflicts, let version = SenderVersion(before: card, in: earlier),
+            let repeated = version.fields(repeatedBy: card)
+        else { return false }
+        let omitted = repeated.subtracting((stored.entry.writes + stored.openedWrites).map(\.field))
+        var withLists = card
+        withLists.changes.removeAll { omitted.contains($0.field) }
+        // After a conflict the record can have another list than the card.
+        var withDifferences = withLists
+        for list in withLists.wholeLists {
+            if let own = version.values(of: list) { withDifferences.replaceList(list, withDifferenceFrom: Array(own)) }
+        }
+        return [withLists, withDifferences].contains {
+            DocumentContent(of: stored, kind: kind, wholeLists: $0.wholeLists, in: values(after: stored))
+                .isRepeated(by: $0)
+        }
     }
 }

@@ -92,6 +92,10 @@ package struct ReadRecord {
     package private(set) var restrictions: [RestrictionAnswer]
     /// Those of them that hide a person, and not only values before a correction.
     package let restrictionsOfPersons: [RestrictionAnswer]
+    /// A block that hides present values, and so forbids amendments; nil if there is none.
+    package let blockOfValues: RestrictionAnswer?
+    /// Slots that are destroyed in all documents, including later ones.
+    let destroyedSlots: Set<UInt16>
     /// The documents with the hidden data; nil if nothing is hidden.
     private var whole: [ReadDocument]?
     let detectsAllConflicts: Bool
@@ -125,6 +129,15 @@ package struct ReadRecord {
             restriction.date = closure.act.date.text
             return restriction
         }
+        var (blocks, destroyed): ([RestrictionAnswer], Set<UInt16>) = (restrictionsOfPersons, [])
+        for closure in closures {
+            let slots = closure.parts.filter { $0.record == first.entry.record && $0.scope == .record }.map(\.slot)
+            let restriction = RestrictionAnswer(closure)
+            if !slots.isEmpty { blocks.append(restriction) }
+            if restriction.state == PersonalRegister.State.destroyed.rawValue { destroyed.formUnion(slots) }
+        }
+        blockOfValues = blocks.first { $0.state == PersonalRegister.State.blocked.rawValue }
+        destroyedSlots = destroyed
         whole = closures.isEmpty ? nil : documents
         self.documents = Self.open(documents, closures, kind)
         self.confirmed = confirmed
@@ -252,6 +265,7 @@ package struct ReadRecord {
 
     /// Returns doubtful values that no finding names.
     private func doubts(about fields: [ShownField]) -> [Problem] {
+        guard documents[0].entry.act != .zero else { return [] }
         let values = Self.values(of: fields)
         let day = Day(milliseconds: documents[0].stamp.milliseconds)
         return edition.doubts(about: values, kind: kind, accounted: day)

@@ -39,7 +39,7 @@ package struct Rendering {
         case .integer(let integer): .integer(integer)
         case .decimal(let unscaled, let scale): .string(Decimals.text(unscaled: unscaled, scale: scale))
         case .day(let day): .string(day.text)
-        case .time(let milliseconds): .string(Moments.text(milliseconds: UInt64(clamping: milliseconds)))
+        case .time(let milliseconds): .string(Moments.text(signed: milliseconds))
         case .flag(let flag): .bool(flag)
         case .unknown: .string("unknown")
         case .group(let members):

@@ -38,7 +38,7 @@ extension RecordView {
         _ changes: [Change], previous: [FieldNumber: [FieldVersion]] = [:], wholeLists: [FieldNumber] = [],
         renewed: Set<FieldNumber> = []
     ) throws(CorrectionProblem) -> [Write] {
-        guard changes.count + wholeLists.count < Int(Dot.placeOfSeen) else { throw .tooManyWrites }
+        guard changes.count + wholeLists.count < Int(Dot.placeOfOverwriting) else { throw .tooManyWrites }
         var writes: [Write] = []
         writes.reserveCapacity(changes.count)
         for change in changes {

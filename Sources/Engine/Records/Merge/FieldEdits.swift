@@ -11,6 +11,8 @@ struct FieldEdits {
         /// Dots of the writes without a value.
         var removals: [Dot]
         var replaced: Set<Dot>
+        /// The write with `Dot.placeOfOverwriting`, which also replaces the dots of the overwritten list.
+        var overwriting: Write?
     }
 
     private struct Branch {
@@ -37,12 +39,14 @@ struct FieldEdits {
             return Edit(
                 source: document.source,
                 written: writes.compactMap { write in write.value.map { document.version($0, place: write.place) } },
-                removals: writes.filter { $0.value == nil }.map(document.dot), replaced: Set(writes.flatMap(\.replaces))
+                removals: writes.filter { $0.value == nil }.map(document.dot),
+                replaced: Set(writes.flatMap(\.replaces)),
+                overwriting: writes.first { $0.replaces.contains { $0.place == Dot.placeOfOverwriting } }
             )
         }
     }
 
-    /// Returns the field with the candidates of its conflict, or unchanged if it has no rivals.
+    /// Returns the field with the candidates of its conflict, or unchanged if it has none.
     func marking(_ field: FieldState, as shape: RecordMerge.Shape) -> FieldState {
         guard shape != .note else { return field }
         var outcomes: [(versions: [FieldVersion], candidate: FieldCandidate)] = []
@@ -55,17 +59,45 @@ struct FieldEdits {
             guard !outcomes.contains(where: { Set($0.candidate.values) == Set(values) }) else { continue }
             let last = edits.last { branch.entries.contains($0.source.at) }?.source ?? source
             outcomes.append(
-                (versions, FieldCandidate(at: last.at, stamp: last.stamp, suspect: last.suspect, values: values)))
+                (versions, Self.candidate(values, by: last)))
         }
         let empty = outcomes.filter(\.versions.isEmpty).map(\.candidate)
         let filled = outcomes.filter { !$0.versions.isEmpty }
-        guard outcomes.count > 1, shape != .single || !empty.isEmpty else { return field }
+        guard outcomes.count > 1, shape != .single || !empty.isEmpty else { return markingOverwritten(field) }
         var marked = field
         marked.conflict = (shape == .single ? field.candidates : filled.map(\.candidate)) + empty
         if shape == .list { marked.versions = filled[0].versions }
         let unreplaced = Set(edits.flatMap(\.removals) + field.versions.map(\.dot)).subtracting(replaced)
         marked.hiddenDots = unreplaced.subtracting(marked.versions.map(\.dot)).sorted()
         return marked
+    }
+
+    /// Adds the lists that whole cards have overwritten. One stays a candidate until a correction resolves the
+    /// conflict, or until the list equals it or is empty.
+    private func markingOverwritten(_ field: FieldState) -> FieldState {
+        guard edits.contains(where: { $0.overwriting != nil }), let last = edits.last?.source else { return field }
+        var open: [(mark: Dot, candidate: FieldCandidate)] = []
+        var live: [FieldVersion] = []
+        for (place, edit) in edits.enumerated() {
+            if let write = edit.overwriting, place > 0 {
+                let versions = edits[..<place].flatMap(\.written).filter { write.replaces.contains($0.dot) }
+                let values = FieldState(field: field.field, isSet: true, versions: versions).distinctValues
+                let mark = Dot(at: edit.source.at, place: write.place)
+                open.append((mark, Self.candidate(values, by: edits[place - 1].source)))
+            }
+            live = live.filter { !edit.replaced.contains($0.dot) } + edit.written
+            let values = Set(live.map(\.value))
+            open.removeAll { values.isEmpty || edit.replaced.contains($0.mark) || Set($0.candidate.values) == values }
+        }
+        guard !open.isEmpty else { return field }
+        var marked = field
+        marked.conflict = [Self.candidate(field.distinctValues, by: last)] + open.map(\.candidate)
+        marked.hiddenDots = open.map(\.mark).sorted()
+        return marked
+    }
+
+    private static func candidate(_ values: [Value], by source: RecordState.Source) -> FieldCandidate {
+        FieldCandidate(at: source.at, stamp: source.stamp, suspect: source.suspect, values: values)
     }
 
     private var replaced: Set<Dot> { Set(edits.flatMap(\.replaced)) }

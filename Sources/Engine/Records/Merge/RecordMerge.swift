@@ -87,7 +87,8 @@ package struct RecordMerge: Sendable {
         for document in documents where isIncluded(document.source.at) {
             for write in document.writes {
                 let removed = write.replaces.compactMap { values[$0] }
-                stated[write.field]?.removeAll { shape(write.field) == .single || removed.contains($0.value) }
+                let isWhole = shape(write.field) == .single || write.isStatementMark
+                stated[write.field]?.removeAll { isWhole || removed.contains($0.value) }
             }
             for write in document.writes {
                 guard let value = write.value else { continue }
@@ -114,6 +115,16 @@ extension Dot {
     package static let placeOfCleaning = UInt16.max - 1
     /// Place that no value has. An amendment replaces it in an entry to state that its author saw the entry.
     package static let placeOfSeen = UInt16.max - 2
+    /// Place that no value has. A correction replaces it in its sender's latest document to state that it writes the
+    /// whole content of a field. Two concurrent statements replace the same dot, so they conflict if they differ.
+    package static let placeOfStatement = UInt16.max - 3
+    /// Place that such a statement also replaces, from level 7 on, if its sender did not know the list that it
+    /// overwrites. That list stays as the candidate of a conflict.
+    package static let placeOfOverwriting = UInt16.max - 4
+}
+
+extension Write {
+    package var isStatementMark: Bool { value == nil && replaces.contains { $0.place == Dot.placeOfStatement } }
 }
 
 extension [Write] {

@@ -36,7 +36,7 @@ package enum StorageError: Error, Hashable, Sendable {
     /// Keys were deleted, but their bytes are still in the file.
     case notErased(file: String)
     /// The sum of a field's values exceeds the limit of a figure. Nothing was counted.
-    case sumTooLarge(kind: String, field: String)
+    case sumTooLarge(kind: String, field: String, largest: String?)
     /// Any other failure. Nothing of the act was stored. The system and SQLite give a code, and so a cause. Failures
     /// that the program finds itself have no cause, because their message explains them.
     case failed(file: String, code: Int32, message: String, cause: FailureCause? = nil)
@@ -130,11 +130,11 @@ extension StorageError: CustomStringConvertible {
             read or its disk is full. The node erases them with the next change of its keys, at the latest at its next \
             start.
             """
-        case .sumTooLarge(let kind, let field):
+        case .sumTooLarge(let kind, let field, let largest):
             """
             The values of `\(field)` in cards \(kind) add up to more than 17 digits, so nothing was counted. \
             At least one of them is wrong: correct its card, then run the form again.
-            """
+            """ + (largest.map { " Record \($0) has the largest value." } ?? "")
         case .failed(let file, let code, let message, let cause?):
             "\(file): \(message) (code \(code)); nothing was stored. \(cause.remedy)"
         case .failed(let file, _, let message, nil):

@@ -44,6 +44,8 @@ package struct CheckedDocument: Sendable {
     package var changes: [FieldChange]
     /// Articles that were written without the prefix of a Code.
     var bareArticles: [Value] = []
+    /// Paths of the groups for which a correction states `null`, which removes nothing.
+    package var nullGroups: [String] = []
     package var warnings: [Problem]
     /// The document as canonical JSON without its `signature`: members sorted by bytes, no white space, no escape that
     /// JSON does not require. Its hash identifies repeated documents, and the sender signs these bytes.

@@ -137,6 +137,7 @@ package struct Checker {
             region: values.text(envelope.region) ?? "", values: values, changes: reading.changes,
             warnings: judged, canonical: canonical, received: document.context.latest)
         checked.bareArticles = reading.bareArticles
+        checked.nullGroups = reading.nullGroups
         return .accepted(checked)
     }
 

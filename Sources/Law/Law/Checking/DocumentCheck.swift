@@ -19,16 +19,25 @@ struct DocumentCheck {
         // A value that the program fills in demands no other field of the sender.
         missing(stated, reading, conditions, &problems)
         catalogued(touched, reading, conditions, &problems)
-        envelope(touched, canonical, &problems)
-        for person in plan.persons { self.person(person, touched, &problems) }
-        for person in plan.persons { unrecognisable(person, touched, &problems) }
-        businessNumbers(touched, &problems)
-        exactTexts(touched, &problems)
-        texts(touched, &problems)
-        place(touched, &problems)
-        unlistedSettlements(touched, &problems)
+        builtInRules(touched, canonical: canonical, isLegacy: reading.reader.isLegacy, &problems)
         if reading.reader.isLegacy, act == .new { problems = acceptingGaps(problems, in: values) }
         return (values, problems)
+    }
+
+    /// Applies the rules that are no conditions in the catalogue, to a document or to a corrected record. From level 7
+    /// on, voters derive findings from their errors, so a change must depend on `Edition.level`.
+    ///
+    /// - Parameter canonical: nil for a record, to which the rules about a single submission do not apply.
+    func builtInRules(_ values: Values, canonical: [UInt8]?, isLegacy: Bool, _ problems: inout [Problem]) {
+        envelope(values, canonical, &problems)
+        for person in plan.persons { self.person(person, values, &problems) }
+        for person in plan.persons { unrecognisable(person, values, &problems) }
+        businessNumbers(values, &problems)
+        exactTexts(values, &problems)
+        texts(values, &problems)
+        place(values, &problems)
+        unlistedSettlements(values, &problems)
+        ranges(values, isLegacy: isLegacy, &problems)
     }
 
     private var latest: Day { context.latest }

@@ -24,6 +24,7 @@ struct DocumentReader {
     var found: [BrokenRule] = []
     /// Articles that were written without the prefix of a Code.
     var bareArticles: [Value] = []
+    var nullGroups: [String] = []
     /// The path of the member being read.
     private var path: [UInt8] = []
     /// The object whose members are being read.
@@ -71,7 +72,10 @@ struct DocumentReader {
         }
         let node = tape.nodes[value]
         if path.withUnsafeBufferPointer({ plan.groups.position(of: $0) }) != nil {
-            if node.kind == .null { return }
+            if node.kind == .null {
+                if isCorrection { nullGroups.append(String(decoding: path, as: UTF8.self)) }
+                return
+            }
             return node.kind == .object ? members(of: value, in: tape) : report("D002")
         }
         // V008: a field outside the approved list of the form.
@@ -84,6 +88,8 @@ struct DocumentReader {
         // Many programs write null for an empty field. Only in the changes of a correction does null remove a value.
         if node.kind == .null, !isChange { return }
         guard entry.isWritable else { return report("V008") }
+        // The nested and the dotted form of one field would conflict with each other.
+        if isChange, changes.contains(where: { $0.field == entry.number }) { return report("D002") }
         if node.kind == .null { return changes.append(.clear(entry.number)) }
         guard entry.isSet else {
             guard let value = element(entry, index, in: tape) else { return }

@@ -1,12 +1,14 @@
 extension DocumentCheck {
-    func envelope(_ values: Values, _ canonical: [UInt8], _ problems: inout [Problem]) {
-        editionInForce(values, &problems)
-        senderAndSignature(values, canonical, &problems)
-        senderDuty(values, &problems)
+    func envelope(_ values: Values, _ canonical: [UInt8]?, _ problems: inout [Problem]) {
+        if let canonical {
+            editionInForce(values, &problems)
+            senderAndSignature(values, canonical, &problems)
+            senderDuty(values, &problems)
+        }
         calendarPeriod(values, &problems)
-        documentID(values, &problems)
+        if canonical != nil { documentID(values, &problems) }
         clearTexts(values, &problems)
-        receivedInTerm(values, &problems)
+        if canonical != nil { receivedInTerm(values, &problems) }
         jurisdiction(values, &problems)
         accountTypes(values, &problems)
         attachments(values, &problems)

@@ -9,6 +9,14 @@ extension CardKind {
         }
         return added.isEmpty ? values : values.adding(added)
     }
+
+    /// Returns the values without those that the articles give.
+    func withoutFilled(_ values: Values, in edition: Edition) -> Values {
+        let given = filledFields.flatMap { field, fact in
+            fact.words(from: values, in: edition).map { FieldValue(field: field.number, value: .text($0)) }
+        }
+        return Values(values.all.filter { !given.contains($0) })
+    }
 }
 
 extension CheckedDocument {

@@ -64,6 +64,7 @@ final class KindPlan: Sendable {
     let contentRules: [BoundRule]
     /// Rules whose warnings are doubts about a stored record.
     let doubtRules: [BoundRule]
+    let rangedFields: [(field: FieldPath, path: String)]
     /// Amounts of money that senders write, including members of sets. Control totals add them up (V014).
     let amounts: [FieldPath]
     let settlements: [(field: FieldNumber, path: String)]
@@ -125,6 +126,7 @@ final class KindPlan: Sendable {
         envelopeRules = kind.rules.filter(\.isOfEnvelope)
         contentRules = kind.rules.filter { !$0.isOfEnvelope }
         settlements = kind.fields.filter { $0.type == .settlement }.map { ($0.number, $0.path) }
+        rangedFields = ValueRanges.fields(of: kind)
         doubtRules = kind.rules.filter(\.isOfDoubt)
         amounts = kind.fields.flatMap { field in
             (Self.isAmount(field) ? [FieldPath(field: field.number)] : [])

@@ -18,6 +18,29 @@ extension Edition {
         return missing + self.problems(by: plan.contentRules, rules, over: values, on: day, conditions)
     }
 
+    /// Returns the errors that a record would have as a new card.
+    ///
+    /// - Parameter isLegacy: true for a card of a legacy register, whose gaps are no errors.
+    package func errors(
+        ofRecord values: Values, kind: CardKind, received: Day, isLegacy: Bool, rules: RuleUse
+    ) -> [Problem] {
+        guard let position = kindTable.position(of: kind.code) else { return [] }
+        let plan = plans[position]
+        let conditions = ConditionContext(edition: self, received: received)
+        let check = DocumentCheck(
+            act: .new, edition: self, plan: plan, documentDay: values.day(plan.envelope.documentDay) ?? received,
+            context: CheckContext(territory: nil, receivedMilliseconds: received.firstMillisecond, rules: rules))
+        let demanded = plan.missing(in: kind.withoutFilled(values, in: self), conditions, among: { _ in true })
+            .map { plan.kind.fields[$0].path }
+        var found = problems(ofMerged: values, kind: kind, received: received, rules: rules)
+            .filter { $0.code != "V009" || demanded.contains($0.path) }
+        // Each document has its own date and reason, so rules about those do not apply to the record.
+        let common = plan.envelopeRules.filter { !$0.condition.fields.contains { kind.field($0)?.isOfAct == true } }
+        found += problems(by: common, rules, over: values, on: check.documentDay, conditions)
+        check.builtInRules(values, canonical: nil, isLegacy: isLegacy, &found)
+        return (isLegacy ? check.acceptingGaps(found, in: values) : found).filter { $0.severity == .error }
+    }
+
     /// Returns what breaks this edition in a record whose territory checked it by an earlier one, because the territory
     /// did not know of this edition yet.
     ///
@@ -60,19 +83,23 @@ extension Edition {
 }
 
 extension CheckedDocument {
-    /// Returns the errors that this correction would add to the merged record. Missing fields (V009) are left out,
-    /// because the next correction can supply them. The centre reports them.
+    /// Returns the errors that this correction would add to the record. Errors that the record has already are omitted.
     ///
     /// - Parameter before: the values that the author of the correction saw.
-    package func problems(correcting before: [FieldValue]) -> [Problem] {
+    package func problems(correcting before: [FieldValue], isLegacy: Bool = false) -> [Problem] {
         func errors(_ values: [FieldValue]) -> [Problem] {
-            edition.problems(ofMerged: Values(values), kind: kind, received: received, rules: .ofIntake)
-                .filter { $0.severity == .error && $0.code != "V009" }
+            // Entries store computed values only for the first version.
+            let written = Set((before + values).map(\.field))
+            let current = kind.recomputed(Values(values), changed: written, in: edition)
+            return edition.errors(
+                ofRecord: current, kind: kind, received: received, isLegacy: isLegacy, rules: .ofIntake)
         }
         let broken = errors(applied(to: before))
-        // Most corrections break nothing, so the record before them needs no judgement.
-        let held = broken.isEmpty ? [] : errors(before)
-        return broken.filter { problem in !held.contains { $0.code == problem.code && $0.path == problem.path } }
+        // Most corrections break nothing, so the record before them needs no validation.
+        guard !broken.isEmpty else { return [] }
+        let new = changes.compactMap(\.written).filter { !before.contains($0) }
+        let paths = new.compactMap { kind.field($0.field)?.path }
+        return broken.added(to: errors(before).filter { $0.code != "D003" || !paths.contains($0.path) })
     }
 
     /// Returns the values of a record after this correction.
@@ -89,5 +116,19 @@ extension CheckedDocument {
             }
         }
         return after
+    }
+}
+
+extension [Problem] {
+    /// Returns the problems that an earlier version did not have. One in a list can occur once for each element.
+    package func added(to earlier: [Problem]) -> [Problem] {
+        var earlier = earlier
+        return filter { problem in
+            guard let place = earlier.firstIndex(where: { $0.code == problem.code && $0.path == problem.path }) else {
+                return true
+            }
+            earlier.remove(at: place)
+            return false
+        }
     }
 }

@@ -12,9 +12,12 @@ package enum Decimals {
 /// Writes moments as ISO 8601 in UTC, and times of day.
 package enum Moments {
     /// Returns `2026-03-03T08:15:00.250Z`.
-    package static func text(milliseconds: UInt64) -> String {
-        let rest = String(milliseconds % 1000)
-        return second(Int64(clamping: milliseconds)) + "." + String(repeating: "0", count: 3 - rest.count) + rest + "Z"
+    package static func text(milliseconds: UInt64) -> String { text(signed: Int64(clamping: milliseconds)) }
+
+    /// Returns the same for a time that can be before 1970.
+    package static func text(signed milliseconds: Int64) -> String {
+        let rest = String((milliseconds % 1000 + 1000) % 1000)
+        return second(milliseconds) + "." + String(repeating: "0", count: 3 - rest.count) + rest + "Z"
     }
 
     /// Returns `2026-03-03T08:15:00Z`, the form of times in documents.

@@ -54,7 +54,6 @@ struct ExportedCard {
                 field.members.contains { $0.number == member.field && Self.isWritable($0) }
             }
             return rendering.value(.group(written), of: field)
-        case .time(let milliseconds) where milliseconds < 0: return .string(Moments.value(milliseconds: milliseconds))
         default: return rendering.value(value, of: field)
         }
     }

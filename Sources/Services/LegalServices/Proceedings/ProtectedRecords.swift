@@ -6,10 +6,8 @@ import StoreBase
 
 /// Records that no ordinary amendment may change. The acts of a matter write their own corrections (`RewrittenParts`).
 extension ReadRecord {
-    /// Refusal of any amendment while a person of the record is blocked (Law 94-V, Art. 1(3)); nil for other records.
-    var problemOfBlock: Problem? {
-        restrictionsOfPersons.first { $0.state == PersonalRegister.State.blocked.rawValue }.map(Problem.blocked)
-    }
+    /// Refusal of any amendment while a person or the text of the record is blocked (Law 94-V, Art. 1(3)).
+    var problemOfBlock: Problem? { blockOfValues.map(Problem.blocked) }
 
     /// Refusal of an officer's correction of a card that its sender has signed; nil for other records. An officer can
     /// still cancel the card, because a wrong search must end while its sender is out of reach.

@@ -264,6 +264,7 @@ final class TerritoryService: SignalledNode, DocumentService {
         let records = try records(linkedTo: known.opening)
         guard let record = records.containing(known.at) else { return nil }
         var shown = ShownRecord(known.record, record)
+        shown.mayLackCorrections = node.partner?.copies == 1 || node.lacksRecords
         shown.isAmbiguous = records.contains { other in
             other.documents[0].at != record.documents[0].at && other.kind.code == record.kind.code
                 && other.documents.contains { $0.entry.identity == document } && !other.merged.isCancelled

@@ -1,0 +1,106 @@
+import Law
+import Records
+import StoreBase
+
+/// Refusals and warnings for the parts of a correction that would not take effect.
+extension ShownRecord {
+    /// True if an order has destroyed the field's block in all documents, including later ones.
+    func isDestroyed(_ field: FieldNumber, _ kind: CardKind) -> Bool {
+        switch kind.placement(of: field) {
+        case .clear: kind.writtenNumbers.contains(field) && destroyedSlots.contains(SealedBlock.numbersSlot)
+        case .text: destroyedSlots.contains(0)
+        case .person(let slot): destroyedSlots.contains(slot)
+        case .eachPerson: false
+        }
+    }
+
+    func problemOfIneffective(_ plan: CorrectionPlan) -> Problem? {
+        let kind = plan.document.kind
+        if let act = kind.field(role: .act), view.value(of: act.number) == .text(DocumentKind.zero.rawValue) {
+            return Problem(code: "V011", path: "supersedes", message: .zeroReport, remedy: .submitAgain)
+        }
+        let lost = plan.document.changes.first { $0 != .clear($0.field) && isDestroyed($0.field, kind) }
+        guard !plan.isWholeCard, let lost else { return nil }
+        return Problem(code: "V011", path: kind.field(lost.field)?.path ?? "", message: .destroyed, remedy: .omit)
+    }
+
+    /// Returns a warning for each field in which the corrected record differs from what its author can expect.
+    func warnings(about correction: CheckedDocument, _ plan: CorrectionPlan) -> [Problem] {
+        let (kind, stated) = (correction.kind, correction.statedContents)
+        let after = Values(plan.document.applied(to: view.shownValues))
+        let mentioned = Set(correction.changes.map(\.field))
+        var warnings: [Problem] = []
+        func warn(_ path: String, _ message: Labels, _ remedy: Labels) {
+            warnings.append(Problem(code: "V011", severity: .warning, path: path, message: message, remedy: remedy))
+        }
+        for field in kind.fields where field.requirement != .computed && field.requirement != .assigned {
+            let held = Set(after[field.number].map(\.value))
+            if field.isOfAct {
+                // A correction that changes the record can come from a paper of its own.
+                guard field.role == nil, field.requirement != .required, plan.document.changes.isEmpty || field.isFact,
+                    let value = correction.valuesByField.first(field.number), !held.contains(value)
+                else { continue }
+                warn(field.path, .ofDocument, .submitAgain)
+            } else if !mentioned.contains(field.number) {
+                let isMeant = plan.isWholeCard || correction.nullGroups.contains { field.path.hasPrefix($0 + ".") }
+                if isMeant, field.filling == nil, !held.isEmpty { warn(field.path, .omitted, .sendNull) }
+            } else if isDestroyed(field.number, kind) {
+                if !held.isEmpty { warn(field.path, .destroyed, .omit) }
+            } else if plan.contested.contains(field.number) {
+                warn(field.path, .contested, .sendField)
+            } else if plan.isWholeCard, let content = stated[field.number], content != held {
+                warn(field.path, .repeated, .sendField)
+            }
+        }
+        if plan.isWholeCard, mayLackCorrections { warn("supersedes", .partnerAway, .checkLater) }
+        return warnings
+    }
+}
+
+extension Labels {
+    fileprivate static let zeroReport = Labels(
+        en: "a zero report cannot be corrected", kk: "нөлдік есепті түзетуге болмайды",
+        ru: "нулевой отчёт нельзя исправить")
+    fileprivate static let ofDocument = Labels(
+        en: "this field describes the correction itself, and does not change the original card",
+        kk: "бұл өріс түзетудің өзін сипаттайды және бастапқы карточканы өзгертпейді",
+        ru: "это поле описывает само исправление и не меняет исходную карточку")
+    fileprivate static let submitAgain = Labels(
+        en: "if the original is wrong, cancel it and submit it again with a new id",
+        kk: "бастапқы құжат қате болса, оны жойып, жаңа нөмірмен қайта тапсырыңыз",
+        ru: "если исходный документ неверен, аннулируйте его и передайте заново под новым номером")
+    fileprivate static let destroyed = Labels(
+        en: "these data of the record were destroyed, so the field takes no new value",
+        kk: "жазбаның бұл деректері жойылған, сондықтан өріс жаңа мән қабылдамайды",
+        ru: "эти данные записи уничтожены, поэтому поле не принимает новое значение")
+    fileprivate static let omit = Labels(
+        en: "leave the field out", kk: "бұл өрісті көрсетпеңіз", ru: "не указывайте это поле")
+    fileprivate static let omitted = Labels(
+        en: "the correction does not state this field; the record keeps its value",
+        kk: "түзетуде бұл өріс көрсетілмеген; жазбада оның мәні сақталады",
+        ru: "в исправлении нет этого поля; в записи остаётся его значение")
+    fileprivate static let sendNull = Labels(
+        en: "to remove the value, send a correction with null for this field",
+        kk: "мәнді алып тастау үшін осы өрісінде null бар түзету жіберіңіз",
+        ru: "чтобы убрать значение, передайте исправление с null в этом поле")
+    fileprivate static let contested = Labels(
+        en: "another correction has also changed this list; the two lists are not combined",
+        kk: "бұл тізімді басқа түзету де өзгерткен; екі тізім біріктірілмейді",
+        ru: "этот список изменён и другим исправлением; два списка не объединяются")
+    fileprivate static let repeated = Labels(
+        en: "the card repeats a value that another correction has changed; the record keeps that change",
+        kk: "карточка басқа түзету өзгерткен мәнді қайталайды; жазбада сол өзгеріс сақталады",
+        ru: "карточка повторяет значение, изменённое другим исправлением; в записи остаётся это изменение")
+    fileprivate static let sendField = Labels(
+        en: "if your value is right, send a correction with only this field",
+        kk: "сіздің мәніңіз дұрыс болса, тек осы өрісі бар түзету жіберіңіз",
+        ru: "если верно ваше значение, передайте исправление только с этим полем")
+    fileprivate static let partnerAway = Labels(
+        en: "this node may lack corrections that the office's other node has accepted",
+        kk: "бұл торапта мекеменің басқа торабы қабылдаған түзетулер болмауы мүмкін",
+        ru: "на этом узле может не быть исправлений, принятых другим узлом органа")
+    fileprivate static let checkLater = Labels(
+        en: "if you sent any there, check the record when both nodes are connected",
+        kk: "ол жаққа түзету жіберген болсаңыз, екі торап қосылғанда жазбаны тексеріңіз",
+        ru: "если вы передавали их туда, проверьте запись, когда оба узла будут на связи")
+}

@@ -1,0 +1,92 @@
+import Law
+import Records
+
+/// The changes that a correction makes to its record (`merge.md`, "Whole cards").
+struct CorrectionPlan {
+    /// The correction with only its changes, and with those that follow from its articles.
+    private(set) var document: CheckedDocument
+    /// Lists whose conflicts the correction resolves.
+    private(set) var wholeLists: [FieldNumber] = []
+    let isWholeCard: Bool
+    /// Lists that both the card and somebody else have changed since the sender's previous version.
+    private(set) var contested: Set<FieldNumber> = []
+
+    private let correction: CheckedDocument
+    private let record: ShownRecord
+    private let version: SenderVersion?
+    /// Fields whose whole content is written, also where it does not change.
+    private var restated: Set<FieldNumber> = []
+
+    /// - Parameter canOverwriteLists: false below level 7, where the record keeps a contested list.
+    init(_ correction: CheckedDocument, of record: ShownRecord, isOfSender: Bool, canOverwriteLists: Bool) {
+        (self.correction, self.record, document) = (correction, record, correction)
+        version = isOfSender ? SenderVersion(before: correction, in: record.documents) : nil
+        let repeated = version?.fields(repeatedBy: correction)
+        isWholeCard = repeated != nil
+        let (shown, stated) = (record.view, correction.statedContents)
+        var kept = repeated ?? []
+        for list in correction.wholeLists where !kept.contains(list) {
+            guard let own = version?.values(of: list) else { continue }
+            let held = shown.elements(of: list)
+            if own == Set(held) {
+                // The sender does not know of an open conflict, so its whole card must not resolve it.
+                if isWholeCard { document.replaceList(list, withDifferenceFrom: held) }
+                continue
+            }
+            if isWholeCard, stated[list] != Set(held) { contested.insert(list) }
+            if contested.contains(list), !canOverwriteLists { kept.insert(list) } else { restated.insert(list) }
+        }
+        for field in correction.kind.fields where !field.isSet && kept.contains(field.number) {
+            // A stated severity belongs to the card's new articles, and not to those of an officer.
+            guard let source = field.filling?.field, stated[source] != nil, !kept.contains(source) else { continue }
+            if stated[field.number] != Set(shown.elements(of: field.number)) { kept.remove(field.number) }
+        }
+        document.changes.removeAll { [kept] in kept.contains($0.field) }
+        wholeLists = document.wholeLists
+        document = document.resolvingLists(in: shown).completed(correcting: shown.shownValues, confirmed: wholeLists)
+        // A stated value does not follow a changed article.
+        document.changes.removeAll { [kept] in kept.contains($0.field) }
+        guard isWholeCard, record.mayLackCorrections else { return }
+        // A value that looks repeated can undo a correction that only the partner has.
+        for (field, content) in stated
+        where shown[field]?.isDiscrepancy != true && !record.isDestroyed(field, correction.kind) {
+            if !kept.contains(field) || content == Set(shown.elements(of: field)) { restated.insert(field) }
+        }
+    }
+
+    /// - Parameter notes: further changes, which describe the correction itself.
+    func writes(adding notes: [Change]) throws(CorrectionProblem) -> [Write] {
+        let (shown, kind) = (record.view, correction.kind)
+        var changes = document.changes
+        var known = Set(changes)
+        for change in correction.changes where restated.contains(change.field) && change != .clear(change.field) {
+            if known.insert(change).inserted { changes.append(change) }
+        }
+        var writes = try shown.correction(
+            changes.map(Change.init) + notes,
+            previous: version?.fields.filter { isWholeCard || !kind.accumulates($0.key) } ?? [:],
+            wholeLists: wholeLists, renewed: record.documents.isEmpty ? [] : Set(changes.map(\.field)))
+        guard let latest = version?.latest else { return writes }
+        // A single value that is written again replaces its own dot, and needs no mark.
+        for field in restated.sorted() where kind.accumulates(field) || shown[field] == nil {
+            var dots = [Dot(at: latest, place: Dot.placeOfStatement)] + latestMarks(of: field)
+            if contested.contains(field) {
+                dots += [Dot(at: latest, place: Dot.placeOfOverwriting)] + (shown[field]?.versions.map(\.dot) ?? [])
+            }
+            writes.append(Write(field: field, place: UInt16(writes.count), value: nil, replaces: dots.sorted()))
+        }
+        return writes
+    }
+
+    /// Returns the earlier statements that a new one follows. An empty one has no value that could be replaced.
+    private func latestMarks(of field: FieldNumber) -> [Dot] {
+        var (marks, replaced): ([Dot], Set<Dot>) = ([], [])
+        for document in record.documents {
+            for write in document.entry.writes where write.field == field {
+                if write.isStatementMark { marks.append(Dot(at: document.at, place: write.place)) }
+                replaced.formUnion(write.replaces)
+            }
+        }
+        return marks.filter { !replaced.contains($0) }
+    }
+}

@@ -1,0 +1,31 @@
+import CentreState
+import Law
+import Records
+import Testing
+import Wire
+
+struct InvalidCorrectionTests {
+    @Test(arguments: [Level.sixth, .seventh])
+    func aNoticeThatHasLostItsIINHasAFindingFromLevelSevenUntilItIsCorrected(level: Level) throws {
+        let fixture = try CentreFixture(at: level)
+        let office = try fixture.seat("KZ-75")
+        let iin = try #require(fixture.catalogue.newest.kind("WN-1")?.field(path: "person.iin")).number
+        func findings() throws -> [[String]] {
+            try fixture.rows("SELECT code, path FROM finding WHERE withdrawn IS NULL AND code LIKE 'V1%'")
+        }
+        _ = office.registerWanted("1")
+        let removal = Write(field: iin, place: 0, value: nil, replaces: [Dot(at: office.last, place: 5)])
+        office.amend(.correct, "WN-1", record: ("MVD", "1"), "1-a", [removal])
+        try fixture.send(office)
+        if level == .sixth {
+            #expect(try findings() == [])
+            try fixture.raise()
+            try fixture.finishDeferredWork()
+        }
+        #expect(try findings() == [["V104", "person.iin"]])
+        let repair = Write(field: iin, place: 0, value: .text("850707100017"))
+        office.amend(.correct, "WN-1", record: ("MVD", "1"), "1-b", [repair])
+        try fixture.send(office)
+        #expect(try findings() == [])
+    }
+}

@@ -1,0 +1,61 @@
+import Contract
+import Foundation
+import JSON
+import Law
+import Testing
+
+@testable import NodeBase
+
+struct CorrectionValidityTests {
+    @Test(arguments: CorrectionFixture.Way.allCases)
+    func aCorrectionGetsTheErrorsOfTheSameNewCard(way: CorrectionFixture.Way) throws {
+        let null = NSNull()
+        let cases: [(kind: String, changes: [String: Any], error: String)] = [
+            ("WN-1", ["person.iin": null, "person.surname": null, "person.name": null], "V105 person.surname"),
+            ("WN-1", ["wanted_ground": null], "V009 wanted_ground"),
+            ("WN-1", ["event_date": "1980-01-01"], "V106 person.birth_date"),
+            ("CR-2", ["person.iin": null], "V104 person.iin"),
+            ("CR-2", ["person.sex": null], "V113 person.sex"),
+            ("CR-1", ["damage.amount": "10000000000000"], "D003 damage.amount"),
+            ("CR-1", ["damage.amount": "-1"], "D003 damage.amount"),
+            ("RA-1", ["at": "1926-03-01T10:00:00+05:00"], "D003 at"),
+        ]
+        for (kind, changes, error) in cases {
+            let node = try CorrectionFixture(kind)
+            #expect(try node.register(changes).errors.contains(error), "\(error)")
+            #expect(try node.correct(node.register(), by: way, changes).errors.contains(error), "\(error)")
+        }
+    }
+
+    @Test func anOldErrorBlocksNoOtherCorrectionAndExcusesNoNewOutlier() throws {
+        let node = try CorrectionFixture("CR-1")
+        var record = try node.storing(nil, for: "registration_no", in: node.register())
+        record = try node.storing(.decimal(unscaled: .max, scale: 2), for: "damage.amount", in: record)
+        #expect(try node.correct(record, by: .field, ["victims_count": 3]).errors == [])
+        #expect(try node.correct(record, by: .field, ["damage.amount": "9999999999999.99"]).errors == [])
+        #expect(try node.correct(record, by: .field, ["damage.amount": "-5"]).errors == ["D003 damage.amount"])
+    }
+
+    @Test func aValueThatWouldNotTakeEffectIsRefusedOrNamed() throws {
+        let node = try CorrectionFixture("CR-1")
+        let (record, zero) = (try node.register(), ["kind": "ZERO", "period": "2026-01"])
+        #expect(try node.correct(node.register(zero), by: .field, ["period": "2026-02"]).errors == ["V011 supersedes"])
+        #expect(try node.correct(record, by: .field, ["original_ref": "17"]).warnings == ["V011 original_ref"])
+        #expect(try node.correct(record, by: .field, ["damage": NSNull()]).warnings.contains("V011 damage.amount"))
+        let twice: [String: Any] = ["damage.amount": "1", "damage": ["amount": "2"]]
+        #expect(try node.correct(record, by: .field, twice).errors == ["D002 damage.amount"])
+        let longer = try node.register(["joined_case_no": "263900031000018"])
+        #expect(try node.correct(longer, by: .wholeCard, [:]).warnings == ["V011 joined_case_no"])
+        let amendment = try node.amendment(of: record)
+        for field in ["period", "keyed_by", "original_ref", "carrier"] {
+            #expect(throws: NodeError.self) {
+                try amendment.correction(reason: "ERR", changes: Array(#"{"\#(field)":"1"}"#.utf8))
+            }
+        }
+    }
+
+    @Test func aStoredTimeBefore1970ReadsBack() throws {
+        let rendering = Rendering(catalogue: try Catalogue.embedded())
+        #expect(rendering.value(.time(-86_400_250), of: nil) == .string("1969-12-30T23:59:59.750Z"))
+    }
+}
