@@ -154,6 +154,15 @@ import struct Portal.Reply
         #expect(String(decoding: changes, as: UTF8.self) == #"{"person":{"surname":"Б","name":"В"},"victims_count":3}"#)
     }
 
+    @Test func anOfficersAmendmentWithCheckOnlyIsNotStored() async throws {
+        let node = try FakeNode()
+        let bodies = ["corrections": #"{"reason":"ERR","fields":{"victims_count":3}}"#, "cancel": #"{"reason":"ERR"}"#]
+        for (route, body) in bodies {
+            let (_, json) = try await ask(node, "POST", "/v1/records/2026/00000001/\(route)?check=only", body)
+            #expect(json["field"] == .string("check") && node.corrections.isEmpty)
+        }
+    }
+
     @Test func accountCountsKeepTheCataloguesOrder() async throws {
         let (reply, _) = try await ask(FakeNode(), "GET", "/v1/accounts/count")
         #expect(String(decoding: reply.body, as: UTF8.self) == "{\"1\":2,\"16-1\":0,\"3\":5}\n")

@@ -18,9 +18,10 @@ final class CorrectionFixture {
 
     struct Record {
         var documents: [ReadDocument] = []
-        /// Code and field of the last document's errors and warnings.
+        /// Code and field of the last document's errors, of its warnings V011, and of those about its values.
         var errors: [String] = []
         var warnings: [String] = []
+        var doubts: [String] = []
     }
 
     private static let now: UInt64 = 1_797_724_800_000
@@ -31,6 +32,7 @@ final class CorrectionFixture {
     private var drafter: Drafter
     private var count: UInt64 = 0
     var isPartnerAway = false
+    var destroyedSlots: Set<UInt16> = []
 
     init(_ code: String, level: Level = .newest) throws {
         let (catalogue, secret, folder) = (try Catalogue.embedded(), SystemRandom.secret(), try TemporaryFolder())
@@ -70,7 +72,7 @@ final class CorrectionFixture {
         if way == .officer { card["sender_subject"] = "KZ-39" }
         var shown = ShownRecord(
             record: first.entry.record, view: record.documents.merged(as: kind), documents: record.documents)
-        shown.mayLackCorrections = isPartnerAway
+        (shown.mayLackCorrections, shown.destroyedSlots) = (isPartnerAway, destroyedSlots)
         return try submit(card.merging(changes) { $1 }, to: record) {
             $0.correct($1, target: shown.record, record: shown, opening: way == .officer ? first.at : nil)
         }
@@ -98,7 +100,9 @@ final class CorrectionFixture {
         let stored = ReadDocument(
             at: LogAddress(author: AuthorNumber(4), index: count), stamp: Stamp(milliseconds: Self.now + count),
             isSuspect: false, entry: entry, opened: [])
-        return Record(documents: record.documents + [stored], warnings: named(warnings.filter { $0.code == "V011" }))
+        return Record(
+            documents: record.documents + [stored], warnings: named(warnings.filter { $0.code == "V011" }),
+            doubts: named(warnings.filter { !["V011", "V006"].contains($0.code) }))
     }
 
     /// Returns the shown content of a field, followed by the other candidates of its conflict.

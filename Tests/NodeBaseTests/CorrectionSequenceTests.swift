@@ -86,6 +86,31 @@ struct CorrectionSequenceTests {
         }
     }
 
+    @Test(arguments: ["articles", "marks"], CorrectionFixture.Way.allCases)
+    func twoConcurrentListsAreNeverCombined(path: String, way: CorrectionFixture.Way) throws {
+        let (node, contents) = (try CorrectionFixture("CT-1"), Self.contents(of: path))
+        for first in contents.indices {
+            let opened = try node.register([path: contents[first]])
+            for own in contents.indices where own != first {
+                for other in contents.indices {
+                    // Only there can the unchanged list be a change back.
+                    node.isPartnerAway = other == first
+                    let one = try node.correct(opened, by: .officer, [path: contents[own]])
+                    let two = try node.correct(opened, by: way, [path: contents[other]])
+                    let merged = Record(documents: one.documents + two.documents.suffix(1))
+                    let stated = try [one, two].map { try node.contents(of: path, in: $0)[0] }
+                    #expect(try Set(node.contents(of: path, in: merged)) == Set(stated), "\(first) \(own) \(other)")
+                    for last in contents {
+                        let resolved = try node.correct(merged, by: .officer, [path: last])
+                        let later = try node.correct(resolved, by: .field, [path: contents[own]])
+                        #expect(
+                            node.conflicts(in: resolved) + node.conflicts(in: later) == [], "\(first) \(own) \(other)")
+                    }
+                }
+            }
+        }
+    }
+
     @Test func belowLevelSevenAContestedListStaysAndItsSenderIsWarned() throws {
         let node = try CorrectionFixture("CT-1", level: .sixth)
         let corrected = try node.correct(node.register(), by: .officer, ["articles": Self.articles(188, 189)])

@@ -27,6 +27,19 @@ struct CorrectionValidityTests {
         }
     }
 
+    @Test(arguments: CorrectionFixture.Way.allCases)
+    func aCorrectionGetsTheWarningsOfTheSameNewCard(way: CorrectionFixture.Way) throws {
+        let cases: [(kind: String, changes: [String: Any], doubts: [String])] = [
+            ("WN-1", ["person.iin": "900101124071"], ["V103 person.iin"]),
+            ("WN-1", ["lat": "53.21", "lon": "63.62"], []), ("WN-1", ["lat": "43.25", "lon": "76.92"], ["V606 lat"]),
+        ]
+        for (kind, changes, doubts) in cases {
+            let node = try CorrectionFixture(kind)
+            #expect(try node.register(changes).doubts == doubts)
+            #expect(try node.correct(node.register(), by: way, changes).doubts == doubts)
+        }
+    }
+
     @Test func anOldErrorBlocksNoOtherCorrectionAndExcusesNoNewOutlier() throws {
         let node = try CorrectionFixture("CR-1")
         var record = try node.storing(nil, for: "registration_no", in: node.register())
@@ -51,6 +64,25 @@ struct CorrectionValidityTests {
             #expect(throws: NodeError.self) {
                 try amendment.correction(reason: "ERR", changes: Array(#"{"\#(field)":"1"}"#.utf8))
             }
+        }
+    }
+
+    @Test(arguments: [CorrectionFixture.Way.officer, .field])
+    func destroyedDataTakeNoNewValue(way: CorrectionFixture.Way) throws {
+        let node = try CorrectionFixture("CR-1")
+        let record = try node.register()
+        node.destroyedSlots = [0]
+        #expect(try node.correct(record, by: way, ["fabula_ru": "Кража"]).errors == ["V011 fabula_ru"])
+        #expect(try node.correct(record, by: way, ["victims_count": 3]).errors == [])
+    }
+
+    @Test func theCatalogueDemandsNoComputedField() throws {
+        let edition = try Catalogue.embedded().newest
+        for kind in edition.kinds {
+            let view = try JSONSerialization.jsonObject(with: Data(CatalogueViews.kind(kind, in: edition).bytes()))
+            let fields = try #require((view as? [String: Any])?["fields"] as? [[String: Any]])
+            let computed = fields.map { $0["required"] as? String == "computed" }
+            #expect(computed == kind.fields.map { $0.requirement == .computed }, "\(kind.code)")
         }
     }
 

@@ -155,6 +155,13 @@ struct DestroyedChainTests {
         #expect(try await listed() == [1, 1], "a block can end")
         _ = try await data.matters.go(on: .destroy, Self.request("destroy", matter: 2), Self.officer)
         try await nodes.centre.until("no list has the case") { try await listed() == [0, 0] }
+        let number = try #require(try await nodes.node.records(RecordFilter(limit: 9)).records.first).provisional
+        let correction = Correction(number: number, reason: "ERR", changes: Array(#"{"case_no":"17"}"#.utf8))
+        var refused: [String] = []
+        if case .refused(let problems) = try await nodes.node.correct(correction, caller: Self.officer) {
+            refused = problems.map { $0.code + " " + $0.path }
+        }
+        #expect(refused == ["V011 case_no"], "a new number would not be shown either")
         try await nodes.close()
     }
 }

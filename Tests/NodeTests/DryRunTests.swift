@@ -84,6 +84,27 @@ struct DryRunTests {
         try await nodes.close()
     }
 
+    @Test func aCorrectedCardIsComparedWithTheRecordThatItNames() async throws {
+        let nodes = try await JoinedNodes()
+        let start = try #require(nodes.node.catalogue.newest.kind("WN-1")).example
+        let end = try #require(nodes.node.catalogue.newest.kind("WN-2")).example.replacing("KZ-75", with: "KZ-39")
+        func correction(_ id: String, _ members: String) -> String {
+            amendment(id, "COR", of: "wn2-000003", members).replacing("WN-1", with: "WN-2")
+        }
+        let later = start.replacing("wn1-000004", with: "later").replacing("2026-03-10", with: "2026-03-20")
+        let cases: [(card: String, outcome: String)] = [
+            (start, "ok"), (end, "ok"), (later, "ok"), (correction("c1", #""start_ref":"POL-KZ-39/later","#), "V404"),
+            (correction("c2", #""started":null,"date":"2026-03-09","#), "V404"),
+            (correction("c3", #""start_ref":"POL-KZ-39/wn2-000003","#), "V403"),
+            (amendment("c4", "CAN", of: "wn1-000004"), "ok"), (correction("c5", #""date":"2026-03-11","#), "ok"),
+            (correction("c6", #""start_ref":"POL-KZ-39/wn2-000003","#), "V403"),
+        ]
+        for counting in [IntakeCounting.only, .none] {
+            #expect(try await upload(cases.map(\.card), counting, nodes.node) == cases.map(\.outcome), "\(counting)")
+        }
+        try await nodes.close()
+    }
+
     @Test func theCheckGivesTheOutcomesOfTheLoad() async throws {
         let nodes = try await JoinedNodes()
         let (node, today) = (nodes.node, SystemClock.today)

@@ -43,7 +43,7 @@ struct WholeListTests {
         return record.merged.elements(of: try #require(record.kind.field(path: "marks")).number)
     }
 
-    @Test func aWholeListKeepsWhatAnotherAuthorChangedMeanwhile() throws {
+    @Test func theDifferenceOfAWholeListKeepsWhatAnotherAuthorChangedMeanwhile() throws {
         let catalogue = try Catalogue.embedded()
         let text = Self.amendment("c1", #""marks":["ALCO","DRUG","DRUG"],"#)
         var checker = Checker(catalogue: catalogue)

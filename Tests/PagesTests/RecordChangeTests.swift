@@ -45,6 +45,19 @@ struct RecordChangeTests {
         return try CardDesk.content(try await CorrectRecord().show(desk.visit("records/correct", names)))
     }
 
+    @Test func theRecordsPageShowsTheWarningsOfACorrection() async throws {
+        let warning = DocumentProblemAnswer(code: "V202", field: "severity", message: "", remedy: "")
+        let done = AcknowledgementAnswer(number: PreparedNode.number, isRepeat: false, warnings: [warning])
+        let record = Self.record("CR-1", Self.values)
+        let desk = try CardDesk(answers: [.showRecord: record.json, .correctRecord: done.json])
+        let form = try await form(desk).changing("victims_count", to: "2")
+        let reply = try await CorrectRecord().act(desk.visit("records/correct", names, form: form))
+        #expect(reply == .redirect("/kk/records/\(PreparedNode.number)?notes=V202%3Aseverity"))
+        let visit = desk.visit("records", names, query: ["notes": "V202:severity"])
+        let page = try CardDesk.content(RecordSheet(visit: visit, record: record, history: []).reply())
+        #expect(page.text.contains("<code>V202</code>"))
+    }
+
     @Test func onlyChangedFieldsAreSent() async throws {
         let desk = try desk()
         let page = try await CorrectRecord().show(desk.visit("records/correct", names))

@@ -126,5 +126,25 @@ extension ProcessTests {
             try untilTrue("the territory knows that the block has ended") { try !isBlocked() }
             #expect(try correct(card, "person.surname=Серіков").status == 0)
         }
+
+        @Test func anOfficerIsShownTheWarningsOfACorrection() throws {
+            let card = try desk.open("WN-1", ["doc_id": "notice"])
+            #expect(try correct(card, "measure=LOCATE", "measure=DETAIN").errors.contains("names measure twice"))
+            let warned = try correct(card, "person.iin=900101124071")
+            #expect(warned.status == 0 && warned.errors.contains("V103 person.iin"), "\(warned)")
+        }
+
+        @Test func aBlockedTextIsNotCorrected() throws {
+            let card = try desk.open("CR-1", ["doc_id": "offence"])
+            try untilTrue("the centre has the card") { try centre.seat.run(["record", "show", card]).status == 0 }
+            _ = try centre.seat.done(["personal", "block", "--record", card, "--ground", "94-V/24/1/4"] + Self.act)
+            try untilTrue("the territory knows of the block") {
+                try desk.seat.done(["record", "show", card]).output.contains("12-p")
+            }
+            for seat in [desk.seat, centre.seat] {
+                let refused = try seat.run(["record", "correct", card, "--set", "fabula_ru=Кража", "--reason", "ERR"])
+                #expect(refused.status != 0 && refused.errors.contains("act 12-p blocks"), "\(refused)")
+            }
+        }
     }
 }

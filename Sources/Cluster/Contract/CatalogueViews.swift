@@ -74,7 +74,9 @@ package enum CatalogueViews {
     private static func field(_ field: Field, isDemanded: Bool, in edition: Edition) -> JSONValue {
         var members: [JSONValue.Member] = [
             .init("path", .string(field.path)), .init("type", .string(type(field.type, in: edition))),
-            .init("required", .string(isDemanded ? "yes" : requirement(field.requirement))),
+            .init(
+                "required",
+                .string(isDemanded && field.requirement != .computed ? "yes" : requirement(field.requirement))),
             .init("label", labels(field.labels)),
             .init("unknown_allowed", .bool(field.unknownAllowed)), .init("set", .bool(field.isSet)),
             .init("fact", .bool(field.isFact)), .init("key", .bool(field.isKey)),

@@ -115,7 +115,7 @@ struct RecordCorrect: NodeCommand {
         commandName: "correct", abstract: "Correct some fields of a record.",
         discussion: """
             Changes only the named fields. Write values as in a table: 02.12.2026, 185 000,50, иә. A set or a group \
-            can be JSON, with [ or { first. A list […] replaces the whole set. An empty value removes the field.
+            is JSON, with [ or { first. A list […] replaces the whole set. An empty value removes the field.
 
               esep record correct KZ-75/2026/CR-1/000123-P --set victims_count=2 \\
                 --reason ERR --data kz-75
@@ -146,6 +146,9 @@ struct RecordCorrect: NodeCommand {
 
     mutating func validate() throws {
         guard !changes.isEmpty else { throw ValidationError("Give at least one --set field=value.") }
+        if let twice = changes.first(where: { one in changes.count { $0.path == one.path } > 1 }) {
+            throw ValidationError("--set names \(twice.path) twice. Nothing was changed. Give each field once.")
+        }
         guard (eraseOld == nil) == (act == nil) else {
             throw ValidationError("--erase-old and --act belong together.")
         }
@@ -168,6 +171,7 @@ struct RecordCorrect: NodeCommand {
             value: answer.number,
             explained: words.language.sentence(
                 "\(number) is corrected. The correction has the number \(answer.number)."))
+        for one in answer.warnings { Console.complain("\(one.code) \(one.field): \(one.message); \(one.remedy)") }
     }
 
     /// Corrects the record, and hides the values before the correction.

@@ -288,11 +288,14 @@ class Operations:
         yield from self.connect()
 
     def lists(self):
-        """An officer and the sender change one list in turns."""
+        """An officer and the sender change one list in turns, or concurrently."""
+        yield from self.connect()
         name = yield from self.plain(self.pick(["CT-1", "CR-1"]))
+        yield self.link_state(self.pick([[], ["KZ-39"]]))
         for do in "officer", self.pick(["officer", "field", "whole"]), "whole":
             codes = self.dice.sample(["CC-188", "CC-189", "CC-190"], self.pick([1, 1, 2]))
             yield from self.correct(do, name, changes={"articles": [{"code": code, "part": "2"} for code in codes]})
+        yield from self.connect()
 
     def wanted(self):
         """A wanted notice loses what identifies its person, and may then be ended."""

@@ -46,7 +46,7 @@ def check_response(state, step, checked, response, before, after):
         state.fail("restricted data stay unchanged", do, before["restrictions"], name)
     elif do in CORRECTIONS:
         check_values(state, step, after)
-        check_validity(state, name, before, after)
+        check_validity(state, step, before, after)
     elif after and do not in AMENDMENTS and not restrictions(after):
         check_values(state, step, after)
 
@@ -80,17 +80,22 @@ def content_errors(response):
     return {one for one in found if one[0][0] != "P" and one not in (("V005", "event_date"), ("V007", "region"))}
 
 
-def check_validity(state, name, before, after):
+def check_validity(state, step, before, after):
+    def office(record):
+        nodes = [step["at"], *OFFICES]
+        return next((node for node in nodes if OFFICES.get(node, "") == record["fields"].get("region")), "other")
+
     def errors(record):
-        at = next((node for node, code in OFFICES.items() if code == record["fields"].get("region")), "other")
         card = state.document(as_new_card(state, record))
-        return content_errors(state.network.nodes[at].call("documents", card, check="only")[1])
+        return content_errors(state.network.nodes[office(record)].call("documents", card, check="only")[1])
 
     # Conflicts are resolved one by one, so the record can be incomplete in between.
     if "fields" in before and not conflicts(after) and (found := errors(after)):
         for error in sorted(found - errors(before)):
-            if error[0] in state.inputs.document_rules:
-                state.fail("a corrected record is valid as a new card", error, "", name)
+            # Only a node that holds the named record can compare it. It warns if the card names it by number.
+            is_compared = step["at"] == office(after) and "{} {}".format(*error) not in step["got"]
+            if is_compared or error[0] in state.inputs.document_rules - {"V404"}:
+                state.fail("a corrected record is valid as a new card", error, "", step["record"])
 
 
 # After replication
@@ -122,6 +127,17 @@ def check_agreement(state, name, offices=None):
         steps = state.unsettled.pop(name, [])
         if len(steps) > 1 and len(state.holders[name]) == 1 and all(step["do"] == "whole" for step in steps):
             check_values(state, steps[-1], record, only_stated=True)
+        check_articles(state, steps, record)
+
+
+def check_articles(state, steps, record):
+    """Concurrent corrections that state whole lists leave one of them."""
+    lists = [step["body"].get("fields", step["body"]).get("articles") for step in steps]
+    # A whole card can repeat a list that the record no longer has.
+    if any(step["do"] == "officer" for step in steps) and all(isinstance(one, list) for one in lists):
+        shown = record["fields"].get("articles")
+        if state.plain(shown) not in map(state.plain, lists):
+            state.fail("the merge invents no list", "articles", (shown, lists), steps[0]["record"])
 
 
 def check_wanted(state, names):

@@ -46,6 +46,11 @@ struct CorrectionPlan {
         document = document.resolvingLists(in: shown).completed(correcting: shown.shownValues, confirmed: wholeLists)
         // A stated value does not follow a changed article.
         document.changes.removeAll { [kept] in kept.contains($0.field) }
+        // Two differences from one list would merge into a list that nobody has stated.
+        for list in correction.wholeLists where canOverwriteLists && !kept.contains(list) {
+            guard correction.kind.placement(of: list) == .clear, shown[list]?.isDiscrepancy != true else { continue }
+            if record.mayLackCorrections || stated[list] != Set(shown.elements(of: list)) { restated.insert(list) }
+        }
         guard isWholeCard, record.mayLackCorrections else { return }
         // A value that looks repeated can undo a correction that only the partner has.
         for (field, content) in stated
@@ -66,24 +71,28 @@ struct CorrectionPlan {
             changes.map(Change.init) + notes,
             previous: version?.fields.filter { isWholeCard || !kind.accumulates($0.key) } ?? [:],
             wholeLists: wholeLists, renewed: record.documents.isEmpty ? [] : Set(changes.map(\.field)))
-        guard let latest = version?.latest else { return writes }
+        if record.documents.isEmpty { return writes }
         // A single value that is written again replaces its own dot, and needs no mark.
         for field in restated.sorted() where kind.accumulates(field) || shown[field] == nil {
-            var dots = [Dot(at: latest, place: Dot.placeOfStatement)] + latestMarks(of: field)
+            var dots = latestMarks(of: field)
             if contested.contains(field) {
-                dots += [Dot(at: latest, place: Dot.placeOfOverwriting)] + (shown[field]?.versions.map(\.dot) ?? [])
+                let followed = dots.filter { $0.place == Dot.placeOfStatement }
+                dots += followed.map { Dot(at: $0.at, place: Dot.placeOfOverwriting) }
+                dots += shown[field]?.versions.map(\.dot) ?? []
             }
             writes.append(Write(field: field, place: UInt16(writes.count), value: nil, replaces: dots.sorted()))
         }
         return writes
     }
 
-    /// Returns the earlier statements that a new one follows. An empty one has no value that could be replaced.
+    /// Returns the marks that a new statement replaces: those of the openings and statements that no other follows.
     private func latestMarks(of field: FieldNumber) -> [Dot] {
         var (marks, replaced): ([Dot], Set<Dot>) = ([], [])
         for document in record.documents {
+            let statement = Dot(at: document.at, place: Dot.placeOfStatement)
+            if document.entry.act.opens { marks.append(statement) }
             for write in document.entry.writes where write.field == field {
-                if write.isStatementMark { marks.append(Dot(at: document.at, place: write.place)) }
+                if write.isStatementMark { marks += [statement, Dot(at: document.at, place: write.place)] }
                 replaced.formUnion(write.replaces)
             }
         }

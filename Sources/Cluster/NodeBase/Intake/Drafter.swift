@@ -56,9 +56,8 @@ package struct Drafter {
 
     /// Result of drafting one document.
     package enum Drafted {
-        /// Draft for the next turn. The document is present only if it refers to other records, so that the caller can
-        /// compare it with them.
-        case draft(Draft, CheckedDocument?, warnings: [Problem])
+        /// Draft for the next turn. The check is present if the caller must compare it with other records.
+        case draft(Draft, ReferenceCheck?, warnings: [Problem])
         case refused([Problem])
         /// Refusal of a document. If it is already stored, the response is its number.
         case refusedUnlessRepeated(CheckedDocument, Problem)
@@ -192,7 +191,7 @@ package struct Drafter {
             ])
         }
         let values = shown.shownValues
-        let dated = document.datingArticles(correcting: values)
+        let (submitted, dated) = (document, document.datingArticles(correcting: values))
         let misdated = dated.problems.filter { $0.severity == .error }
         if !misdated.isEmpty { return .refused(misdated) }
         let plan = CorrectionPlan(
@@ -205,8 +204,11 @@ package struct Drafter {
         // No rule may prevent a redaction.
         if !onlyNames, !restores {
             if let problem = record.problemOfIneffective(plan) { return .refused([problem]) }
-            let errors = record.errors(addedBy: document, isLegacy: senders.isLegacy(record, of: document.kind))
+            let isLegacy = senders.isLegacy(record, of: document.kind)
+            let errors = record.errors(addedBy: document, isLegacy: isLegacy)
             if !errors.isEmpty { return .refused(errors) }
+            let warnings = document.problems(correcting: values, isLegacy: isLegacy, severity: .warning)
+            document.warnings += warnings.added(to: document.warnings)
         }
         do {
             var writes = try plan.writes(
@@ -219,7 +221,12 @@ package struct Drafter {
             // The centre sees only entries that stay where they are.
             if territory != nil, level.current >= .fifth { writes = record.names.added(to: writes) }
             let marks = choice(of: opening, after: writes, onlyNames: onlyNames)
-            return draft(document, act: .correct, target: target, writes: writes + marks, values: writes.values)
+            let drafted = draft(document, act: .correct, target: target, writes: writes + marks, values: writes.values)
+            guard case .draft(let draft, _, let warnings) = drafted, territory != nil, !onlyNames else {
+                return drafted
+            }
+            let check = ReferenceCheck(submitted, from: Values(values), to: Values(document.applied(to: values)))
+            return .draft(draft, check, warnings: warnings)
         } catch {
             return .refused([Problem(error, of: document.kind)])
         }
@@ -320,7 +327,7 @@ package struct Drafter {
             edition: document.edition.from, sender: document.sender, document: document.document, writes: clear,
             blocks: blocks, tokens: tokens)
         let isReferring = act == .register && territory != nil && document.isReferring
-        return .draft(draft, isReferring ? document : nil, warnings: warnings)
+        return .draft(draft, isReferring ? ReferenceCheck(document) : nil, warnings: warnings)
     }
 
     /// Returns true if the signature of the sender was verified. A document without a valid one is refused if the

@@ -35,41 +35,16 @@ struct DryRun {
     /// Returns the id of the record that a document of the upload belongs to; otherwise the document's own id.
     func record(of document: RecordID) -> RecordID { accepted[document]?.record ?? document }
 
-    /// Returns the outcome of a document that opens a record.
-    ///
-    /// - Parameter stored: the stored records that the document names and the upload has amended.
-    mutating func open(
-        _ document: CheckedDocument, stored: [RecordID: ShownRecord], _ drafter: inout Drafter, now: UInt64
-    ) throws(NodeError) -> SubmissionOutcome {
-        var document = document
-        if document.act == .new, document.isReferring {
-            var isComplete = true
-            let found = try store.refuted(document) { [edition = document.edition] identity in
-                guard touches(identity) else { return nil }
-                let record = shown(record(of: identity), stored: stored[identity], in: edition)
-                if record == nil { isComplete = false }
-                return record.flatMap(UnstoredRecord.init)
-            }
-            let errors = found.filter { $0.refuses(isTyped: false) }.map(\.problem)
-            guard errors.isEmpty else { return try refuse(document, errors) }
-            document.warnings += found.map(\.warning) + (isComplete ? [] : [.notCompared])
-        }
-        return try conclude(document, drafter.withoutSealing { $0.open(document) }, in: document.identity, now: now)
-    }
-
-    /// Returns the outcome of a correction or cancellation.
-    mutating func amend(
-        _ document: CheckedDocument, target: RecordID, stored: ShownRecord?, _ drafter: inout Drafter, now: UInt64
-    ) throws(NodeError) -> SubmissionOutcome {
-        if let problem = try store.problemOfBlock(on: target) { return try refuse(document, [problem]) }
+    /// Drafts a correction or cancellation. The draft is nil if the record is forgotten.
+    func amend(
+        _ document: CheckedDocument, target: RecordID, stored: ShownRecord?, _ drafter: inout Drafter
+    ) throws(NodeError) -> (drafted: Drafter.Drafted?, record: RecordID) {
         let record = stored?.record ?? target
+        if let problem = try store.problemOfBlock(on: target) { return (.refused([problem]), record) }
         guard let shown = shown(record, stored: stored, in: document.edition) else {
-            return try touches(record) || isFull
-                ? accept(document, in: record, warnings: document.warnings + [.notCompared])
-                : refuse(document, [.unknownRecord])
+            return (touches(record) || isFull ? nil : .refused([.unknownRecord]), record)
         }
-        let drafted = drafter.withoutSealing { $0.amend(document, target: target, shown: shown) }
-        return try conclude(document, drafted, in: record, now: now)
+        return (drafter.withoutSealing { $0.amend(document, target: target, shown: shown) }, record)
     }
 
     /// Returns the outcome of a step in a proceeding.
@@ -104,16 +79,35 @@ struct DryRun {
             destroyedSlots: stored?.destroyedSlots ?? [], mayLackCorrections: stored?.mayLackCorrections ?? false)
     }
 
-    private mutating func conclude(
-        _ document: CheckedDocument, _ drafted: Drafter.Drafted, in record: RecordID, now: UInt64
+    /// Returns the outcome of a drafted document.
+    ///
+    /// - Parameter stored: the stored records that the document names and the upload has amended.
+    mutating func conclude(
+        _ document: CheckedDocument, _ drafted: Drafter.Drafted?, in record: RecordID,
+        stored: [RecordID: ShownRecord] = [:], now: UInt64
     ) throws(NodeError) -> SubmissionOutcome {
-        guard case .draft(let draft, _, let warnings) = drafted else {
+        guard let drafted else { return try accept(document, in: record, warnings: document.warnings + [.notCompared]) }
+        guard case .draft(let draft, let check, var warnings) = drafted else {
             var batch = IntakeBatch()
             try batch.add(drafted, at: store)
             let outcome = try batch.outcomes(of: [], at: store) { _ in nil }[0]
             guard case .refused(let problems) = outcome else { return outcome }
             return try refuse(document, problems)
         }
+        var (isComplete, refutations): (Bool, [[Refutation]]) = (true, [])
+        for version in check?.versions ?? [] {
+            let found = try store.refuted(version) { identity in
+                guard touches(identity) else { return nil }
+                let named = shown(self.record(of: identity), stored: stored[identity], in: document.edition)
+                if named == nil { isComplete = false }
+                return named.flatMap(UnstoredRecord.init)
+            }
+            refutations.append(found)
+        }
+        let added = ReferenceCheck.added(refutations)
+        let errors = added.filter { $0.refuses(isTyped: false) }.map(\.problem)
+        guard errors.isEmpty else { return try refuse(document, errors) }
+        warnings += added.map(\.warning) + (isComplete ? [] : [.notCompared])
         let outcome = try accept(document, in: record, warnings: warnings)
         if case .sound = outcome, !isFull { remember(draft, in: record, now: now) }
         return outcome

@@ -38,7 +38,7 @@ package struct IntakeBatch {
         var line: Int
         /// Index of its draft.
         var draft: Int
-        var document: CheckedDocument
+        var check: ReferenceCheck
     }
 
     private(set) var lines: [Line] = []
@@ -57,7 +57,7 @@ package struct IntakeBatch {
     package init(isTyped: Bool = false) { self.isTyped = isTyped }
 
     /// Documents that refer to other records. The caller compares them with the records before it takes the drafts.
-    var references: [CheckedDocument] { referring.map(\.document) }
+    var references: [CheckedDocument] { referring.flatMap(\.check.versions) }
 
     mutating func add(_ outcome: SubmissionOutcome) { lines.append(.decided(outcome)) }
 
@@ -78,7 +78,7 @@ package struct IntakeBatch {
             corrects = corrects || !draft.act.opens
             cancels = cancels || draft.act == .cancel && record == nil
             if let reference {
-                referring.append(Referring(line: lines.count, draft: drafts.count, document: reference))
+                referring.append(Referring(line: lines.count, draft: drafts.count, check: reference))
             }
             lines.append(.submitted(kind: draft.kind, warnings: warnings))
             drafts.append(draft)
@@ -89,18 +89,21 @@ package struct IntakeBatch {
         }
     }
 
-    /// Refuses new documents that contradict records on this node and removes their drafts, or adds warnings.
+    /// Refuses documents that contradict records on this node and removes their drafts, or adds warnings.
     ///
     /// - Parameter refutations: those of each document in `references`.
     mutating func refute(_ refutations: [[Refutation]], at store: any DraftStore) throws(NodeError) {
-        for place in refutations.indices.reversed() where !refutations[place].isEmpty {
-            let refuted = referring[place]
-            let errors = refutations[place].filter { $0.refuses(isTyped: isTyped) }.map(\.problem)
+        var remaining = refutations[...]
+        for refuted in referring.reversed() {
+            let found = ReferenceCheck.added(remaining.suffix(refuted.check.versions.count))
+            remaining = remaining.dropLast(refuted.check.versions.count)
+            if found.isEmpty { continue }
+            let errors = found.filter { $0.refuses(isTyped: isTyped) }.map(\.problem)
             if errors.isEmpty, case .submitted(let kind, let warnings) = lines[refuted.line] {
-                let added = refutations[place].map(\.warning)
+                let added = found.map(\.warning)
                 lines[refuted.line] = .submitted(kind: kind, warnings: warnings + added)
             } else {
-                lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.document, errors))
+                lines[refuted.line] = .decided(try store.outcome(ofRefused: refuted.check.document, errors))
                 drafts.remove(at: refuted.draft)
             }
         }

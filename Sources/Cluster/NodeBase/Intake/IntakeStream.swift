@@ -186,7 +186,7 @@ package actor IntakeStream: Intake {
                 // The corrections before it can change the records to which it refers.
                 if drafted.isReferring, batch.corrects { try await push(&batch, of: lines, before: index) }
                 if case .draft(let draft, let referring, _) = drafted {
-                    if let referring, try contradictsRecentCard(referring) {
+                    if let referring, try contradictsRecentCard(referring.document) {
                         try await push(&batch, of: lines, before: index)
                         try await settle()
                     }
@@ -233,6 +233,10 @@ package actor IntakeStream: Intake {
             found = try await store.shown(target, to: document)
         }
         let drafted = drafter.amend(document, target: target, shown: found)
+        if drafted.isReferring {
+            try await push(&batch, of: lines, before: index)
+            try await settle()
+        }
         try batch.add(drafted, correcting: found == nil ? nil : document, changing: found?.record, at: store)
     }
 
@@ -266,18 +270,30 @@ package actor IntakeStream: Intake {
             }
             let target = dryRun.record(of: named)
             let stored = try await store.shown(target, to: document)
-            return try dryRun.amend(document, target: target, stored: stored, &drafter, now: clock())
+            let draft = try dryRun.amend(document, target: target, stored: stored, &drafter)
+            return try await conclude(document, draft.drafted, in: draft.record)
         }
         if document.takesPartInProceeding {
             let isChanged = document.openingOfStep.map(dryRun.touches) ?? false
             let judged = isChanged ? nil : try await store.checkPart(document, role: role)
             return try dryRun.step(document, judged: judged)
         }
+        let identity = Drafter.identity(sender: document.sender, document: document.document)
+        return try await conclude(document, drafter.withoutSealing { $0.open(document) }, in: identity)
+    }
+
+    /// Reads the stored records that the dry run needs for the outcome of a draft.
+    private func conclude(
+        _ document: CheckedDocument, _ drafted: Drafter.Drafted?, in record: RecordID
+    ) async throws(NodeError) -> SubmissionOutcome {
         var stored: [RecordID: ShownRecord] = [:]
-        for named in document.references.compactMap({ Drafter.identity(named: $0.text) }) where dryRun.touches(named) {
-            stored[named] = try await store.shown(dryRun.record(of: named))
+        if case .draft(_, let check?, _)? = drafted {
+            let names = check.versions.flatMap(\.references).compactMap { Drafter.identity(named: $0.text) }
+            for named in names where dryRun.touches(named) {
+                stored[named] = try await store.shown(dryRun.record(of: named))
+            }
         }
-        return try dryRun.open(document, stored: stored, &drafter, now: clock())
+        return try dryRun.conclude(document, drafted, in: record, stored: stored, now: clock())
     }
 
     /// Checks lines without storing them.

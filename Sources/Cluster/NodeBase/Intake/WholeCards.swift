@@ -5,18 +5,14 @@ import StoreBase
 /// The record as one sender has stated it, without the corrections of anybody else.
 struct SenderVersion {
     let fields: [FieldNumber: [FieldVersion]]
-    /// The sender's latest document.
-    let latest: LogAddress
     private let kind: CardKind
     private let isReadable: Bool
 
     /// Returns nil unless the sender of the correction has opened the record.
     init?(before correction: CheckedDocument, in documents: [ReadDocument]) {
         let own = documents.filter { $0.entry.sender == correction.sender }
-        guard own.contains(where: \.entry.act.opens), let last = own.max(by: { $0.stamp < $1.stamp }) else {
-            return nil
-        }
-        (kind, latest) = (correction.kind, last.at)
+        guard own.contains(where: \.entry.act.opens) else { return nil }
+        kind = correction.kind
         fields = documents.merge(as: correction.kind).version(statedBy: Set(own.map(\.at)).contains)
         isReadable = own.allSatisfy { $0.opened.count == $0.entry.blocks.count }
     }

@@ -1,8 +1,8 @@
 package import Law
 package import Records
 
-/// Whole lists in corrections. An entry stores only the elements that come and go. So a correction that leaves an
-/// element as it is does not undo a concurrent removal, and a person of a list keeps the block.
+/// Whole lists in corrections. They become the elements that come and go, so that a person of a list keeps the
+/// block. `CorrectionPlan` decides whether the other elements are written, too.
 extension CheckedDocument {
     /// Sets of which this correction states all elements.
     package var wholeLists: [FieldNumber] {

@@ -137,6 +137,9 @@ package struct ReadRecord {
             if restriction.state == PersonalRegister.State.destroyed.rawValue { destroyed.formUnion(slots) }
         }
         blockOfValues = blocks.first { $0.state == PersonalRegister.State.blocked.rawValue }
+        if Self.isLeftByAll(documents, closures.filter { $0.state == .destroyed }, kind) {
+            destroyed.insert(SealedBlock.numbersSlot)
+        }
         destroyedSlots = destroyed
         whole = closures.isEmpty ? nil : documents
         self.documents = Self.open(documents, closures, kind)

@@ -33,7 +33,7 @@ extension ReadRecord {
 
     /// True if the last person of a record is destroyed. Courts publish their acts under the numbers of case and act,
     /// so these would name the person. A card that describes nobody and continues another one loses them with its text.
-    private static func isLeftByAll(
+    static func isLeftByAll(
         _ documents: [ReadDocument], _ destroyed: [PersonalRegister.Matter], _ kind: CardKind
     ) -> Bool {
         let parts = destroyed.flatMap(\.parts).filter { $0.record == documents.first?.entry.record }

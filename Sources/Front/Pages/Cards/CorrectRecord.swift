@@ -68,12 +68,13 @@ struct CorrectRecord: Page {
             let change = RecordChange(draft: draft, stored: stored)
             let (changes, reason) = try Self.checked(change)
             if try await isOutdated(change, changes) { return leave(change) }
-            let _: AcknowledgementAnswer = try await visit.node.ask(
+            let answer: AcknowledgementAnswer = try await visit.node.ask(
                 .correctRecord, names: ["number": visit.name("number")],
                 query: ReadingReasons.shared.query(ofActOn: .correctRecord, visit, purpose: Self.title),
                 body: CorrectionRequest(reason: reason, fields: .object(changes)))
             visit.unsent.removeSent(draft)
-            return .redirect(ClerkWords(visit).address(ofRecord: visit.name("number")))
+            let address = ClerkWords(visit).address(ofRecord: visit.name("number"))
+            return .redirect(ClerkWords.path(address, [CardWarnings.parameter: CardWarnings.encoded(answer)]))
         } catch {
             return leave(RecordChange(draft: draft, stored: stored), error)
         }

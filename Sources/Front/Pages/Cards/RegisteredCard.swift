@@ -18,12 +18,12 @@ struct RegisteredCard: Page {
             return ProceedingWords(draft.visit).address(answer.number) + "?taken=" + PercentCoding.encode(answer.number)
         }
         let number = PercentCoding.encode(answer.number, keepSlashes: true)
-        let notes = answer.warnings.map { $0.code + ":" + $0.field }.joined(separator: ",")
+        let notes = CardWarnings.encoded(answer)
         let flags = [("repeat", answer.isRepeat), ("zero", isZeroReport), ("single", answer.copies == 1)].map {
             ($0.0, $0.1 ? "true" : "")
         }
         let id = CardDraft.isDocumentID(draft.documentID) ? draft.documentID : ""
-        let query = ([(document, id), ("notes", notes)] + flags).filter { !$0.1.isEmpty }
+        let query = ([(document, id), (CardWarnings.parameter, notes)] + flags).filter { !$0.1.isEmpty }
             .map { $0.0 + "=" + PercentCoding.encode($0.1) }
         let path = draft.visit.link("cards/\(draft.kind.code)/registered/\(number)")
         return query.isEmpty ? path : path + "?" + query.joined(separator: "&")
@@ -45,27 +45,10 @@ struct RegisteredCard: Page {
         let safe: HTML = "<p>\(visit(Self.safe))</p>"
         let single: HTML = "<p class=\"remark warn\">\(visit(Self.oneCopy))</p>"
         let state: HTML = "\(safe)\(single, if: visit.query["single"] != nil)"
+        let notes = CardWarnings.shown(visit, kind: draft.kind.code, in: draft.edition)
         let panel: HTML =
-            "<div class=\"panel\">\(shown)\(state)\(notes(draft))\(next(draft, number), if: !isZeroReport)</div>"
+            "<div class=\"panel\">\(shown)\(state)\(notes)\(next(draft, number), if: !isZeroReport)</div>"
         return .page(title: title, "\(head)<div class=\"wide\">\(panel)</div>")
-    }
-
-    private func notes(_ draft: CardDraft) -> HTML {
-        let visit = draft.visit
-        let problems = (visit.query["notes"] ?? "").split(separator: ",").compactMap { note -> DocumentProblemAnswer? in
-            let parts = note.split(separator: ":", maxSplits: 1).map(String.init)
-            guard parts.count == 2, let rule = draft.edition.rule(parts[0]) else { return nil }
-            return DocumentProblemAnswer(
-                code: rule.code, field: parts[1], message: visit(rule.message), remedy: visit(rule.remedy))
-        }
-        guard !problems.isEmpty else { return .empty }
-        let words = FieldWords(edition: draft.edition, visit: visit)
-        let lines = problems.map { problem -> HTML in
-            let name = draft.kind.field(path: problem.field).map(words.name) ?? ""
-            let text = PlainWords(visit, about: [draft.kind.code]).sentences(of: problem)
-            return "<p class=\"remark warn\"><b>\(name)</b> \(text) <code>\(problem.code)</code></p>"
-        }
-        return "<h2 class=\"after\">\(visit(Self.notes))</h2>\(lines)"
     }
 
     /// Returns links to the next card, and to the cards that refer to this one.
@@ -113,7 +96,6 @@ struct RegisteredCard: Page {
         kk: "Карточканың әзірге бір ғана көшірмесі бар: серіктес торап байланыста емес не артта қалған. "
             + "Қағазын сақтаңыз.",
         ru: "Карточка пока в одном экземпляре: парный узел недоступен или отстаёт. Сохраните бумагу.")
-    private static let notes = Labels(en: "Please check", kk: "Тексеріңіз", ru: "Проверьте")
     private static let new = Labels(en: "Next card", kk: "Келесі карточка", ru: "Следующая карточка")
     private static let sameCase = Labels(
         en: "Next card of the same case", kk: "Сол істің келесі карточкасы", ru: "Следующая карточка того же дела")

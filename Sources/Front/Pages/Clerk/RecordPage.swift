@@ -39,8 +39,9 @@ struct RecordSheet {
         let over = record.kind + " · " + words.kind(record.kind)
         let head = words.head(
             answer.map { visit($0) + ": " + number } ?? number, over: over, below: isCancelled ? .empty : acts)
-        let parts: HTML =
-            "\(notice)\(numbers)\(values)\(RecordHistory(words: words, record: record, lines: history).panel)"
+        let warnings = CardWarnings.shown(visit, kind: record.kind, in: words.edition(of: record.kind))
+        let changes = RecordHistory(words: words, record: record, lines: history).panel
+        let parts: HTML = "\(notice)\(warnings)\(numbers)\(values)\(changes)"
         return .page(title: number, "\(head)<div class=\"wide\">\(parts)</div>")
     }
 

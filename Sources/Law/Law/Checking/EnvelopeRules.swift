@@ -189,7 +189,8 @@ extension DocumentCheck {
             problems.append(problem)
             return
         }
-        let region = values.text(plan.envelope.region)
+        // A correction without the region is checked together with its record.
+        guard let region = values.text(plan.envelope.region) else { return }
         if let id = values.integer(plan.envelope.settlement), let settlement = edition.settlement(id) {
             if settlement.region != region || settlement.isFarther(than: 50, from: point) {
                 problems.append(edition.problem("V606", path: "lat"))

@@ -24,6 +24,13 @@ extension Edition {
     package func errors(
         ofRecord values: Values, kind: CardKind, received: Day, isLegacy: Bool, rules: RuleUse
     ) -> [Problem] {
+        problems(ofRecord: values, kind: kind, received: received, isLegacy: isLegacy, rules: rules)
+            .filter { $0.severity == .error }
+    }
+
+    fileprivate func problems(
+        ofRecord values: Values, kind: CardKind, received: Day, isLegacy: Bool, rules: RuleUse
+    ) -> [Problem] {
         guard let position = kindTable.position(of: kind.code) else { return [] }
         let plan = plans[position]
         let conditions = ConditionContext(edition: self, received: received)
@@ -38,7 +45,7 @@ extension Edition {
         let common = plan.envelopeRules.filter { !$0.condition.fields.contains { kind.field($0)?.isOfAct == true } }
         found += problems(by: common, rules, over: values, on: check.documentDay, conditions)
         check.builtInRules(values, canonical: nil, isLegacy: isLegacy, &found)
-        return (isLegacy ? check.acceptingGaps(found, in: values) : found).filter { $0.severity == .error }
+        return isLegacy ? check.acceptingGaps(found, in: values) : found
     }
 
     /// Returns what breaks this edition in a record whose territory checked it by an earlier one, because the territory
@@ -83,23 +90,26 @@ extension Edition {
 }
 
 extension CheckedDocument {
-    /// Returns the errors that this correction would add to the record. Errors that the record has already are omitted.
+    /// Returns the errors or warnings that this correction would add. Those that the record has already are omitted.
     ///
     /// - Parameter before: the values that the author of the correction saw.
-    package func problems(correcting before: [FieldValue], isLegacy: Bool = false) -> [Problem] {
-        func errors(_ values: [FieldValue]) -> [Problem] {
+    package func problems(correcting before: [FieldValue], isLegacy: Bool = false, severity: RuleSeverity = .error)
+        -> [Problem]
+    {
+        func found(_ values: [FieldValue]) -> [Problem] {
             // Entries store computed values only for the first version.
             let written = Set((before + values).map(\.field))
             let current = kind.recomputed(Values(values), changed: written, in: edition)
-            return edition.errors(
-                ofRecord: current, kind: kind, received: received, isLegacy: isLegacy, rules: .ofIntake)
+            return edition.problems(
+                ofRecord: current, kind: kind, received: received, isLegacy: isLegacy, rules: .ofIntake
+            ).filter { $0.severity == severity }
         }
-        let broken = errors(applied(to: before))
+        let broken = found(applied(to: before))
         // Most corrections break nothing, so the record before them needs no validation.
         guard !broken.isEmpty else { return [] }
         let new = changes.compactMap(\.written).filter { !before.contains($0) }
         let paths = new.compactMap { kind.field($0.field)?.path }
-        return broken.added(to: errors(before).filter { $0.code != "D003" || !paths.contains($0.path) })
+        return broken.added(to: found(before).filter { $0.code != "D003" || !paths.contains($0.path) })
     }
 
     /// Returns the values of a record after this correction.

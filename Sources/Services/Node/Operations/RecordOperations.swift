@@ -12,6 +12,7 @@ struct RecordOperations {
         handlers[.correctRecord] = correct
         handlers[.cancelRecord] = { call throws(NodeError) in
             let language = try call.language()
+            try call.refuseDryRun()
             let request: CancelRequest = try call.request()
             return .counted(
                 try await node.cancel(number: call.name("number"), reason: request.reason, caller: call.caller),
@@ -62,6 +63,7 @@ struct RecordOperations {
 
     private func correct(_ call: ServiceCall) async throws(NodeError) -> Answer {
         let language = try call.language()
+        try call.refuseDryRun()
         let request: CorrectionRequest = try call.request()
         let changes = try Nesting.bytes(of: request.fields)
         let correction = Correction(number: call.name("number"), reason: request.reason, changes: changes)
@@ -145,5 +147,15 @@ extension Answer {
     static func counted(_ outcome: SubmissionOutcome, _ language: Language) -> Answer {
         Instruments.count([outcome])
         return .document(outcome, language)
+    }
+}
+
+extension ServiceCall {
+    /// Ignoring `check=only` would store an amendment that the caller only wanted to try.
+    fileprivate func refuseDryRun() throws(NodeError) {
+        guard query["check"] == "only" else { return }
+        throw NodeError(
+            .invalid, "This request has no dry run. Nothing was changed.",
+            remedy: "To store the change, omit check=only.", field: "check")
     }
 }
