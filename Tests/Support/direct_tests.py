@@ -6,6 +6,7 @@ A test must end with a failed expectation. A crash or a timeout can have another
 """
 
 import shutil
+import subprocess
 import sys
 import tempfile
 import time

@@ -7,7 +7,6 @@ import random
 import re
 
 from nodes import TODAY
-
 from workload.network import SIGNER
 
 TOWNS = {"KZ-39": 1519928, "KZ-75": 1526384}
@@ -149,7 +148,9 @@ class Inputs:
     def card(self, template, name, territory):
         """Returns a template as a new card that refers to registered ones."""
         fields = self.fields[template["form_code"]]
-        card = template | {path: self.value(one) for path, one in fields.items() if path in template and is_reference(one)}
+        card = template | {
+            path: self.value(one) for path, one in fields.items() if path in template and is_reference(one)
+        }
         card |= {"doc_id": name, "region": territory, "settlement": TOWNS[territory]}
         return card | ({"registration_no": name} if "registration_no" in card else {})
 

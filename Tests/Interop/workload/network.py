@@ -138,7 +138,10 @@ class Network:
         nodes.wait_until("the newest level", self.centre.has_newest_level)
         self.register_signer()
         self.nodes, self.partner_link = {"centre": self.centre}, Link(partner_port)
-        options = {"first": ["--listen", f"127.0.0.1:{partner_port}"], "second": ["--partner", self.partner_link.address]}
+        options = {
+            "first": ["--listen", f"127.0.0.1:{partner_port}"],
+            "second": ["--partner", self.partner_link.address],
+        }
         for name, territory in OFFICES.items():
             token = self.cluster.run("cluster", "token", "--territory", territory, "--data", self.centre.directory)
             arguments = ["join", "--token", token.split()[0], *options.get(name, [])]

@@ -3,15 +3,32 @@
 import re
 
 from nodes import ACT, TODAY
-
 from workload.inputs import HEAD, TOWNS, content, correction_of, is_reference, present
 from workload.network import OFFICES, SIGNER, WHY
 
 # Each of these must be accepted at least once.
 OPERATIONS = {
-    "register": 260, "zero": 8, "signed": 20, "field": 130, "whole": 100, "officer": 150, "cancel": 25, "repeat": 25,
-    "resolve": 50, "transfer": 20, "join": 6, "step": 30, "identity": 10, "reassign": 5, "block": 8, "unblock": 25,
-    "destroy": 3, "bundle": 3, "links": 12, "kill": 2, "restore": 0,
+    "register": 260,
+    "zero": 8,
+    "signed": 20,
+    "field": 130,
+    "whole": 100,
+    "officer": 150,
+    "cancel": 25,
+    "repeat": 25,
+    "resolve": 50,
+    "transfer": 20,
+    "join": 6,
+    "step": 30,
+    "identity": 10,
+    "reassign": 5,
+    "block": 8,
+    "unblock": 25,
+    "destroy": 3,
+    "bundle": 3,
+    "links": 12,
+    "kill": 2,
+    "restore": 0,
 }
 # Sequences that chance would seldom produce.
 STORIES = {"race": 35, "change_back": 4, "lists": 10, "wanted": 10}
@@ -146,7 +163,10 @@ class Operations:
         if step["at"] == "centre":
             yield step | {"path": f"records/@{name}/cancel", "body": {"reason": "ERR"}}
         else:
-            yield step | {"path": "documents", "body": correction_of(self.cards[name], self.name, name) | {"kind": "CAN"}}
+            yield step | {
+                "path": "documents",
+                "body": correction_of(self.cards[name], self.name, name) | {"kind": "CAN"},
+            }
 
     def resolve(self):
         found = [(name, one) for name, record in self.state.national.items() for one in record["discrepancies"]]
@@ -210,7 +230,9 @@ class Operations:
 
     def reassign(self):
         for subject in self.subjects()[:1]:
-            if names := [self.state.names[one["number"]] for one in subject["records"] if one["number"] in self.state.names]:
+            if names := [
+                self.state.names[one["number"]] for one in subject["records"] if one["number"] in self.state.names
+            ]:
                 name = self.pick(names)
                 body = {"records": ["#" + name], "subject": int(subject["subject"]), "basis": "order 1"}
                 yield self.decision("reassign", "persons/parts", body, name)

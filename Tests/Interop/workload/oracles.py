@@ -7,7 +7,6 @@ import json
 import urllib.parse
 
 from nodes import TODAY, proof
-
 from workload.inputs import MARKUP, content
 from workload.network import OFFICES, WHY, Fatal, remaining
 
@@ -122,7 +121,9 @@ def check_agreement(state, name, offices=None):
         raise Fatal("later steps would only repeat this difference")
     record = state.national.get(name, {})
     if record.get("kind") in ("WN-1", "WN-2"):
-        state.notices[name] = state.notices.get(name, {}) | record["fields"] if restrictions(record) else record["fields"]
+        state.notices[name] = (
+            state.notices.get(name, {}) | record["fields"] if restrictions(record) else record["fields"]
+        )
     if all(map(network.is_online, holders)):
         steps = state.unsettled.pop(name, [])
         if len(steps) > 1 and len(state.holders[name]) == 1 and all(step["do"] == "whole" for step in steps):
@@ -186,7 +187,11 @@ def check_queries(state, kind):
     centre = state.network.centre
     records = {one["provisional"]: one for one in state.national.values() if one["kind"] == kind}
     hidden = {number for number, one in records.items() if restrictions(one)}
-    live = {n: one["fields"] for n, one in records.items() if one["state"] == "accounted" and one["fields"]["kind"] != "ZERO"}
+    live = {
+        n: one["fields"]
+        for n, one in records.items()
+        if one["state"] == "accounted" and one["fields"]["kind"] != "ZERO"
+    }
     listed = {one["provisional"] for page in centre.pages("query/cards", {"kind": kind}) for one in page["records"]}
     for number in sorted((listed ^ set(live)) - hidden):
         state.fail("a query lists the records", "", number, state.names.get(number, ""))
@@ -211,7 +216,9 @@ def check_pages(state):
     url, pick = state.network.centre.url, state.inputs.dice.choice
     form = urllib.parse.urlencode({"login": "reader"} | proof(state.network.add_officer("reader", "supervisor")))
     connection = http.client.HTTPConnection(url.removeprefix("http://"), timeout=300)
-    connection.request("POST", "/en/sign-in", form, {"Origin": url, "Content-Type": "application/x-www-form-urlencoded"})
+    connection.request(
+        "POST", "/en/sign-in", form, {"Origin": url, "Content-Type": "application/x-www-form-urlencoded"}
+    )
     (response := connection.getresponse()).read()
     cookie = {"Cookie": response.getheader("Set-Cookie", "").split(";")[0]}
     for name in state.cards:

@@ -17,7 +17,9 @@ def send(state, steps):
 
 def add_step(state, do, make, record=None):
     name = f"d{len(state.steps) + 1}"
-    state.steps.append({"do": do, "id": name, "at": "other", "record": record or name, "path": "documents", "body": make(name)})
+    state.steps.append(
+        {"do": do, "id": name, "at": "other", "record": record or name, "path": "documents", "body": make(name)}
+    )
     return state.steps[-1]
 
 
