@@ -15,6 +15,7 @@ struct CorrectionValidityTests {
             ("WN-1", ["wanted_ground": null], "V009 wanted_ground"),
             ("WN-1", ["event_date": "1980-01-01"], "V106 person.birth_date"),
             ("CR-2", ["person.iin": null], "V104 person.iin"),
+            ("CT-1", ["court.act_date": "2006-03-01"], "V010 articles.code"),
             ("CR-2", ["person.sex": null], "V113 person.sex"),
             ("CR-1", ["damage.amount": "10000000000000"], "D003 damage.amount"),
             ("CR-1", ["damage.amount": "-1"], "D003 damage.amount"),

@@ -45,7 +45,16 @@ extension ShownRecord {
     /// Returns the errors that a correction would add. Conflicts are resolved one by one, so a value may be missing
     /// until the last resolution. The centre reports it meanwhile.
     func errors(addedBy correction: CheckedDocument, isLegacy: Bool) -> [Problem] {
-        let errors = correction.problems(correcting: view.shownValues, isLegacy: isLegacy)
+        // Another date can put an unchanged article into the wrong Code.
+        func misdated(_ values: [FieldValue]) -> [Problem] {
+            var card = correction
+            card.changes = values.map { .add($0.field, $0.value) }
+            return card.datingArticles(correcting: []).problems.filter { $0.severity == .error }
+        }
+        let before = view.shownValues
+        let errors =
+            correction.problems(correcting: before, isLegacy: isLegacy)
+            + misdated(correction.applied(to: before)).added(to: misdated(before))
         let isPartial = Set(correction.changes.map(\.field)).isStrictSubset(of: view.discrepancies.map(\.field))
         return errors.filter { !isPartial || $0.code != "V009" }
     }
