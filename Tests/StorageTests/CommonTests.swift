@@ -200,10 +200,17 @@ import Testing
     /// The root of an ext4 file system has such a folder: `lost+found`.
     @Test func aDirectoryIsLockedAlthoughItContainsFilesOfAnotherUser() throws {
         // Root may open every folder, so this thread accesses files as `nobody`. Other users stay themselves.
-        let symbol = try #require(dlsym(dlopen(nil, RTLD_NOW), "setfsuid"))
-        let setfsuid = unsafeBitCast(symbol, to: (@convention(c) (uid_t) -> uid_t).self)
-        let user = setfsuid(65534)
-        defer { _ = setfsuid(user) }
+        // The C library's `setresuid` would change all threads.
+        #if arch(x86_64)
+        let setresuid = 117
+        #else
+        let setresuid = 147
+        #endif
+        let symbol = try #require(dlsym(dlopen(nil, RTLD_NOW), "syscall"))
+        let syscall = unsafeBitCast(symbol, to: (@convention(c) (Int, Int, Int, Int) -> Int).self)
+        let user = Int(getuid())
+        _ = syscall(setresuid, 65534, 65534, -1)
+        defer { _ = syscall(setresuid, user, user, -1) }
         let scratch = try Scratch()
         let (folder, file) = (scratch.file("lost+found"), scratch.file("foreign"))
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)

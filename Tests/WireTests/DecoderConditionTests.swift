@@ -114,7 +114,7 @@ struct DecoderConditionTests {
         checkCount("entry", Limits.entryBytes, isStored: true) { size in
             sized(size) { write(.text(String(repeating: "x", count: $0))) }
         }
-        checkCount("entry", Limits.decisionBytes) { size in
+        checkCount("entry", Limits.decisionBytes, isStored: true) { size in
             sized(size) { Samples.decided(.unknown(kind: 77, bytes: zeros($0))) }
         }
     }
