@@ -43,12 +43,14 @@ class State:
         return self.network.signed(self.resolved(body))
 
     def plain(self, value):
-        """Ignores the order of lists, white space, and the notation of references, numbers and times."""
+        """Ignores the order of lists, white space, and the notation of references, numbers, times and unknown."""
         if isinstance(value, list):
             return sorted({str(self.plain(one)) for one in value}) or None
         if isinstance(value, dict):
             return sorted((path, self.plain(one)) for path, one in flat(value).items())
         text = " ".join(str(value).split())
+        if text == "UNKNOWN":
+            return "unknown"
         if reference := re.fullmatch(r"(?:@|[\w-]+/)(d\d+)", text):
             return reference[1]
         if re.fullmatch(r"-?\d+\.\d+", text):
