@@ -12,7 +12,7 @@ struct CorrectionValidityTests {
         let null = NSNull()
         let cases: [(kind: String, changes: [String: Any], error: String)] = [
             ("WN-1", ["person.iin": null, "person.surname": null, "person.name": null], "V105 person.surname"),
-            ("WN-1", ["wanted_ground": null], "V009 wanted_ground"),
+            ("WN-1", ["wanted_ground": null], "V401 wanted_ground"),
             ("WN-1", ["event_date": "1980-01-01"], "V106 person.birth_date"),
             ("CR-2", ["person.iin": null], "V104 person.iin"),
             ("CT-1", ["court.act_date": "2006-03-01"], "V010 articles.code"),

@@ -14,6 +14,8 @@ def execute(state, step):
     state.steps.append(step)
     do, network = step["do"], state.network
     is_accepted = True
+    if "path" not in step:
+        state.shown.clear()
     if do == "links":
         network.set_links(step["offline"], step["apart"])
     elif do == "kill":
@@ -30,7 +32,9 @@ def execute(state, step):
     network.settle([step["at"]] if is_local else OFFICES)
     names = [name for name in state.unsettled if not is_local or name == step["record"]]
     for name in names:
-        oracles.check_agreement(state, name)
+        # The partner's copy of a new card is compared after its first amendment, and at the end.
+        is_new = do in OPENING and network.is_online(step["at"])
+        oracles.check_agreement(state, name, [step["at"]] if is_new else None)
     if do == "identity" or any(name in state.notices for name in names):
         oracles.check_wanted(state, names if is_local and do in oracles.CORRECTIONS else state.notices)
 
@@ -56,6 +60,7 @@ def request(state, step):
 
 def note(state, step, status, response):
     do, name, body = step["do"], step["record"], step["body"]
+    state.shown.clear()
     problems = [one for one in response.get("problems", []) + response.get("warnings", []) if isinstance(one, dict)]
     step["status"] = status
     step["got"] = [f"{one['code']} {one.get('field')}" for one in problems] or [response.get("detail", "")]

@@ -179,6 +179,9 @@ class Operations:
         return self.decision(do, f"discrepancies/@{name}/resolve", body | {"candidate": candidate}, name)
 
     def restore(self):
+        # A block on the example's person would cover the new card.
+        for _ in self.blocks():
+            yield from self.unblock()
         name = yield from self.plain("WN-1", "other")
         yield self.link_state(["KZ-75"])
         yield from self.cancel(name, "centre")

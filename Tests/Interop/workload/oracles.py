@@ -114,7 +114,9 @@ def check_agreement(state, name, offices=None):
         if "fields" in record:
             state.national[name], state.names[record["number"]] = record, name
         views = [view(state.show(network.nodes[node], name)) for node in online]
-        return next(filter(None, (state.differences(one, view(record)) for one in views)), None)
+        if found := next(filter(None, (state.differences(one, view(record)) for one in views)), None):
+            state.shown.clear()
+        return found
 
     if found := remaining(disagreement):
         state.fail("nodes show the same record", list(found)[:2], found, name)

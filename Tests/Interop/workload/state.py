@@ -19,6 +19,8 @@ class State:
         self.numbers, self.names = {}, {}
         # For each record: its territories, and its latest state at the centre.
         self.holders, self.national = {}, {}
+        # The records that nodes have shown since the last step. Each read costs an audit entry.
+        self.shown = {}
         # The amendments of each record since all its holders last agreed.
         self.unsettled = collections.defaultdict(list)
         # The last visible fields of each wanted notice and end card, and the notices that an officer has reassigned.
@@ -28,7 +30,9 @@ class State:
         return urllib.parse.quote(self.numbers.get(name, name), safe="")
 
     def show(self, node, name):
-        return node.call("records/" + self.address(name), **WHY)[1]
+        if (node, name) not in self.shown:
+            self.shown[node, name] = node.call("records/" + self.address(name), **WHY)[1]
+        return self.shown[node, name]
 
     def resolved(self, body):
         """Replaces "@d7" by the provisional number of document d7, and "#d7" by the confirmed number of its record."""

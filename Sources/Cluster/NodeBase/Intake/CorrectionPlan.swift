@@ -62,11 +62,12 @@ struct CorrectionPlan {
     /// - Parameter notes: further changes, which describe the correction itself.
     func writes(adding notes: [Change]) throws(CorrectionProblem) -> [Write] {
         let (shown, kind) = (record.view, correction.kind)
-        var changes = document.changes
-        var known = Set(changes)
-        for change in correction.changes where restated.contains(change.field) && change != .clear(change.field) {
-            if known.insert(change).inserted { changes.append(change) }
+        var known: Set<FieldChange> = []
+        // A list keeps the order in which the correction states it.
+        let stated = correction.changes.filter {
+            restated.contains($0.field) && $0 != .clear($0.field) && known.insert($0).inserted
         }
+        let changes = document.changes.filter { !known.contains($0) } + stated
         var writes = try shown.correction(
             changes.map(Change.init) + notes,
             previous: version?.fields.filter { isWholeCard || !kind.accumulates($0.key) } ?? [:],
