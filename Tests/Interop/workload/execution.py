@@ -33,7 +33,7 @@ def execute(state, step):
     names = [name for name in state.unsettled if not is_local or name == step["record"]]
     for name in names:
         # The partner's copy of a new card is compared after its first amendment, and at the end.
-        is_new = do in OPENING and network.is_online(step["at"])
+        is_new = do in OPENING and step["copies"] != 1 and network.is_online(step["at"])
         oracles.check_agreement(state, name, [step["at"]] if is_new else None)
     if do == "identity" or any(name in state.notices for name in names):
         oracles.check_wanted(state, names if is_local and do in oracles.CORRECTIONS else state.notices)
@@ -62,7 +62,7 @@ def note(state, step, status, response):
     do, name, body = step["do"], step["record"], step["body"]
     state.shown.clear()
     problems = [one for one in response.get("problems", []) + response.get("warnings", []) if isinstance(one, dict)]
-    step["status"] = status
+    step["status"], step["copies"] = status, response.get("copies")
     step["got"] = [f"{one['code']} {one.get('field')}" for one in problems] or [response.get("detail", "")]
     if do in ("register", "signed"):
         state.kinds[body["form_code"], status < 300] += 1

@@ -36,7 +36,9 @@ def check_response(state, step, checked, response, before, after):
         return
     if checked and (checked[0] < 300) != is_accepted:
         state.fail("check=only gives the same verdict", step["got"], checked, name)
-    if do == "repeat" and response.get("number") != state.numbers.get(step["id"]):
+    # A repeat cannot be compared with destroyed content.
+    may_refuse = not is_accepted and "destroyed" in restrictions(state.national.get(name, {}))
+    if do == "repeat" and not may_refuse and response.get("number") != state.numbers.get(step["id"]):
         state.fail("a repeat keeps its number", step["got"], response, name)
     if not is_accepted:
         if before.get("fields") != after.get("fields"):
