@@ -75,6 +75,8 @@ struct CorrectionValidityTests {
         node.destroyedSlots = [0]
         #expect(try node.correct(record, by: way, ["fabula_ru": "Кража"]).errors == ["V011 fabula_ru"])
         #expect(try node.correct(record, by: way, ["victims_count": 3]).errors == [])
+        let removed = try node.correct(record, by: .officer, ["fabula_ru": NSNull()])
+        #expect(try node.correct(removed, by: .wholeCard, [:]).warnings.contains("V011 fabula_ru"))
     }
 
     @Test func theCatalogueDemandsNoComputedField() throws {

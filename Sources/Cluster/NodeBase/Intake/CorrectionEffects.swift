@@ -45,7 +45,7 @@ extension ShownRecord {
                 let isMeant = plan.isWholeCard || correction.nullGroups.contains { field.path.hasPrefix($0 + ".") }
                 if isMeant, field.filling == nil, !held.isEmpty { warn(field.path, .omitted, .sendNull) }
             } else if isDestroyed(field.number, kind) {
-                if !held.isEmpty { warn(field.path, .destroyed, .omit) }
+                if stated[field.number] != [] { warn(field.path, .destroyed, .omit) }
             } else if plan.contested.contains(field.number) {
                 warn(field.path, .contested, .sendField)
             } else if plan.isWholeCard, let content = stated[field.number], content != held {
