@@ -49,7 +49,7 @@ def request(state, step):
     body = state.document(step["body"]) if is_document else state.resolved(step["body"])
     before = state.show(node, name) if do in oracles.AMENDMENTS else {}
     checked = node.call("documents", body, check="only") if is_document else None
-    path = re.sub(r"@(d\d+)", lambda match: state.address(match[1]), step["path"])
+    path = re.sub(r"@(d\d+)", lambda match: state.address(match[1], step["at"]), step["path"])
     status, response = destroy(state.network, body) if do == "destroy" else node.call(path, body)
     response = response if isinstance(response, dict) else {}
     note(state, step, status, response)
@@ -79,6 +79,7 @@ def note(state, step, status, response):
     elif do == "reassign":
         state.reassigned.add(name)
     elif do == "join":
+        state.twins["other", name] = body["other"][1:]
         for table in state.cards, state.national, state.notices:
             table.pop(body["other"][1:], None)
     restricted = [one for one, record in state.national.items() if record.get("restrictions")]

@@ -178,7 +178,7 @@ def check_all_records(state):
         record = state.national[name]
         if record["state"] == "accounted" and (iin := record["fields"].get("person.iin", "unknown")) != "unknown":
             office = state.network.nodes["other" if "KZ-75" in state.holders[name] else "second"]
-            if record["provisional"] not in str(list(office.pages("record-search", {"iin": iin}, kind=record["kind"]))):
+            if state.number(name, office.name) not in str(list(office.pages("record-search", {"iin": iin}, kind=record["kind"]))):
                 state.fail("an office finds its records", "", iin, name)
     check_wanted(state, state.notices)
     of_centre = {step["body"]["kind"] for step in state.steps if step["do"] == "step"}

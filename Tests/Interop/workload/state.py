@@ -17,6 +17,8 @@ class State:
         self.operations, self.kinds = collections.Counter(), collections.Counter()
         # The provisional number of each document, and the reverse.
         self.numbers, self.names = {}, {}
+        # An office knows a joined record by the number of its own card.
+        self.twins = {}
         # For each record: its territories, and its latest state at the centre.
         self.holders, self.national = {}, {}
         # The records that nodes have shown since the last step. Each read costs an audit entry.
@@ -26,12 +28,15 @@ class State:
         # The last visible fields of each wanted notice and end card, and the notices that an officer has reassigned.
         self.notices, self.reassigned = {}, set()
 
-    def address(self, name):
-        return urllib.parse.quote(self.numbers.get(name, name), safe="")
+    def number(self, name, at=""):
+        return self.numbers.get(self.twins.get((at, name), name), name)
+
+    def address(self, name, at=""):
+        return urllib.parse.quote(self.number(name, at), safe="")
 
     def show(self, node, name):
         if (node, name) not in self.shown:
-            self.shown[node, name] = node.call("records/" + self.address(name), **WHY)[1]
+            self.shown[node, name] = node.call("records/" + self.address(name, node.name), **WHY)[1]
         return self.shown[node, name]
 
     def resolved(self, body):
