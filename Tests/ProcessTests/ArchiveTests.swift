@@ -12,8 +12,11 @@ extension ProcessTests {
             try Self.open(StoredCluster(#require(Self.files.last)))
         }
 
-        @Test func whatEarlierReleasesStoredOpensWholeAndGoesOn() throws {
-            for file in Self.files.dropLast() { try Self.open(StoredCluster(file)) }
+        @Test func whatTheFirstReleaseStoredOpensWholeAndGoesOn() throws { try Self.open(StoredCluster(Self.files[0])) }
+
+        @Test(.enabled(if: LongRun.isWanted, LongRun.reason))
+        func whatTheOtherReleasesStoredOpensWholeAndGoesOn() throws {
+            for file in Self.files.dropFirst().dropLast() { try Self.open(StoredCluster(file)) }
         }
 
         /// The clocks are 500 days ahead, so the certificates of the archive have ended, and the last entry no longer
