@@ -35,7 +35,12 @@ struct FollowUpReading {
                 of: kindAboutPerson, about: persons.members(of: person), in: alike.slot, persons.set
             ).compactMap(card)
             guard let reference = alike.reference else { return cards }
-            return try cards.flatMap { try self.cards(of: kind, reference.path, $0.name) }
+            return try cards.flatMap { named in
+                // Below level 7, a card also counts for a record that it named before a correction.
+                try self.cards(of: kind, reference.path, named.name).filter {
+                    preparer.law.catalogue.level < 7 || $0.values.text(reference.field) == named.name
+                }
+            }
         case .moved(let moved):
             guard let person = subject(moved.slot) else { return [] }
             let members = try persons.members(of: person)
