@@ -115,7 +115,7 @@ extension Dot {
     package static let placeOfCleaning = UInt16.max - 1
     /// Place that no value has. An amendment replaces it in an entry to state that its author saw the entry.
     package static let placeOfSeen = UInt16.max - 2
-    /// Place that no value has. A correction replaces it in its sender's latest document to state that it writes the
+    /// Place that no value has. A correction replaces it in the opening or last statement to say that it writes the
     /// whole content of a field. Two concurrent statements replace the same dot, so they conflict if they differ.
     package static let placeOfStatement = UInt16.max - 3
     /// Place that such a statement also replaces, from level 7 on, if its sender did not know the list that it
